@@ -25,10 +25,10 @@ final class KeepDns {
     static final String OPTION = "--keep-dns";
 
     /** How often the saved state is read. The daemon keeps changing it before and after its restart. */
-    private static final Duration POLL = Duration.ofMillis(200);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /** How long the daemon may take after the command. By then, the managers have given up on the node's tasks. */
-    private static final Duration DAEMON_WAIT = Duration.ofSeconds(60);
+    private static final Duration DAEMON_TIMEOUT = Duration.ofSeconds(60);
 
     private final ProcessBuilder command;
     private Optional<Process> process = Optional.empty();
@@ -44,7 +44,7 @@ final class KeepDns {
         } catch (IOException | StoreException | RuntimeFailure failure) {
             System.err.println("stackd: not serving container DNS: " + failure.getMessage());
         }
-        return started().waitFor();
+        return ensureStarted().waitFor();
     }
 
     private void serve(NodeConfig config) throws IOException, StoreException, RuntimeFailure, InterruptedException {
@@ -60,22 +60,22 @@ final class KeepDns {
             // Loads the engine's upstream resolvers.
             var _ = engine.resolverDefaults();
             long lastRunning = System.nanoTime();
-            while (System.nanoTime() - lastRunning < DAEMON_WAIT.toNanos()) {
+            while (System.nanoTime() - lastRunning < DAEMON_TIMEOUT.toNanos()) {
                 standby.serve(disk.read(identity.node())
                         .orElseThrow(() -> new IOException("the node has no saved state"))
                         .nodeState());
-                if (started().isAlive()) {
+                if (ensureStarted().isAlive()) {
                     lastRunning = System.nanoTime();
                 } else if (standby.daemonListens()) {
                     break;
                 }
-                TimeUnit.NANOSECONDS.sleep(POLL.toNanos());
+                TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
             standby.drain();
         }
     }
 
-    private Process started() throws IOException {
+    private Process ensureStarted() throws IOException {
         if (process.isEmpty()) {
             process = Optional.of(command.start());
         }

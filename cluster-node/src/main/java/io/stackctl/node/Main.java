@@ -23,22 +23,22 @@ public final class Main {
      * only parse messages from the cluster's own managers. This field holds a strong reference because the JDK discards
      * the level of an unreferenced logger.
      */
-    private static final java.util.logging.Logger OLD_MESSAGES =
+    private static final java.util.logging.Logger PROTOBUF_LOG =
             java.util.logging.Logger.getLogger("com.google.protobuf.GeneratedMessage");
 
     private Main() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        var words = List.of(arguments);
-        int keepDns = words.indexOf(KeepDns.OPTION);
+        var argumentList = List.of(arguments);
+        int keepDns = argumentList.indexOf(KeepDns.OPTION);
         switch (NodeConfig.parse(keepDns < 0 ? arguments : Arrays.copyOf(arguments, keepDns), System.getenv())) {
             case NodeConfig.Parsed.Help() -> System.out.print(NodeConfig.USAGE);
-            case NodeConfig.Parsed.Invalid(var sentence) -> {
-                System.err.println("stackd: " + sentence);
+            case NodeConfig.Parsed.Invalid(var message) -> {
+                System.err.println("stackd: " + message);
                 System.exit(FAILED);
             }
             case NodeConfig.Parsed.Valid(var config)
-            when keepDns >= 0 -> System.exit(keepDns(config, words.subList(keepDns + 1, words.size())));
+            when keepDns >= 0 -> System.exit(keepDns(config, argumentList.subList(keepDns + 1, argumentList.size())));
             case NodeConfig.Parsed.Valid(var config) -> run(config);
         }
     }
@@ -58,16 +58,16 @@ public final class Main {
 
     private static void run(NodeConfig config) throws InterruptedException {
         var log = LoggerFactory.getLogger(Main.class);
-        OLD_MESSAGES.setLevel(Level.SEVERE);
+        PROTOBUF_LOG.setLevel(Level.SEVERE);
         LogFile.of(Path.of("/proc/self")).ifPresent(LogFile::start);
-        FatalExit fatal = (cause, fault) -> halt(log, cause, fault);
+        FatalExit fatal = (cause, failure) -> halt(log, cause, failure);
         Thread.setDefaultUncaughtExceptionHandler(
-                (thread, fault) -> halt(log, "thread " + thread.getName() + " failed", fault));
+                (thread, failure) -> halt(log, "thread " + thread.getName() + " failed", failure));
         try {
             var daemon = NodeDaemon.start(config, fatal);
             Runtime.getRuntime().addShutdownHook(new Thread(daemon::close, "shutdown"));
             new HeapKeeper().start();
-            daemon.signs().up(System.getenv());
+            daemon.monitoring().notifyReady(System.getenv());
         } catch (StoreException e) {
             System.err.println("stackd: " + e.getMessage());
             System.exit(FAILED);
@@ -77,10 +77,10 @@ public final class Main {
     }
 
     /** Exits immediately, without an orderly shutdown: after a fatal error the daemon must not write anything more. */
-    private static void halt(Logger log, String cause, Throwable fault) {
-        log.error("{}", cause, fault);
+    private static void halt(Logger log, String cause, Throwable failure) {
+        log.error("{}", cause, failure);
         // Printed last, so that the log ends with the cause and not with a stack trace.
-        var reason = String.valueOf(fault.getMessage());
+        var reason = String.valueOf(failure.getMessage());
         System.err.println("stackd: " + cause + (cause.contains(reason) ? "" : ": " + reason));
         System.err.flush();
         Runtime.getRuntime().halt(FAILED);

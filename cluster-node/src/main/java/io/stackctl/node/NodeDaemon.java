@@ -40,12 +40,12 @@ public final class NodeDaemon implements AutoCloseable {
     private final MembershipOperations operations;
     private final LocalServer server;
     private final Optional<EngineApi> api;
-    private final DaemonMonitoring signs;
+    private final DaemonMonitoring monitoring;
 
     private NodeDaemon(NodeConfig config, Function<Owner, ContainerRuntime> engines, FatalExit fatal)
             throws StoreException {
         this.config = config;
-        var keys = DataKeys.in(config.dataDirectory().resolve(Membership.RAFT));
+        var keys = DataKeys.load(config.dataDirectory().resolve(Membership.RAFT));
         this.loops = EventLoops.start(EVENT_LOOP_THREADS);
         this.current = new CurrentMembership(config, engines, keys, loops, this::dial, this::serveRemotely, fatal);
         this.operations = new MembershipOperations(config, engines, keys, loops, this::dial, current);
@@ -56,7 +56,7 @@ public final class NodeDaemon implements AutoCloseable {
                 current.services());
         this.api = new ApiState(current.ready(), current::get, current::locked, current.departures()::problem)
                 .serve(config, loops, server);
-        this.signs = DaemonMonitoring.start(config, loops, new DaemonMetricsSource(loops, current));
+        this.monitoring = DaemonMonitoring.start(config, loops, new DaemonMetricsSource(loops, current));
     }
 
     /** Starts the daemon. If the node belongs to a cluster, it resumes its membership. */
@@ -87,8 +87,8 @@ public final class NodeDaemon implements AutoCloseable {
         }
     }
 
-    DaemonMonitoring signs() {
-        return signs;
+    DaemonMonitoring monitoring() {
+        return monitoring;
     }
 
     private ManagedChannel dial() {
@@ -103,7 +103,7 @@ public final class NodeDaemon implements AutoCloseable {
 
     @Override
     public void close() {
-        signs.close();
+        monitoring.close();
         api.ifPresent(EngineApi::close);
         current.close();
         server.close();

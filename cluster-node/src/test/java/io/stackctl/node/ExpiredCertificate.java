@@ -21,7 +21,7 @@ final class ExpiredCertificate {
     static NodeCertificate like(NodeCertificate valid, Trust trust) throws TrustException {
         var request = SigningRequest.create();
         var then = Instant.now().minus(Duration.ofMinutes(90));
-        return request.certified(Authority.of(trust)
+        return request.withCertificate(Authority.of(trust)
                 .orElseThrow()
                 .issue(request.encoded(), valid.subject(), Trust.CERTIFICATE_LIFE_LEAST, then));
     }

@@ -79,7 +79,7 @@ class TwoNodesTest {
                 Optional::empty,
                 fatal::complete);
         manager.start();
-        manager.found(
+        manager.initializeCluster(
                 new InitializeCluster(
                         new RequestId("found"),
                         new ClusterId("cluster-1"),
@@ -199,12 +199,12 @@ class TwoNodesTest {
         var worker = join(token(Node.Role.WORKER)).credentials().certificate();
         var before = node(worker.node());
         var ended = ExpiredCertificate.like(worker, trust);
-        assertThat(ended.holdsAt(Instant.now())).isFalse();
+        assertThat(ended.isValidAt(Instant.now())).isFalse();
 
         var back = joinAgain(Node.Role.WORKER, ended);
 
         assertThat(back.subject()).isEqualTo(worker.subject());
-        assertThat(back.holdsAt(Instant.now())).isTrue();
+        assertThat(back.isValidAt(Instant.now())).isTrue();
         assertThat(node(worker.node()).createdAt()).isEqualTo(before.createdAt());
         assertThat(store.state().nodes().size()).isEqualTo(2);
     }
@@ -217,7 +217,7 @@ class TwoNodesTest {
         assertThatThrownBy(() -> joinAgain(Node.Role.WORKER, stolen))
                 .hasMessage("the request does not come from node " + victim.node());
         var request = SigningRequest.create();
-        var foreign = request.certified(Authority.create(Instant.now())
+        var foreign = request.withCertificate(Authority.create(Instant.now())
                 .issue(request.encoded(), victim.subject(), Trust.CERTIFICATE_LIFE_LEAST, Instant.now()));
         assertThatThrownBy(() -> joinAgain(Node.Role.WORKER, foreign))
                 .hasMessage("the expired certificate was not issued by this swarm");
@@ -264,7 +264,7 @@ class TwoNodesTest {
 
     @Test
     void aJoinGivesUpOnAnAddressThatKeepsResettingTheConnection() {
-        assertThatThrownBy(() -> joinAfterResets(TrustLimits.JOIN_RESETS))
+        assertThatThrownBy(() -> joinAfterResets(TrustLimits.MAX_JOIN_RESETS))
                 .hasMessageStartingWith("cannot reach manager 127.0.0.1:");
     }
 
@@ -343,8 +343,8 @@ class TwoNodesTest {
             var channel = new Dialer(loops, managersOwn()).dial(address);
             var control = ControlGrpc.newBlockingStub((io.grpc.Channel) channel);
             // Run for longer than a node waits for a message from its manager.
-            long end =
-                    System.nanoTime() + Limits.MANAGER_SILENCE.multipliedBy(2).toNanos();
+            long end = System.nanoTime()
+                    + Limits.MIN_MANAGER_TIMEOUT.multipliedBy(2).toNanos();
             for (int change = 0; System.nanoTime() - end < 0; change++) {
                 var _ = control.updateNode(UpdateNodeRequest.newBuilder()
                         .setRequestId("change-" + change)
@@ -402,7 +402,7 @@ class TwoNodesTest {
     private NodeCredentials managersOwn() {
         try {
             var request = SigningRequest.create();
-            var certificate = request.certified(manager.certify(MANAGER, request.encoded()));
+            var certificate = request.withCertificate(manager.issueCertificate(MANAGER, request.encoded()));
             return NodeCredentials.of(certificate, trust.root());
         } catch (TrustException e) {
             throw new AssertionError(e);

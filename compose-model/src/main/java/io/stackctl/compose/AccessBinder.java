@@ -17,7 +17,7 @@ final class AccessBinder {
     private static final Set<String> HOST = Set.of("host");
 
     /** The supported values of each key. Other values refer to containers that may run on another node. */
-    private static final Map<String, Set<String>> HONORED = Map.of(
+    private static final Map<String, Set<String>> SUPPORTED_VALUES = Map.of(
             "pid", HOST,
             "ipc", Set.of("host", "none", "private", "shareable"),
             "userns_mode", HOST,
@@ -75,14 +75,16 @@ final class AccessBinder {
             case "shm_size" -> service.text(key).flatMap(AccessBinder::size).isPresent();
             case "network_mode" ->
                 !service.has("networks") && supportedValue(service, key).isPresent();
-            default -> !HONORED.containsKey(key) || supportedValue(service, key).isPresent();
+            default ->
+                !SUPPORTED_VALUES.containsKey(key)
+                        || supportedValue(service, key).isPresent();
         };
     }
 
     private static Optional<String> supportedValue(ValueReader service, String key) {
         boolean conflict = key.equals("network_mode") && service.has("networks");
         return service.text(key)
-                .filter(value -> HONORED.getOrDefault(key, Set.of()).contains(value))
+                .filter(value -> SUPPORTED_VALUES.getOrDefault(key, Set.of()).contains(value))
                 .filter(_ -> !conflict);
     }
 

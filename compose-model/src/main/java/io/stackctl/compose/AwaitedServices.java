@@ -46,7 +46,7 @@ final class AwaitedServices {
         Optional<String> restart = ValueReader.of(service).text("restart").filter(_ -> !deploy.has("restart_policy"));
         Optional<String> condition = deploy.section("restart_policy")
                 .located("condition")
-                .map(given -> RestartConditions.canonical(given).value());
+                .map(declared -> RestartConditions.canonical(declared).value());
         boolean never = restart.equals(Optional.of("no"));
         if (never || (restart.isEmpty() && condition.isEmpty())) {
             Yaml.Mapping section = child(service, "deploy");

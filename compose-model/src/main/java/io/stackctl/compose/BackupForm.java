@@ -112,23 +112,23 @@ public final class BackupForm {
             return;
         }
         checkValues(owner);
-        var place = owner.keySpan(KEY);
+        var span = owner.keySpan(KEY);
         var name = "volume `" + volume.key() + "`";
         if (volume.disposable() || "true".equals(volume.labels().get(MountSpec.Volume.DISPOSABLE_LABEL))) {
             report(
-                    place,
+                    span,
                     Code.CONFLICTING_KEYS,
                     name + " is disposable, so it cannot be backed up",
                     "remove `x-backup` or `x-disposable`");
         } else if (!volume.driver().orElse("local").equals("local")
                 || volume.driverOptions().containsKey("device")) {
             report(
-                    place,
+                    span,
                     Code.CONFLICTING_KEYS,
                     name + " has a plugin or a `device`, so it cannot be backed up",
                     "back it up where it is stored, or put `x-backup` with a `command` on the service");
         } else if (!mounted) {
-            report(place, Code.IGNORED_KEY, "`x-backup` has no effect", "no service mounts " + name);
+            report(span, Code.IGNORED_KEY, "`x-backup` has no effect", "no service mounts " + name);
         }
     }
 

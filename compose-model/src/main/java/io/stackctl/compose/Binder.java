@@ -16,14 +16,14 @@ final class Binder {
         return new ComposeFile(
                 file,
                 reader.located("name"),
-                each(reader, "services", (key, service) -> ServiceBinder.bind(key, service, reading)),
-                each(reader, "networks", ObjectBinder::network),
-                each(reader, "volumes", ObjectBinder::volume),
-                each(reader, "secrets", (key, object) -> ObjectBinder.fileObject(key, object, environment)),
-                each(reader, "configs", (key, object) -> ObjectBinder.fileObject(key, object, environment)));
+                bindSection(reader, "services", (key, service) -> ServiceBinder.bind(key, service, reading)),
+                bindSection(reader, "networks", ObjectBinder::network),
+                bindSection(reader, "volumes", ObjectBinder::volume),
+                bindSection(reader, "secrets", (key, object) -> ObjectBinder.fileObject(key, object, environment)),
+                bindSection(reader, "configs", (key, object) -> ObjectBinder.fileObject(key, object, environment)));
     }
 
-    private static <T> SortedMap<String, T> each(
+    private static <T> SortedMap<String, T> bindSection(
             ValueReader file, String section, BiFunction<Yaml.Key, ValueReader, T> bind) {
         SortedMap<String, T> bound = new TreeMap<>();
         List<Yaml.Entry> entries = file.section(section).entries();

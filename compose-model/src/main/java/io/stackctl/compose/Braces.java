@@ -10,43 +10,43 @@ final class Braces {
     private final int[] openings;
     private final int[] closings;
     private final int offset;
-    private final int last;
+    private final int lastClosing;
 
     /** Indexes refer to the whole string; the substring being queried starts at {@code offset}. */
-    private Braces(int[] openings, int[] closings, int offset, int last) {
+    private Braces(int[] openings, int[] closings, int offset, int lastClosing) {
         this.openings = openings;
         this.closings = closings;
         this.offset = offset;
-        this.last = last;
+        this.lastClosing = lastClosing;
     }
 
     static Braces of(String text) {
-        int last = text.lastIndexOf('}');
-        int[] openings = new int[count(text, last)];
+        int lastClosing = text.lastIndexOf('}');
+        int[] openings = new int[count(text, lastClosing)];
         int[] closings = new int[openings.length];
-        int[] open = new int[openings.length];
-        int found = 0;
+        int[] stack = new int[openings.length];
+        int count = 0;
         int depth = 0;
-        for (int i = text.indexOf('$'); i >= 0 && i <= last; i++) {
+        for (int i = text.indexOf('$'); i >= 0 && i <= lastClosing; i++) {
             char c = text.charAt(i);
             if (c == '$' && i + 1 < text.length() && text.charAt(i + 1) != '}') {
                 i++;
                 if (text.charAt(i) == '{') {
-                    openings[found] = i;
-                    closings[found] = -1;
-                    open[depth++] = found++;
+                    openings[count] = i;
+                    closings[count] = -1;
+                    stack[depth++] = count++;
                 }
             } else if (c == '}' && depth > 0) {
-                closings[open[--depth]] = i;
+                closings[stack[--depth]] = i;
             }
         }
-        return new Braces(Arrays.copyOf(openings, found), closings, 0, last);
+        return new Braces(Arrays.copyOf(openings, count), closings, 0, lastClosing);
     }
 
     /** Returns an upper bound on the number of opening braces. */
-    private static int count(String text, int last) {
+    private static int count(String text, int lastClosing) {
         int count = 0;
-        for (int i = text.indexOf("${"); i >= 0 && i <= last; i = text.indexOf("${", i + 2)) {
+        for (int i = text.indexOf("${"); i >= 0 && i <= lastClosing; i = text.indexOf("${", i + 2)) {
             count++;
         }
         return count;
@@ -59,12 +59,12 @@ final class Braces {
 
     /** Returns the index of the matching closing brace, or -1 if there is none. */
     int closing(int opening) {
-        int at = Arrays.binarySearch(openings, offset + opening);
-        return at < 0 || closings[at] < 0 ? -1 : closings[at] - offset;
+        int position = Arrays.binarySearch(openings, offset + opening);
+        return position < 0 || closings[position] < 0 ? -1 : closings[position] - offset;
     }
 
     /** Returns whether there is a closing brace after this index. */
-    boolean anyAfter(int index) {
-        return last > index;
+    boolean hasClosingAfter(int index) {
+        return lastClosing > index;
     }
 }

@@ -37,7 +37,7 @@ final class BuildCheck {
                             "`build` has both `dockerfile` and `dockerfile_inline`",
                             "keep one of them"));
         }
-        build.secrets().forEach(this::secret);
+        build.secrets().forEach(this::checkSecret);
         build.platforms().stream()
                 .filter(platform -> PlatformName.parse(platform).isEmpty())
                 .forEach(platform -> report(
@@ -61,7 +61,7 @@ final class BuildCheck {
         }
     }
 
-    private void secret(FileUse use) {
+    private void checkSecret(FileUse use) {
         String name = use.source().value();
         FileObject secret = file.secrets().get(name);
         if (secret == null) {

@@ -35,9 +35,9 @@ final class BuildForm {
     private BuildForm() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
-        Yaml.Mapping given = ValueReader.asMapping(value)
+        Yaml.Mapping declared = ValueReader.asMapping(value)
                 .orElseGet(() -> Trees.empty(value.span()).with("context", value));
-        return Optional.of(Forms.apply(given, KEYS, context));
+        return Optional.of(Forms.apply(declared, KEYS, context));
     }
 
     /** Fills in the default context. This runs after merging, so that it does not override an earlier file's. */
@@ -60,7 +60,7 @@ final class BuildForm {
         return Forms.pairs(value, context)
                 .flatMap(ValueReader::asMapping)
                 .map(pairs -> Trees.mapValues(pairs, entry -> {
-                    String text = Forms.given(entry.value());
+                    String text = Forms.textOrEmpty(entry.value());
                     return text.startsWith(Build.SERVICE_CONTEXT)
                             ? entry.value()
                             : Yaml.Scalar.text(
@@ -86,7 +86,7 @@ final class BuildForm {
                 .map(pairs -> new Yaml.Sequence(
                         pairs.entries().values().stream()
                                 .<Yaml>map(entry -> {
-                                    String path = Forms.given(entry.value());
+                                    String path = Forms.textOrEmpty(entry.value());
                                     String text =
                                             entry.key().name() + (path.isEmpty() ? "" : "=" + context.local(path));
                                     return Yaml.Scalar.text(text, entry.key().span());

@@ -55,7 +55,7 @@ public final class ComposeLoader {
      */
     public static Loaded load(List<String> names, Environment environment, Files files, Reading reading) {
         ComposeLoader loader = new ComposeLoader(environment, files, reading);
-        Optional<ComposeFile> file = loader.merged(names, true).map(tree -> Binder.bind(tree, environment, reading));
+        Optional<ComposeFile> file = loader.merge(names, true).map(tree -> Binder.bind(tree, environment, reading));
         file.filter(_ -> loader.complete).ifPresent(found -> {
             CrossCheck.check(found, files, loader.reading, loader.diagnostics);
             KeyEffects.report(found.tree(), loader.reading, loader.diagnostics);
@@ -73,29 +73,29 @@ public final class ComposeLoader {
     public static Shown loadForDisplay(
             List<String> names, Environment environment, Files files, boolean interpolate, Reading reading) {
         ComposeLoader loader = new ComposeLoader(environment, files, reading);
-        Optional<Yaml.Mapping> tree = loader.merged(names, interpolate);
+        Optional<Yaml.Mapping> tree = loader.merge(names, interpolate);
         Diagnostics found = NoBreakSpaces.explain(loader.diagnostics.toDiagnostics());
         return new Shown(tree.filter(_ -> !found.hasErrors()), found);
     }
 
-    private Optional<Yaml.Mapping> merged(List<String> names, boolean interpolate) {
-        List<String> given = names.stream()
+    private Optional<Yaml.Mapping> merge(List<String> names, boolean interpolate) {
+        List<String> fileNames = names.stream()
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .toList();
-        if (given.isEmpty()) {
+        if (fileNames.isEmpty()) {
             diagnostics.add(Diagnostic.nowhere(Code.NO_COMPOSE_FILE, "no compose file specified")
                     .withLabel("specify a file with `-c docker-compose.yml`"));
         }
-        if (given.stream().filter(Files.STANDARD_INPUT::equals).count() > 1) {
+        if (fileNames.stream().filter(Files.STANDARD_INPUT::equals).count() > 1) {
             diagnostics.add(Diagnostic.nowhere(Code.UNREADABLE_FILE, "standard input can be read only once")
                     .withLabel("specify `-` only once"));
         }
         Composition composition = new Composition(files, reading, interpolate, diagnostics);
-        Optional<Yaml.Mapping> merged = composition.compose(given, directory(given), environment);
+        Optional<Yaml.Mapping> merged = composition.compose(fileNames, directory(fileNames), environment);
         complete = composition.isComplete();
         return merged.map(file -> Profiles.select(file, environment))
                 .map(file -> reading == Reading.PROJECT
-                        ? ProjectMeaning.apply(file, composition.context(directory(given), environment))
+                        ? ProjectTranslator.apply(file, composition.context(directory(fileNames), environment))
                         : file)
                 .map(file -> AwaitedServices.apply(file, diagnostics));
     }

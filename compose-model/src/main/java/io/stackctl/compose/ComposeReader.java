@@ -58,11 +58,11 @@ final class ComposeReader {
     }
 
     private Optional<ComposeVersion> version(Yaml.Mapping root) {
-        Optional<Yaml> given = root.get("version");
-        if (given.isEmpty() || reading == Reading.PROJECT) {
+        Optional<Yaml> declared = root.get("version");
+        if (declared.isEmpty() || reading == Reading.PROJECT) {
             return Optional.of(ComposeVersion.LATEST);
         }
-        Yaml version = given.get();
+        Yaml version = declared.get();
         if (!(version instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
             String written = Forms.print(version).orElse("3.8");
             diagnostics.add(
@@ -73,8 +73,8 @@ final class ComposeReader {
         if (reading != Reading.PEER && isVersionTwo(root)) {
             return Optional.of(ComposeVersion.LATEST);
         }
-        Optional<ComposeVersion> known = ComposeVersion.parse(text);
-        if (known.isEmpty()) {
+        Optional<ComposeVersion> parsed = ComposeVersion.parse(text);
+        if (parsed.isEmpty()) {
             diagnostics.add(Diagnostic.at(
                             version.span(),
                             Code.UNSUPPORTED_VERSION,
@@ -84,16 +84,16 @@ final class ComposeReader {
                                     IntStream.rangeClosed(0, ComposeVersion.LATEST.minor())
                                             .mapToObj(minor -> "3." + minor)
                                             .toList())
-                            .map(near -> "did you mean `" + near + "`?")
+                            .map(suggestion -> "did you mean `" + suggestion + "`?")
                             .orElse("use 3.0 to 3.13, or omit `version`")));
         }
-        return known;
+        return parsed;
     }
 
     /** Versions 2.x are read as the latest version, which includes the Compose Specification, a superset of 2.x. */
     static boolean isVersionTwo(Yaml.Mapping root) {
         return root.get("version")
-                .map(Forms::given)
+                .map(Forms::textOrEmpty)
                 .filter(text -> text.matches("2(\\.[0-9]+)?"))
                 .isPresent();
     }
@@ -101,9 +101,7 @@ final class ComposeReader {
     private static Diagnostic diagnostic(YamlProblem problem) {
         Diagnostic diagnostic = Diagnostic.at(problem.span(), code(problem.kind()), problem.message());
         String note = problem.kind() == YamlProblem.Kind.DUPLICATE_KEY ? "first defined here" : "starts here";
-        return problem.related()
-                .map(place -> diagnostic.withRelated(place, note))
-                .orElse(diagnostic);
+        return problem.related().map(span -> diagnostic.withRelated(span, note)).orElse(diagnostic);
     }
 
     private static Code code(YamlProblem.Kind kind) {

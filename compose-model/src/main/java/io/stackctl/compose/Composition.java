@@ -22,7 +22,7 @@ final class Composition {
     private final ComposeReader reader;
     private final Merger merger;
     private boolean complete = true;
-    private int read;
+    private int filesRead;
 
     /** @param interpolate whether to interpolate variables */
     Composition(Files files, Reading reading, boolean interpolate, Diagnostics.Collector diagnostics) {
@@ -38,10 +38,14 @@ final class Composition {
      * One normalized file, before merging.
      *
      * @param path an absolute path, or {@code -}
-     * @param sound the tree after interpolation, without the values that the schema rejected
+     * @param validated the tree after interpolation, without the values that the schema rejected
      */
     record Part(
-            String path, ComposeReader.VersionedFile file, Yaml.Mapping sound, Yaml.Mapping normal, Context context) {}
+            String path,
+            ComposeReader.VersionedFile file,
+            Yaml.Mapping validated,
+            Yaml.Mapping normalized,
+            Context context) {}
 
     /** Returns whether all files could be read. If not, unresolved references should not be reported. */
     boolean isComplete() {
@@ -70,14 +74,14 @@ final class Composition {
             if (part.isEmpty()) {
                 continue;
             }
-            List<String> within = new ArrayList<>(including);
-            within.add(path);
+            List<String> includeChain = new ArrayList<>(including);
+            includeChain.add(path);
             Yaml.Mapping extended = new ExtendsResolver(this, merger, environment, diagnostics).resolve(part.get());
-            Yaml.Mapping whole =
-                    new IncludeResolver(this, environment, files, diagnostics).add(extended, part.get(), within);
+            Yaml.Mapping resolved =
+                    new IncludeResolver(this, environment, files, diagnostics).add(extended, part.get(), includeChain);
             MergeTags tags = tags(part.get());
-            merged = Optional.of(merged.map(earlier -> merger.merge(tags.earlier(earlier), whole))
-                    .orElse(whole));
+            merged = Optional.of(merged.map(earlier -> merger.merge(tags.pruneBase(earlier), resolved))
+                    .orElse(resolved));
             ComposeReader.VersionedFile file = part.get().file();
             first.ifPresent(earlier -> VersionCheck.compare(earlier, file, diagnostics));
             first = first.or(() -> Optional.of(file));
@@ -85,7 +89,7 @@ final class Composition {
         return merged.map(file -> reading.builds() ? BuildForm.withDefaults(file, directory) : file)
                 // An included project reads its files with its own variables.
                 .map(file -> reading == Reading.PROJECT && !including.isEmpty()
-                        ? ProjectMeaning.readFiles(file, context(directory, environment))
+                        ? ProjectTranslator.readFiles(file, context(directory, environment))
                         : file);
     }
 
@@ -97,35 +101,35 @@ final class Composition {
     /** Reads one file without resolving {@code extends} or {@code include}. */
     Optional<Part> read(
             String name, String path, String directory, Environment environment, Interpolator interpolator) {
-        if (read >= Limits.FILES) {
+        if (filesRead >= Limits.MAX_FILES) {
             diagnostics.add(Diagnostic.nowhere(
-                    Code.UNREADABLE_FILE, "more than " + Limits.FILES + " compose files, counting included files"));
+                    Code.UNREADABLE_FILE, "more than " + Limits.MAX_FILES + " compose files, counting included files"));
             complete = false;
             return Optional.empty();
         }
-        Optional<ComposeReader.VersionedFile> file = reader.read(read++, name, path);
+        Optional<ComposeReader.VersionedFile> file = reader.read(filesRead++, name, path);
         if (file.isEmpty()) {
             complete = false;
             return Optional.empty();
         }
         Yaml.Mapping root = reading != Reading.PEER
-                ? file.get().tags().own(file.get().root())
+                ? file.get().tags().pruneReset(file.get().root())
                 : file.get().root();
         // Compose ignores the version, whatever its type.
         Yaml.Mapping allowed =
                 ForbiddenKeys.check(reading == Reading.PROJECT ? root.without("version") : root, reading, diagnostics);
-        Yaml.Mapping text = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
+        Yaml.Mapping interpolated = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
         if (reading == Reading.PROJECT) {
-            text = (Yaml.Mapping) Interpolator.convertLiterals(text);
+            interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated);
         }
-        if (!PortRangeCheck.passes(text, diagnostics)) {
+        if (!PortRangeCheck.passes(interpolated, diagnostics)) {
             complete = false;
             return Optional.empty();
         }
-        Yaml.Mapping sound =
-                new SchemaCheck(reading, diagnostics).check(text, file.get().version());
+        Yaml.Mapping validated = new SchemaCheck(reading, diagnostics)
+                .check(interpolated, file.get().version());
         Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);
-        return Optional.of(new Part(path, file.get(), sound, Normalizer.normalize(sound, context), context));
+        return Optional.of(new Part(path, file.get(), validated, Normalizer.normalize(validated, context), context));
     }
 
     Interpolator interpolator(Environment environment) {
@@ -137,8 +141,8 @@ final class Composition {
         return part.context().reading() != Reading.PEER ? part.file().tags() : MergeTags.NONE;
     }
 
-    void reportCycle(Span place, String what) {
+    void reportCycle(Span span, String message) {
         diagnostics.add(
-                Diagnostic.at(place, Code.CIRCULAR_REFERENCE, what).withLabel("this reference creates a cycle"));
+                Diagnostic.at(span, Code.CIRCULAR_REFERENCE, message).withLabel("this reference creates a cycle"));
     }
 }

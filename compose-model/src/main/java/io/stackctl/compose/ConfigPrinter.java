@@ -27,12 +27,12 @@ public final class ConfigPrinter {
             List.of("version", "name", "services", "networks", "volumes", "secrets", "configs");
 
     private final JsonGenerator out;
-    private final boolean doublesDollars;
-    private final Deque<Open> open = new ArrayDeque<>();
+    private final boolean escapeDollars;
+    private final Deque<Frame> stack = new ArrayDeque<>();
 
-    private ConfigPrinter(JsonGenerator out, boolean doublesDollars) {
+    private ConfigPrinter(JsonGenerator out, boolean escapeDollars) {
         this.out = out;
-        this.doublesDollars = doublesDollars;
+        this.escapeDollars = escapeDollars;
     }
 
     /**
@@ -48,7 +48,7 @@ public final class ConfigPrinter {
         return print(file, true);
     }
 
-    private static String print(Yaml.Mapping file, boolean doublesDollars) {
+    private static String print(Yaml.Mapping file, boolean escapeDollars) {
         var style = YAMLFactory.builder()
                 .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
                 .enable(
@@ -62,7 +62,7 @@ public final class ConfigPrinter {
         return YamlOutput.write(style, factory -> {
             StringWriter text = new StringWriter();
             try (JsonGenerator out = factory.createGenerator(ObjectWriteContext.empty(), text)) {
-                new ConfigPrinter(out, doublesDollars).write(file);
+                new ConfigPrinter(out, escapeDollars).write(file);
             }
             return text.toString();
         });
@@ -71,22 +71,22 @@ public final class ConfigPrinter {
     /**
      * A collection being written. An explicit stack replaces recursion because extension values can be deeply nested.
      */
-    private record Open(boolean mapping, Iterator<Yaml.Entry> left) {}
+    private record Frame(boolean mapping, Iterator<Yaml.Entry> remaining) {}
 
     private void write(Yaml.Mapping file) {
         out.writeStartObject();
-        open.push(new Open(
+        stack.push(new Frame(
                 true, file.entries().values().stream().sorted(topLevel()).iterator()));
-        while (!open.isEmpty()) {
-            Open current = open.element();
-            if (current.left().hasNext()) {
-                Yaml.Entry entry = current.left().next();
+        while (!stack.isEmpty()) {
+            Frame current = stack.element();
+            if (current.remaining().hasNext()) {
+                Yaml.Entry entry = current.remaining().next();
                 if (current.mapping()) {
                     out.writeName(entry.key().name());
                 }
                 begin(entry.value());
             } else {
-                open.pop();
+                stack.pop();
                 end(current);
             }
         }
@@ -99,11 +99,11 @@ public final class ConfigPrinter {
                 out.writeStartArray();
                 List<Yaml.Entry> items = new ArrayList<>();
                 sequence.items().forEach(item -> items.add(new Yaml.Entry(new Yaml.Key("", item.span()), item)));
-                open.push(new Open(false, items.iterator()));
+                stack.push(new Frame(false, items.iterator()));
             }
             case Yaml.Mapping mapping -> {
                 out.writeStartObject();
-                open.push(new Open(
+                stack.push(new Frame(
                         true,
                         mapping.entries().values().stream()
                                 .sorted(Comparator.comparing(
@@ -113,7 +113,7 @@ public final class ConfigPrinter {
         }
     }
 
-    private void end(Open finished) {
+    private void end(Frame finished) {
         if (finished.mapping()) {
             out.writeEndObject();
         } else {
@@ -129,7 +129,7 @@ public final class ConfigPrinter {
             case ScalarValue.Real _ -> out.writeNumber(value.print());
             // Written unquoted, because a quoted timestamp would be read as a string.
             case ScalarValue.Timestamp timestamp -> out.writeNumber(timestamp.yaml());
-            case ScalarValue.Text(var text) -> out.writeString(doublesDollars ? text.replace("$", "$$") : text);
+            case ScalarValue.Text(var text) -> out.writeString(escapeDollars ? text.replace("$", "$$") : text);
         }
     }
 
@@ -144,12 +144,12 @@ public final class ConfigPrinter {
 
     private static Comparator<Yaml.Entry> topLevel() {
         return (left, right) -> {
-            int order = Integer.compare(place(left), place(right));
+            int order = Integer.compare(sectionRank(left), sectionRank(right));
             return order != 0 ? order : left.key().name().compareTo(right.key().name());
         };
     }
 
-    private static int place(Yaml.Entry entry) {
+    private static int sectionRank(Yaml.Entry entry) {
         int index = SECTIONS.indexOf(entry.key().name());
         return index < 0 ? SECTIONS.size() : index;
     }
@@ -169,10 +169,10 @@ public final class ConfigPrinter {
         }
 
         private static boolean mustQuote(String text) {
-            boolean edges = text.isEmpty() || Character.isWhitespace(text.charAt(text.length() - 1));
-            return edges
-                    || !(ScalarValue.ofPlain(text) instanceof ScalarValue.Text(var same))
-                    || !same.equals(text)
+            boolean emptyOrTrailingSpace = text.isEmpty() || Character.isWhitespace(text.charAt(text.length() - 1));
+            return emptyOrTrailingSpace
+                    || !(ScalarValue.ofPlain(text) instanceof ScalarValue.Text(var parsed))
+                    || !parsed.equals(text)
                     || hasControl(text);
         }
 

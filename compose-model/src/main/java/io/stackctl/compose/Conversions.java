@@ -62,9 +62,9 @@ final class Conversions {
     /**
      * The string cannot be converted to the required type.
      *
-     * @param wanted a description of the type, such as {@code an integer}
+     * @param expected a description of the type, such as {@code an integer}
      */
-    record Impossible(String wanted) implements Result {}
+    record TypeMismatch(String expected) implements Result {}
 
     private enum Kind {
         WHOLE("an integer"),
@@ -96,9 +96,9 @@ final class Conversions {
         }
     }
 
-    private static final int LONGEST_RULE = 6;
+    private static final int MAX_RULE_DEPTH = 6;
 
-    private static final int LONGEST_NUMBER = 24;
+    private static final int MAX_NUMBER_LENGTH = 24;
 
     static Result convert(YamlPath path, Yaml.Scalar scalar, Reading reading) {
         // Docker's rules would read a file mode as decimal, and refuse an empty published port.
@@ -110,18 +110,18 @@ final class Conversions {
         }
         return value(kind.get(), scalar.value().print())
                 .<Result>map(value -> new Converted(scalar.with(value)))
-                .orElseGet(() -> new Impossible(kind.get().text));
+                .orElseGet(() -> new TypeMismatch(kind.get().text));
     }
 
     /** Whether the text is a number or a boolean for some key. */
     static boolean mayConvert(String text) {
-        return text.length() <= LONGEST_NUMBER
+        return text.length() <= MAX_NUMBER_LENGTH
                 && (value(Kind.REAL, text).isPresent()
                         || value(Kind.BOOLEAN, text).isPresent());
     }
 
     private static Optional<Kind> dockerKind(YamlPath path) {
-        if (path.length() > LONGEST_RULE) {
+        if (path.length() > MAX_RULE_DEPTH) {
             return Optional.empty();
         }
         List<String> steps = path.steps();
@@ -132,7 +132,7 @@ final class Conversions {
     }
 
     private static Optional<Kind> schemaKind(YamlPath path) {
-        List<String> types = SchemaTypes.at(path);
+        List<String> types = SchemaTypes.allowedAt(path);
         if (types.contains("string")) {
             return Optional.empty();
         }

@@ -49,29 +49,29 @@ final class CrossCheck {
             service.build().ifPresent(build -> new BuildCheck(file, diagnostics).check(service, build));
         });
         if (reading != Reading.PEER) {
-            file.networks().values().forEach(this::subnets);
+            file.networks().values().forEach(this::checkSubnets);
             new DependencyCheck(file, diagnostics).check();
             BackupForm.check(file, diagnostics);
         }
-        contents("secret", file.deployedSecrets(), Limits.SECRET_BYTES);
-        contents("config", file.configs(), Limits.CONFIG_BYTES);
+        checkContents("secret", file.deployedSecrets(), Limits.SECRET_BYTES);
+        checkContents("config", file.configs(), Limits.CONFIG_BYTES);
     }
 
-    private void subnets(Network network) {
+    private void checkSubnets(Network network) {
         if (!network.external()) {
             Map<Boolean, List<Network.Pool>> pools =
                     network.pools().stream().collect(Collectors.partitioningBy(Network.Pool::isIpv6));
-            pools.getOrDefault(false, List.of()).forEach(this::pool);
-            pools.getOrDefault(true, List.of()).forEach(pool -> ipv6(network, pool));
+            pools.getOrDefault(false, List.of()).forEach(this::checkPool);
+            pools.getOrDefault(true, List.of()).forEach(pool -> checkIpv6(network, pool));
             pools.values().stream()
-                    .flatMap(some -> some.stream().skip(1))
+                    .flatMap(family -> family.stream().skip(1))
                     .forEach(pool -> diagnostics.add(
                             Diagnostic.at(pool.subnet().span(), Code.IGNORED_KEY, "a second subnet has no effect")
                                     .withLabel("a network allocates addresses only from its first subnet")));
         }
     }
 
-    private void ipv6(Network network, Network.Pool pool) {
+    private void checkIpv6(Network network, Network.Pool pool) {
         String text = pool.subnet().value();
         Optional<Ipv6Subnet> subnet = Ipv6Subnet.parse(text);
         if (subnet.isEmpty()) {
@@ -98,13 +98,14 @@ final class CrossCheck {
                                 .withLabel("IPv6 addresses are derived from the IPv4 addresses")));
     }
 
-    private void refuse(Located<String> place, String what, String remedy) {
-        diagnostics.add(Diagnostic.at(place.span(), Code.INVALID_SUBNET, what).withLabel(remedy));
+    private void refuse(Located<String> value, String message, String remedy) {
+        diagnostics.add(
+                Diagnostic.at(value.span(), Code.INVALID_SUBNET, message).withLabel(remedy));
     }
 
-    private void pool(Network.Pool pool) {
-        subnet(pool.subnet());
-        pool.range().ifPresent(this::subnet);
+    private void checkPool(Network.Pool pool) {
+        checkSubnet(pool.subnet());
+        pool.range().ifPresent(this::checkSubnet);
         pool.gateway()
                 .filter(gateway -> Ipv4Address.parse(gateway.value()).isEmpty())
                 .ifPresent(gateway -> diagnostics.add(Diagnostic.at(
@@ -114,7 +115,7 @@ final class CrossCheck {
                         .withLabel("use an address in the subnet")));
     }
 
-    private void subnet(Located<String> subnet) {
+    private void checkSubnet(Located<String> subnet) {
         if (Subnet.parse(subnet.value()).isEmpty()) {
             diagnostics.add(Diagnostic.at(
                             subnet.span(), Code.INVALID_SUBNET, "`" + subnet.value() + "` is not a valid IPv4 subnet")
@@ -122,7 +123,7 @@ final class CrossCheck {
         }
     }
 
-    private void contents(String kind, SortedMap<String, FileObject> objects, int limit) {
+    private void checkContents(String kind, SortedMap<String, FileObject> objects, int limit) {
         for (FileObject object : objects.values()) {
             object.driver()
                     .filter(_ -> reading != Reading.PEER)
@@ -130,19 +131,19 @@ final class CrossCheck {
                             Diagnostic.at(driver.span(), Code.FORBIDDEN_KEY, kind + " drivers are not supported")
                                     .withLabel("use `file`, or `external: true`")));
             if (!object.external()) {
-                driver(object);
+                checkTemplateDriver(object);
                 object.variable()
                         .filter(_ -> object.content().isEmpty())
-                        .ifPresent(variable -> unset(kind, object, variable));
+                        .ifPresent(variable -> reportUnset(kind, object, variable));
                 object.content()
-                        .ifPresent(content -> content(
+                        .ifPresent(content -> checkContent(
                                 kind, object, content.span(), content.value().getBytes(StandardCharsets.UTF_8), limit));
-                object.file().ifPresent(path -> content(kind, object, path, limit));
+                object.file().ifPresent(path -> checkContent(kind, object, path, limit));
             }
         }
     }
 
-    private void unset(String kind, FileObject object, Located<String> variable) {
+    private void reportUnset(String kind, FileObject object, Located<String> variable) {
         diagnostics.add(Diagnostic.at(
                         variable.span(),
                         Code.REQUIRED_VARIABLE,
@@ -151,7 +152,7 @@ final class CrossCheck {
                 .withLabel("set it in the environment of this command"));
     }
 
-    private void driver(FileObject object) {
+    private void checkTemplateDriver(FileObject object) {
         object.templateDriver()
                 .filter(driver -> reading != Reading.PEER && !driver.equals(ContentVersion.GOLANG))
                 .ifPresent(driver -> diagnostics.add(
@@ -159,12 +160,12 @@ final class CrossCheck {
                                 .withLabel("use `template_driver: golang`")));
     }
 
-    private void content(String kind, FileObject object, Span place, byte[] content, int limit) {
-        size(kind, object, place, content.length, limit);
+    private void checkContent(String kind, FileObject object, Span span, byte[] content, int limit) {
+        checkSize(kind, object, span, content.length, limit);
         if (reading != Reading.PEER && object.templateDriver().isPresent()) {
             GoTemplate.mistakeInFile(new String(content, StandardCharsets.UTF_8))
                     .ifPresent(error -> diagnostics.add(Diagnostic.at(
-                                    place,
+                                    span,
                                     Code.INVALID_VALUE,
                                     kind + " `" + object.key() + "` is not a valid template: line " + error.line()
                                             + ": "
@@ -173,15 +174,15 @@ final class CrossCheck {
         }
     }
 
-    private void size(String kind, FileObject object, Span place, int size, int limit) {
+    private void checkSize(String kind, FileObject object, Span span, int size, int limit) {
         if (reading != Reading.PEER && (size == 0 || size >= limit)) {
             diagnostics.add(Diagnostic.at(
-                            place, Code.INVALID_CONTENT_SIZE, kind + " `" + object.key() + "` has " + size + " bytes")
+                            span, Code.INVALID_CONTENT_SIZE, kind + " `" + object.key() + "` has " + size + " bytes")
                     .withLabel("the size must be 1 to " + (limit - 1) + " bytes"));
         }
     }
 
-    private void content(String kind, FileObject object, Located<String> path, int limit) {
+    private void checkContent(String kind, FileObject object, Located<String> path, int limit) {
         switch (files.read(path.value())) {
             case Files.Content.Failed(var reason) ->
                 diagnostics.add(Diagnostic.at(
@@ -189,7 +190,7 @@ final class CrossCheck {
                                 Code.UNREADABLE_FILE,
                                 "cannot read the file of " + kind + " `" + object.key() + "`: " + reason)
                         .withLabel(path.value()));
-            case Files.Content.Found found -> content(kind, object, path.span(), found.bytes(), limit);
+            case Files.Content.Found found -> checkContent(kind, object, path.span(), found.bytes(), limit);
         }
     }
 }

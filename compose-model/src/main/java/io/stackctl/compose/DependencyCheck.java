@@ -27,8 +27,8 @@ final class DependencyCheck {
             for (Dependency dependency : service.dependsOn()) {
                 String name = dependency.service().value();
                 if (!file.services().containsKey(name)) {
-                    undefined(service, dependency);
-                } else if (cycles.together(service.name(), name)) {
+                    warnUndefined(service, dependency);
+                } else if (cycles.inSameCycle(service.name(), name)) {
                     warn(
                             dependency,
                             name.equals(service.name())
@@ -40,7 +40,7 @@ final class DependencyCheck {
         }
     }
 
-    private void undefined(Service service, Dependency dependency) {
+    private void warnUndefined(Service service, Dependency dependency) {
         String name = dependency.service().value();
         if (dependency.required()) {
             warn(

@@ -18,12 +18,12 @@ import java.util.SortedMap;
 final class DependencyCycles {
     private final SortedMap<String, Service> services;
     private final Map<String, Integer> order = new HashMap<>();
-    private final Map<String, Integer> group = new HashMap<>();
-    private final Deque<String> undecided = new ArrayDeque<>();
+    private final Map<String, Integer> components = new HashMap<>();
+    private final Deque<String> unassigned = new ArrayDeque<>();
     private final Deque<String> path = new ArrayDeque<>();
     private final Deque<Visit> visits = new ArrayDeque<>();
 
-    private record Visit(String name, Iterator<Dependency> left) {}
+    private record Visit(String name, Iterator<Dependency> remaining) {}
 
     private DependencyCycles(SortedMap<String, Service> services) {
         this.services = services;
@@ -41,24 +41,24 @@ final class DependencyCycles {
     }
 
     /** Returns whether both services are in the same strongly connected component. */
-    boolean together(String dependent, String dependency) {
-        Integer one = group.get(dependent);
-        return one != null && one.equals(group.get(dependency));
+    boolean inSameCycle(String dependent, String dependency) {
+        Integer component = components.get(dependent);
+        return component != null && component.equals(components.get(dependency));
     }
 
     private void walk() {
         while (!visits.isEmpty()) {
             Visit visit = visits.element();
-            if (!visit.left().hasNext()) {
+            if (!visit.remaining().hasNext()) {
                 visits.pop();
                 leave(visit.name());
                 continue;
             }
-            String next = visit.left().next().service().value();
+            String next = visit.remaining().next().service().value();
             if (services.containsKey(next) && !order.containsKey(next)) {
                 enter(next);
-            } else if (order.containsKey(next) && !group.containsKey(next)) {
-                while (place(path.element()) > place(next)) {
+            } else if (order.containsKey(next) && !components.containsKey(next)) {
+                while (visitIndex(path.element()) > visitIndex(next)) {
                     path.pop();
                 }
             }
@@ -67,7 +67,7 @@ final class DependencyCycles {
 
     private void enter(String name) {
         order.put(name, order.size());
-        undecided.push(name);
+        unassigned.push(name);
         path.push(name);
         Service service = services.get(name);
         visits.push(new Visit(
@@ -84,12 +84,12 @@ final class DependencyCycles {
         path.pop();
         String member;
         do {
-            member = undecided.pop();
-            group.put(member, place(name));
+            member = unassigned.pop();
+            components.put(member, visitIndex(name));
         } while (!member.equals(name));
     }
 
-    private int place(String name) {
+    private int visitIndex(String name) {
         return order.getOrDefault(name, -1);
     }
 }

@@ -35,12 +35,13 @@ final class DependencyForm {
         for (Yaml.Entry entry : mapping.entries().values()) {
             ENTRY.apply(entry.value(), context)
                     .flatMap(ValueReader::asMapping)
-                    .ifPresent(one -> entries.add(new Yaml.Entry(entry.key(), conditioned(one))));
+                    .ifPresent(
+                            dependency -> entries.add(new Yaml.Entry(entry.key(), withDefaultCondition(dependency))));
         }
         return entries.isEmpty() ? Optional.empty() : Optional.of(Yaml.Mapping.of(entries, value.span()));
     }
 
-    private static Yaml.Mapping conditioned(Yaml.Mapping entry) {
+    private static Yaml.Mapping withDefaultCondition(Yaml.Mapping entry) {
         return entry.get(CONDITION).isPresent()
                 ? entry
                 : entry.with(CONDITION, Yaml.Scalar.text("service_started", entry.span()));
@@ -62,18 +63,19 @@ final class DependencyForm {
     }
 
     /** Merges two lists into a list, and any other combination into a mapping. */
-    static Yaml merge(Yaml base, Yaml over) {
-        boolean lists = base instanceof Yaml.Sequence && over instanceof Yaml.Sequence;
-        return lists ? Merger.deep(base, over) : Merger.deep(mapping(base), mapping(over));
+    static Yaml merge(Yaml base, Yaml override) {
+        boolean lists = base instanceof Yaml.Sequence && override instanceof Yaml.Sequence;
+        return lists ? Merger.deepMerge(base, override) : Merger.deepMerge(mapping(base), mapping(override));
     }
 
     /** Adds the dependency that another key implies, unless the service already has one on that service. */
     static Yaml.Mapping withStarted(Yaml.Mapping service, String other, Span span) {
-        Yaml.Mapping known =
-                service.get(KEY).map(given -> (Yaml.Mapping) mapping(given)).orElseGet(() -> Trees.empty(span));
-        return known.get(other).isPresent()
+        Yaml.Mapping existing = service.get(KEY)
+                .map(declared -> (Yaml.Mapping) mapping(declared))
+                .orElseGet(() -> Trees.empty(span));
+        return existing.get(other).isPresent()
                 ? service
-                : service.with(KEY, known.with(other, conditioned(Trees.empty(span))));
+                : service.with(KEY, existing.with(other, withDefaultCondition(Trees.empty(span))));
     }
 
     /** Returns the dependencies in the long syntax. */
@@ -83,8 +85,8 @@ final class DependencyForm {
         }
         List<Yaml.Entry> entries = new ArrayList<>();
         for (Yaml name : names.items()) {
-            Yaml.Key key = new Yaml.Key(Forms.given(name), name.span());
-            entries.add(new Yaml.Entry(key, conditioned(Yaml.Mapping.of(List.of(), name.span()))));
+            Yaml.Key key = new Yaml.Key(Forms.textOrEmpty(name), name.span());
+            entries.add(new Yaml.Entry(key, withDefaultCondition(Yaml.Mapping.of(List.of(), name.span()))));
         }
         return Yaml.Mapping.of(entries, dependencies.span());
     }
@@ -96,11 +98,11 @@ final class DependencyForm {
         }
         ValueReader conditions = service.section(KEY);
         for (Yaml.Entry entry : conditions.entries()) {
-            ValueReader one = conditions.section(entry.key().name());
+            ValueReader dependency = conditions.section(entry.key().name());
             dependencies.add(new Dependency(
                     new Located<>(entry.key().name(), entry.key().span()),
-                    one.text(CONDITION).map(CONDITIONS::get).orElse(Condition.STARTED),
-                    one.choice("required").orElse(true)));
+                    dependency.text(CONDITION).map(CONDITIONS::get).orElse(Condition.STARTED),
+                    dependency.optionalFlag("required").orElse(true)));
         }
         return dependencies;
     }

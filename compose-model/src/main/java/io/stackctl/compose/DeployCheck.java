@@ -32,7 +32,7 @@ final class DeployCheck {
     private static final List<String> PUBLISH_MODES = List.of("ingress", "host");
     private static final List<String> PROXY_PROTOCOLS = List.of("v2");
     private static final int CPU_DIGITS = 9;
-    private static final long LEAST_MEMORY = 4L << 20;
+    private static final long MIN_MEMORY = 4L << 20;
 
     private final Service service;
     private final Deploy deploy;
@@ -47,9 +47,9 @@ final class DeployCheck {
     }
 
     void check() {
-        mode();
-        deploy.limits().ifPresent(this::resources);
-        deploy.reservations().ifPresent(this::resources);
+        checkMode();
+        deploy.limits().ifPresent(this::checkResources);
+        deploy.reservations().ifPresent(this::checkResources);
         if (deploy.restartPolicy().isEmpty()) {
             service.restart()
                     .filter(restart -> LegacyRestart.parse(restart.value()).isEmpty())
@@ -59,56 +59,57 @@ final class DeployCheck {
                             "`" + restart.value() + "` is not a valid restart policy",
                             "use no, always, on-failure, on-failure:3 or unless-stopped"));
         }
-        deploy.update().ifPresent(this::numbers);
-        deploy.rollback().ifPresent(this::numbers);
-        deploy.rollback().ifPresent(this::rollbackOfRollback);
+        deploy.update().ifPresent(this::checkRollout);
+        deploy.rollback().ifPresent(this::checkRollout);
+        deploy.rollback().ifPresent(this::checkRollbackAction);
         deploy.restartPolicy().ifPresent(policy -> {
-            notNegative("delay", policy.delay());
-            notNegative("window", policy.window());
+            requireNonNegative("delay", policy.delay());
+            requireNonNegative("window", policy.window());
         });
         if (reading != Reading.PEER) {
-            whatTheManagerRefuses();
+            checkManagerRules();
         }
     }
 
     /** Checks values that Docker's CLI sends unchecked and its manager rejects. */
-    private void whatTheManagerRefuses() {
-        oneOf("endpoint_mode", deploy.endpointMode(), ENDPOINT_MODES);
-        deploy.update().ifPresent(rollout -> oneOf("failure_action", rollout.failureAction(), FAILURE_ACTIONS));
-        deploy.rollback().ifPresent(rollout -> oneOf("failure_action", rollout.failureAction(), FAILURE_ACTIONS));
+    private void checkManagerRules() {
+        requireOneOf("endpoint_mode", deploy.endpointMode(), ENDPOINT_MODES);
+        deploy.update().ifPresent(rollout -> requireOneOf("failure_action", rollout.failureAction(), FAILURE_ACTIONS));
+        deploy.rollback()
+                .ifPresent(rollout -> requireOneOf("failure_action", rollout.failureAction(), FAILURE_ACTIONS));
         deploy.restartPolicy()
-                .ifPresent(
-                        policy -> oneOf("condition", policy.condition().map(RestartConditions::canonical), CONDITIONS));
-        deploy.placement().constraints().forEach(this::constraint);
-        service.healthcheck().ifPresent(this::healthcheck);
-        notNegative("stop_grace_period", service.command().stopGracePeriod());
-        service.pace().drain().ifPresent(drain -> pace("x-drain", drain, Duration.ZERO));
+                .ifPresent(policy ->
+                        requireOneOf("condition", policy.condition().map(RestartConditions::canonical), CONDITIONS));
+        deploy.placement().constraints().forEach(this::checkConstraint);
+        service.healthcheck().ifPresent(this::checkHealthcheck);
+        requireNonNegative("stop_grace_period", service.command().stopGracePeriod());
+        service.pace().drain().ifPresent(drain -> checkMinDuration("x-drain", drain, Duration.ZERO));
         service.pace()
                 .progressDeadline()
-                .ifPresent(deadline -> pace("x-progress-deadline", deadline, Duration.ofSeconds(1)));
-        service.pace().lease().ifPresent(this::lease);
+                .ifPresent(deadline -> checkMinDuration("x-progress-deadline", deadline, Duration.ofSeconds(1)));
+        service.pace().lease().ifPresent(this::checkLease);
         service.schedule().ifPresent(schedule -> ScheduleForm.check(schedule, deploy, diagnostics));
-        ports();
+        checkPorts();
     }
 
-    private void pace(String key, Located<String> given, Duration least) {
-        Optional<Duration> duration = GoDurations.parse(given.value());
-        if (duration.isEmpty() || duration.get().compareTo(least) < 0) {
+    private void checkMinDuration(String key, Located<String> setting, Duration minimum) {
+        Optional<Duration> duration = GoDurations.parse(setting.value());
+        if (duration.isEmpty() || duration.get().compareTo(minimum) < 0) {
             report(
-                    given.span(),
+                    setting.span(),
                     Code.INVALID_DURATION,
-                    "`" + key + "` must be a duration of at least " + GoDurations.print(least),
+                    "`" + key + "` must be a duration of at least " + GoDurations.print(minimum),
                     "for example, `30s`");
         }
     }
 
     /** A lease guarantees at most one running task per slot, so it requires replicated mode and stop-first order. */
-    private void lease(Located<String> given) {
-        pace("x-lease", given, Lease.LEAST);
+    private void checkLease(Located<String> setting) {
+        checkMinDuration("x-lease", setting, Lease.LEAST);
         deploy.mode()
                 .filter(mode -> !mode.value().equals("replicated"))
                 .ifPresent(mode -> report(
-                        given.span(),
+                        setting.span(),
                         Code.CONFLICTING_KEYS,
                         "`x-lease` cannot be used with mode `" + mode.value() + "`",
                         "only tasks of a replicated service are rescheduled on other nodes"));
@@ -123,10 +124,10 @@ final class DeployCheck {
                         "use `stop-first`"));
     }
 
-    private void mode() {
+    private void checkMode() {
         String mode = deploy.mode().map(Located::value).orElse("replicated");
         if (!MODES.contains(mode)) {
-            oneOf("mode", deploy.mode(), MODES);
+            requireOneOf("mode", deploy.mode(), MODES);
         } else if (mode.startsWith("global") && deploy.replicas().isPresent()) {
             report(
                     deploy.replicas().get().span(),
@@ -137,7 +138,7 @@ final class DeployCheck {
     }
 
     /** A rollback is never rolled back. Docker accepts the value and pauses instead. */
-    private void rollbackOfRollback(Deploy.Rollout rollout) {
+    private void checkRollbackAction(Deploy.Rollout rollout) {
         rollout.failureAction()
                 .filter(action -> action.value().equalsIgnoreCase("rollback"))
                 .ifPresent(action -> report(
@@ -147,9 +148,9 @@ final class DeployCheck {
                         "the rollback pauses instead; use `pause` or `continue`"));
     }
 
-    private void numbers(Deploy.Rollout rollout) {
-        notNegative("delay", rollout.delay());
-        notNegative("monitor", rollout.monitor());
+    private void checkRollout(Deploy.Rollout rollout) {
+        requireNonNegative("delay", rollout.delay());
+        requireNonNegative("monitor", rollout.monitor());
         rollout.maxFailureRatio()
                 .filter(ratio -> reading != Reading.PEER && (ratio.value() < 0 || ratio.value() > 1))
                 .ifPresent(ratio -> report(
@@ -159,7 +160,7 @@ final class DeployCheck {
                         "0.1 means 10%"));
     }
 
-    private void resources(Deploy.Resources resources) {
+    private void checkResources(Deploy.Resources resources) {
         resources.cpus().ifPresent(cpus -> {
             Optional<BigDecimal> number = Cpus.parse(cpus.value());
             if (number.isEmpty() || number.get().stripTrailingZeros().scale() > CPU_DIGITS) {
@@ -176,7 +177,7 @@ final class DeployCheck {
         });
         resources
                 .memory()
-                .filter(memory -> reading != Reading.PEER && memory.value() < LEAST_MEMORY)
+                .filter(memory -> reading != Reading.PEER && memory.value() < MIN_MEMORY)
                 .ifPresent(memory -> report(
                         memory.span(),
                         Code.INVALID_RESOURCES,
@@ -184,19 +185,19 @@ final class DeployCheck {
                         "increase the value"));
     }
 
-    private void constraint(Located<String> constraint) {
-        if (Constraint.parse(constraint.value()) instanceof Constraint.Parsed.Invalid(var why)) {
+    private void checkConstraint(Located<String> constraint) {
+        if (Constraint.parse(constraint.value()) instanceof Constraint.Parsed.Invalid(var reason)) {
             report(
                     constraint.span(),
                     Code.INVALID_CONSTRAINT,
-                    "invalid placement constraint: " + why,
+                    "invalid placement constraint: " + reason,
                     "for example, `node.labels.zone==a` or `node.role!=manager`");
         }
     }
 
-    private void healthcheck(Healthcheck check) {
+    private void checkHealthcheck(Healthcheck check) {
         List.of(check.interval(), check.timeout(), check.startPeriod(), check.startInterval())
-                .forEach(given -> given.filter(duration ->
+                .forEach(setting -> setting.filter(duration ->
                                 !duration.value().isZero() && duration.value().compareTo(Duration.ofMillis(1)) < 0)
                         .ifPresent(duration -> report(
                                 duration.span(),
@@ -205,14 +206,14 @@ final class DeployCheck {
                                 "increase the value")));
     }
 
-    private void ports() {
+    private void checkPorts() {
         Map<String, Span> published = new HashMap<>();
         boolean dnsrr = deploy.endpointMode()
                 .filter(mode -> mode.value().equalsIgnoreCase("dnsrr"))
                 .isPresent();
         for (Port port : service.ports()) {
-            oneOf("protocol", port.protocol(), PROTOCOLS);
-            oneOf("mode", port.mode(), PUBLISH_MODES);
+            requireOneOf("protocol", port.protocol(), PROTOCOLS);
+            requireOneOf("mode", port.mode(), PUBLISH_MODES);
             String mode = port.mode().map(Located::value).orElse("ingress");
             if (dnsrr && mode.equals("ingress")) {
                 report(
@@ -221,9 +222,9 @@ final class DeployCheck {
                         "`endpoint_mode: dnsrr` cannot publish a port in ingress mode",
                         "add `mode: host`, or use vip");
             }
-            port.park().ifPresent(time -> park(port, time));
-            oneOf(PortForms.PROXY_PROTOCOL, port.proxyProtocol(), PROXY_PROTOCOLS);
-            port.proxyProtocol().ifPresent(given -> onlyForConnections(port, PortForms.PUBLISH, given.span()));
+            port.park().ifPresent(time -> checkPark(port, time));
+            requireOneOf(PortForms.PROXY_PROTOCOL, port.proxyProtocol(), PROXY_PROTOCOLS);
+            port.proxyProtocol().ifPresent(setting -> requireIngressTcp(port, PortForms.PUBLISH, setting.span()));
             long number = port.published().orElse(0L);
             String key = number + "/" + port.protocol().map(Located::value).orElse("tcp");
             Optional<Span> earlier =
@@ -234,7 +235,7 @@ final class DeployCheck {
         }
     }
 
-    private void park(Port port, Located<Duration> time) {
+    private void checkPark(Port port, Located<Duration> time) {
         if (time.value().isNegative() || time.value().compareTo(PortSpec.LONGEST_PARK) > 0) {
             report(
                     time.span(),
@@ -242,35 +243,35 @@ final class DeployCheck {
                     "`x-park` must be between 0s and " + GoDurations.print(PortSpec.LONGEST_PARK),
                     "for example, `30s`");
         }
-        onlyForConnections(port, "x-park", time.span());
+        requireIngressTcp(port, "x-park", time.span());
     }
 
     /** Host-mode ports are handled by the engine, and only TCP has connections. */
-    private void onlyForConnections(Port port, String key, Span place) {
+    private void requireIngressTcp(Port port, String key, Span span) {
         var mode = port.mode().map(Located::value).orElse("ingress");
         var protocol = port.protocol().map(Located::value).orElse("tcp");
         if (!mode.equalsIgnoreCase("ingress") || !protocol.equalsIgnoreCase("tcp")) {
             report(
-                    place,
+                    span,
                     Code.CONFLICTING_KEYS,
                     "`" + key + "` requires a TCP port in mode `ingress`",
                     "this port is " + protocol + " in mode " + mode);
         }
     }
 
-    private void oneOf(String key, Optional<Located<String>> value, List<String> allowed) {
-        value.filter(given -> !allowed.contains(given.value().toLowerCase(Locale.ROOT)))
-                .ifPresent(given -> report(
-                        given.span(),
+    private void requireOneOf(String key, Optional<Located<String>> value, List<String> allowed) {
+        value.filter(setting -> !allowed.contains(setting.value().toLowerCase(Locale.ROOT)))
+                .ifPresent(setting -> report(
+                        setting.span(),
                         Code.INVALID_MODE,
-                        "`" + given.value() + "` is not a valid value for `" + key + "`",
-                        Suggestion.didYouMean(given.value(), allowed).orElse("use " + String.join(", ", allowed))));
+                        "`" + setting.value() + "` is not a valid value for `" + key + "`",
+                        Suggestion.didYouMean(setting.value(), allowed).orElse("use " + String.join(", ", allowed))));
     }
 
-    private void notNegative(String key, Optional<Located<Duration>> duration) {
-        duration.filter(given -> given.value().isNegative())
-                .ifPresent(given -> report(
-                        given.span(), Code.INVALID_DURATION, "`" + key + "` must not be negative", "use 0s or more"));
+    private void requireNonNegative(String key, Optional<Located<Duration>> duration) {
+        duration.filter(setting -> setting.value().isNegative())
+                .ifPresent(setting -> report(
+                        setting.span(), Code.INVALID_DURATION, "`" + key + "` must not be negative", "use 0s or more"));
     }
 
     private void report(Span span, Code code, String message, String label) {

@@ -9,10 +9,10 @@ import java.util.Optional;
 /** Normalizes {@code deploy} to long syntax. */
 final class DeployForms {
     private static final Form ROLLOUT = Forms.mapping(Map.of(
-            "delay", Forms::durationOrNothing,
+            "delay", Forms::nonZeroDuration,
             "failure_action", Forms::text,
             "max_failure_ratio", Forms::ratio,
-            "monitor", Forms::durationOrNothing,
+            "monitor", Forms::nonZeroDuration,
             "order", Forms::text,
             "parallelism", Forms::count));
 
@@ -24,7 +24,7 @@ final class DeployForms {
 
     private static final Form PLACEMENT = Forms.group(Map.of(
             "constraints", Forms::texts,
-            "max_replicas_per_node", Forms::numberOrNothing,
+            "max_replicas_per_node", Forms::nonZeroNumber,
             "preferences", Forms.list(Forms.mapping(Map.of("spread", Forms::text)))));
 
     private static final Form DISCRETE = Forms.mapping(Map.of("kind", Forms::text, "value", Forms::number));
@@ -33,7 +33,7 @@ final class DeployForms {
 
     private static final Form RESOURCES = Forms.group(Map.of(
             "limits",
-            Forms.mapping(Map.of("cpus", Forms::text, "memory", Forms::size, "pids", Forms::numberOrNothing)),
+            Forms.mapping(Map.of("cpus", Forms::text, "memory", Forms::size, "pids", Forms::nonZeroNumber)),
             "reservations",
             Forms.mapping(Map.of(
                     "cpus",
@@ -62,11 +62,11 @@ final class DeployForms {
     private static Optional<Yaml> discrete(Yaml value, Context context) {
         return DISCRETE.apply(value, context)
                 .flatMap(ValueReader::asMapping)
-                .map(given -> orElse(given, "kind", Yaml.Scalar.text("", value.span())))
-                .map(given -> orElse(given, "value", Yaml.Scalar.number(0, value.span())));
+                .map(spec -> withDefault(spec, "kind", Yaml.Scalar.text("", value.span())))
+                .map(spec -> withDefault(spec, "value", Yaml.Scalar.number(0, value.span())));
     }
 
-    private static Yaml.Mapping orElse(Yaml.Mapping mapping, String key, Yaml value) {
+    private static Yaml.Mapping withDefault(Yaml.Mapping mapping, String key, Yaml value) {
         return mapping.get(key).isPresent() ? mapping : mapping.with(key, value);
     }
 }

@@ -34,7 +34,7 @@ final class DeviceRequestForm {
         if (value instanceof Yaml.Sequence) {
             return Forms.list(DeviceRequestForm::request).apply(value, context);
         }
-        if (!Forms.given(value).equals(ALL)) {
+        if (!Forms.textOrEmpty(value).equals(ALL)) {
             return context.refuse(
                     value.span(),
                     Code.INVALID_VALUE,
@@ -46,8 +46,8 @@ final class DeviceRequestForm {
 
     /** One item of {@code deploy.resources.reservations.devices}. */
     static Optional<Yaml> reservation(Yaml value, Context context) {
-        if (value instanceof Yaml.Mapping given
-                && ValueReader.of(given).items(CAPABILITIES).isEmpty()) {
+        if (value instanceof Yaml.Mapping mapping
+                && ValueReader.of(mapping).items(CAPABILITIES).isEmpty()) {
             return context.refuse(
                     value.span(),
                     Code.INVALID_RESOURCES,
@@ -58,9 +58,10 @@ final class DeviceRequestForm {
     }
 
     private static Optional<Yaml> request(Yaml value, Context context) {
-        Optional<Yaml.Mapping> request = ValueReader.asMapping(value).map(given -> Forms.apply(given, KEYS, context));
+        Optional<Yaml.Mapping> request =
+                ValueReader.asMapping(value).map(mapping -> Forms.apply(mapping, KEYS, context));
         if (request.map(ValueReader::of)
-                .filter(found -> found.has("count") && found.has("device_ids"))
+                .filter(reader -> reader.has("count") && reader.has("device_ids"))
                 .isPresent()) {
             return context.refuse(
                     value.span(),
@@ -72,7 +73,7 @@ final class DeviceRequestForm {
     }
 
     private static Optional<Yaml> count(Yaml value, Context context) {
-        String text = Forms.given(value);
+        String text = Forms.textOrEmpty(value);
         if (text.equalsIgnoreCase(ALL) || text.equals("-1")) {
             return Optional.of(Yaml.Scalar.text(ALL, value.span()));
         }
@@ -98,11 +99,11 @@ final class DeviceRequestForm {
                 .mappings("devices")
                 .forEach(request -> requests.add(bind(request, List.of())));
         service.mappings("gpus").forEach(request -> requests.add(bind(request, List.of("gpu"))));
-        List<String> named = service.texts("devices").stream()
+        List<String> cdiNames = service.texts("devices").stream()
                 .filter(DeviceRequestForm::isCdi)
                 .toList();
-        if (!named.isEmpty()) {
-            requests.add(new DeviceRequest("cdi", 0, named, List.of(), new TreeMap<>()));
+        if (!cdiNames.isEmpty()) {
+            requests.add(new DeviceRequest("cdi", 0, cdiNames, List.of(), new TreeMap<>()));
         }
         return requests.stream().distinct().toList();
     }

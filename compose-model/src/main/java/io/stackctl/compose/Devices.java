@@ -8,8 +8,8 @@ import java.util.Optional;
 
 /** Parses host devices: {@code /dev/source[:/dev/target[:rwm]]}, or a mapping of the same three parts. */
 final class Devices {
-    private static final String ALL = "rwm";
-    private static final int PARTS = 3;
+    private static final String ALL_PERMISSIONS = "rwm";
+    private static final int MAX_PARTS = 3;
 
     private Devices() {}
 
@@ -29,7 +29,7 @@ final class Devices {
         ValueReader device = ValueReader.of(mapping);
         String source = device.text("source").orElse("");
         return source + ":" + device.text("target").orElse(source) + ":"
-                + device.text("permissions").orElse(ALL);
+                + device.text("permissions").orElse(ALL_PERMISSIONS);
     }
 
     /** Returns the device, or empty if the text is not a valid mapping of device paths. */
@@ -37,8 +37,8 @@ final class Devices {
         String[] parts = text.split(":", -1);
         boolean permissionsOnly = parts.length == 2 && isPermissions(parts[1]);
         String target = parts.length > 1 && !permissionsOnly ? parts[1] : parts[0];
-        String permissions = permissionsOnly ? parts[1] : parts.length == PARTS ? parts[2] : ALL;
-        boolean valid = parts.length <= PARTS
+        String permissions = permissionsOnly ? parts[1] : parts.length == MAX_PARTS ? parts[2] : ALL_PERMISSIONS;
+        boolean valid = parts.length <= MAX_PARTS
                 && parts[0].startsWith("/")
                 && target.startsWith("/")
                 && isPermissions(permissions);

@@ -18,19 +18,19 @@ import java.util.function.Function;
 final class DotEnv {
     private static final String ESCAPES = "abfnrtv\\\"";
     private static final String ESCAPED = "\u0007\b\f\n\r\t\u000B\\\"";
-    private static final int MOST_NOTES = 100;
+    private static final int MAX_NOTES = 100;
 
     private final String text;
     private final Function<String, Optional<String>> outer;
-    private final Map<String, String> known = new HashMap<>();
+    private final Map<String, String> defined = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
     private final List<Note> notes = new ArrayList<>();
 
     /** The file's text without values, which is safe to show in diagnostics. */
-    private final StringBuilder shown = new StringBuilder();
+    private final StringBuilder redacted = new StringBuilder();
 
-    private int at;
-    private int number = 1;
+    private int position;
+    private int lineNumber = 1;
 
     private DotEnv(String text, Function<String, Optional<String>> outer) {
         this.text = text;
@@ -38,7 +38,7 @@ final class DotEnv {
     }
 
     /** A variable. The value may be secret, so {@code toString} returns only the name. */
-    record Line(String name, String value, int number) {
+    record Line(String name, String value, int lineNumber) {
         @Override
         public String toString() {
             return name;
@@ -65,25 +65,25 @@ final class DotEnv {
             case EnvText.Decoded(var text) -> {
                 DotEnv file = new DotEnv(text, outer);
                 file.parse();
-                yield new Parsed(Source.of(ordinal, name, file.shown.toString()), file.lines, file.notes);
+                yield new Parsed(Source.of(ordinal, name, file.redacted.toString()), file.lines, file.notes);
             }
         };
     }
 
     private void parse() {
-        while (toStatement()) {
+        while (skipToStatement()) {
             statement();
         }
     }
 
     /** Skips blank lines and comments, and returns whether a statement follows. */
-    private boolean toStatement() {
-        while (at < text.length()) {
-            char c = text.charAt(at);
+    private boolean skipToStatement() {
+        while (position < text.length()) {
+            char c = text.charAt(position);
             if (c == '#') {
-                toLineEnd();
+                skipToLineEnd();
             } else if (isBlank(c) || c == '\n') {
-                step();
+                advance();
             } else {
                 return true;
             }
@@ -92,83 +92,83 @@ final class DotEnv {
     }
 
     private void statement() {
-        int started = number;
-        if (text.startsWith("export", at) && at + 6 < text.length() && isBlank(text.charAt(at + 6))) {
-            at += 6;
+        int startLine = lineNumber;
+        if (text.startsWith("export", position) && position + 6 < text.length() && isBlank(text.charAt(position + 6))) {
+            position += 6;
             skipBlanks();
         }
-        int start = at;
-        while (at < text.length() && (isNamePart(text.charAt(at)) || isBlank(text.charAt(at)))) {
-            at++;
+        int start = position;
+        while (position < text.length() && (isNamePart(text.charAt(position)) || isBlank(text.charAt(position)))) {
+            position++;
         }
-        String name = text.substring(start, at).strip();
-        boolean alone = at == text.length() || text.charAt(at) == '\n';
-        boolean named = !name.isEmpty() && name.chars().noneMatch(c -> isBlank((char) c));
-        if (!named || !(alone || text.charAt(at) == '=' || text.charAt(at) == ':')) {
-            error(started, "this line does not start with a variable name", "write NAME=value, or quote the value");
-            toLineEnd();
+        String name = text.substring(start, position).strip();
+        boolean bareName = position == text.length() || text.charAt(position) == '\n';
+        boolean validName = !name.isEmpty() && name.chars().noneMatch(c -> isBlank((char) c));
+        if (!validName || !(bareName || text.charAt(position) == '=' || text.charAt(position) == ':')) {
+            error(startLine, "this line does not start with a variable name", "write NAME=value, or quote the value");
+            skipToLineEnd();
             return;
         }
-        shown.append(name);
-        if (alone) {
-            outer.apply(name).ifPresent(value -> add(name, value, started));
+        redacted.append(name);
+        if (bareName) {
+            outer.apply(name).ifPresent(value -> add(name, value, startLine));
             return;
         }
-        shown.append(text.charAt(at++));
+        redacted.append(text.charAt(position++));
         skipBlanks();
-        value(started).ifPresent(value -> add(name, value, started));
+        value(startLine).ifPresent(value -> add(name, value, startLine));
     }
 
-    private void add(String name, String value, int started) {
-        known.put(name, value);
-        lines.add(new Line(name, value, started));
+    private void add(String name, String value, int startLine) {
+        defined.put(name, value);
+        lines.add(new Line(name, value, startLine));
     }
 
-    private Optional<String> value(int started) {
-        char quote = at < text.length() ? text.charAt(at) : '\n';
+    private Optional<String> value(int startLine) {
+        char quote = position < text.length() ? text.charAt(position) : '\n';
         if (quote != '\'' && quote != '"') {
-            int start = at;
-            toLineEnd();
-            String line = text.substring(start, at);
+            int start = position;
+            skipToLineEnd();
+            String line = text.substring(start, position);
             int comment = line.indexOf(" #");
             int end = comment < 0 ? line.length() : comment;
             while (end > 0 && isBlank(line.charAt(end - 1))) {
                 end--;
             }
-            return replace(line.substring(0, end), started);
+            return interpolate(line.substring(0, end), startLine);
         }
         Optional<String> inner = quoted(quote);
         if (inner.isEmpty()) {
-            error(started, "unterminated quoted value", "add the closing quote, or use the other kind of quotes");
+            error(startLine, "unterminated quoted value", "add the closing quote, or use the other kind of quotes");
             return Optional.empty();
         }
         skipBlanks();
-        if (at < text.length() && text.charAt(at) != '\n' && text.charAt(at) != '#') {
-            error(started, "unexpected text after the closing quote", "put the whole value inside the quotes");
-            toLineEnd();
+        if (position < text.length() && text.charAt(position) != '\n' && text.charAt(position) != '#') {
+            error(startLine, "unexpected text after the closing quote", "put the whole value inside the quotes");
+            skipToLineEnd();
             return Optional.empty();
         }
-        return quote == '\'' ? inner : replace(inner.get(), started);
+        return quote == '\'' ? inner : interpolate(inner.get(), startLine);
     }
 
     /** Reads up to the next unescaped quote. */
     private Optional<String> quoted(char quote) {
         StringBuilder out = new StringBuilder();
-        at++;
-        while (at < text.length()) {
-            char c = text.charAt(at);
+        position++;
+        while (position < text.length()) {
+            char c = text.charAt(position);
             if (c == quote) {
-                at++;
+                position++;
                 return Optional.of(out.toString());
             }
-            step();
-            if (c != '\\' || at == text.length()) {
+            advance();
+            if (c != '\\' || position == text.length()) {
                 out.append(c);
             } else if (quote == '"') {
                 escape(out);
             } else {
-                out.append(text.charAt(at) == quote ? "" : "\\").append(text.charAt(at));
-                step();
+                out.append(text.charAt(position) == quote ? "" : "\\").append(text.charAt(position));
+                advance();
             }
         }
         return Optional.empty();
@@ -176,50 +176,53 @@ final class DotEnv {
 
     /** Decodes an escape in double quotes. An unknown escape keeps its backslash. */
     private void escape(StringBuilder out) {
-        char c = text.charAt(at);
-        int known = ESCAPES.indexOf(c);
+        char c = text.charAt(position);
+        int escapeIndex = ESCAPES.indexOf(c);
         Optional<Character> octal = c == '0' ? octal() : Optional.empty();
         if (octal.isPresent()) {
             out.append(octal.get().charValue());
-            at += 4;
+            position += 4;
             return;
         }
-        if (known >= 0) {
-            out.append(ESCAPED.charAt(known));
+        if (escapeIndex >= 0) {
+            out.append(ESCAPED.charAt(escapeIndex));
         } else {
             out.append(c == '$' ? '$' : '\\').append(c);
         }
-        step();
+        advance();
     }
 
     /** Decodes the three octal digits after the zero. */
     private Optional<Character> octal() {
-        String digits = text.substring(at + 1, Math.min(at + 4, text.length()));
+        String digits = text.substring(position + 1, Math.min(position + 4, text.length()));
         return digits.matches("[0-3][0-7]{2}") ? Optional.of((char) Integer.parseInt(digits, 8)) : Optional.empty();
     }
 
-    private Optional<String> replace(String value, int started) {
+    private Optional<String> interpolate(String value, int startLine) {
         Function<String, Optional<String>> variables =
-                name -> outer.apply(name).or(() -> Optional.ofNullable(known.get(name)));
-        return switch (DotEnvVariables.replace(value, variables)) {
+                name -> outer.apply(name).or(() -> Optional.ofNullable(defined.get(name)));
+        return switch (DotEnvVariables.interpolate(value, variables)) {
             case Template.Replaced(var replaced, var unset, var _) -> {
                 unset.forEach(use -> note(
                         Code.UNSET_VARIABLE,
-                        started,
+                        startLine,
                         "variable `" + use.name() + "` is not set; defaulting to an empty string",
                         "for a literal dollar sign, write `$$` or put the value in single quotes"));
                 yield Optional.of(replaced);
             }
             case Template.Malformed _ -> {
                 error(
-                        started,
+                        startLine,
                         "invalid variable reference after `$`",
                         "for a literal dollar sign, write `$$` or put the value in single quotes");
                 yield Optional.empty();
             }
             case Template.Missing missing -> {
                 String reason = missing.message().isEmpty() ? "" : ": " + missing.message();
-                error(started, "required variable `" + missing.name() + "` has no value" + reason, "set the variable");
+                error(
+                        startLine,
+                        "required variable `" + missing.name() + "` has no value" + reason,
+                        "set the variable");
                 yield Optional.empty();
             }
         };
@@ -230,26 +233,26 @@ final class DotEnv {
     }
 
     private void note(Code code, int line, String message, String label) {
-        if (notes.size() < MOST_NOTES) {
+        if (notes.size() < MAX_NOTES) {
             notes.add(new Note(code, line, message, label));
         }
     }
 
-    private void step() {
-        if (text.charAt(at++) == '\n') {
-            number++;
-            shown.append('\n');
+    private void advance() {
+        if (text.charAt(position++) == '\n') {
+            lineNumber++;
+            redacted.append('\n');
         }
     }
 
-    private void toLineEnd() {
-        int end = text.indexOf('\n', at);
-        at = end < 0 ? text.length() : end;
+    private void skipToLineEnd() {
+        int end = text.indexOf('\n', position);
+        position = end < 0 ? text.length() : end;
     }
 
     private void skipBlanks() {
-        while (at < text.length() && isBlank(text.charAt(at))) {
-            at++;
+        while (position < text.length() && isBlank(text.charAt(position))) {
+            position++;
         }
     }
 

@@ -17,7 +17,7 @@ import java.util.function.Function;
  * its name, and an operand may contain variables.
  */
 final class DotEnvVariables {
-    private static final String SIGNS = "-?+";
+    private static final String OPERATORS = "-?+";
 
     private final Function<String, Optional<String>> variables;
     private final List<Use> unset = new ArrayList<>();
@@ -27,13 +27,13 @@ final class DotEnvVariables {
     }
 
     /** Returns the interpolated text and the unset variables that have no default. */
-    static Result replace(String text, Function<String, Optional<String>> variables) {
+    static Result interpolate(String text, Function<String, Optional<String>> variables) {
         return Template.hasVariables(text)
-                ? new DotEnvVariables(variables).replace(text, Braces.of(text), 0)
+                ? new DotEnvVariables(variables).interpolate(text, Braces.of(text), 0)
                 : new Replaced(text, List.of(), List.of());
     }
 
-    private Result replace(String text, Braces braces, int depth) {
+    private Result interpolate(String text, Braces braces, int depth) {
         StringBuilder out = new StringBuilder();
         int from = 0;
         for (int dollar = text.indexOf('$'); dollar >= 0; dollar = text.indexOf('$', from)) {
@@ -52,7 +52,7 @@ final class DotEnvVariables {
                 continue;
             }
             int end = braced ? braces.closing(dollar + 1) : nameEnd;
-            if (nameEnd == start || end < nameEnd || depth > Limits.VARIABLE_DEPTH) {
+            if (nameEnd == start || end < nameEnd || depth > Limits.MAX_VARIABLE_DEPTH) {
                 return new Malformed(dollar);
             }
             from = braced ? end + 1 : end;
@@ -68,28 +68,28 @@ final class DotEnvVariables {
         return new Replaced(out.toString(), List.copyOf(unset), List.of());
     }
 
-    private Result plain(String name, int at, int end) {
+    private Result plain(String name, int start, int end) {
         Optional<String> value = variables.apply(name);
         if (value.isEmpty()) {
-            unset.add(new Use(name, false, false, SuspiciousForm.NONE, at, end - at));
+            unset.add(new Use(name, false, false, SuspiciousForm.NONE, start, end - start));
         }
         return new Replaced(value.orElse(""), List.of(), List.of());
     }
 
     private Result withOperator(String text, String name, int nameEnd, int end, Braces braces, int depth) {
-        boolean orEmpty = text.charAt(nameEnd) == ':';
-        int signAt = orEmpty ? nameEnd + 1 : nameEnd;
-        char sign = text.charAt(signAt);
-        if (SIGNS.indexOf(sign) < 0) {
+        boolean emptyIsUnset = text.charAt(nameEnd) == ':';
+        int operatorIndex = emptyIsUnset ? nameEnd + 1 : nameEnd;
+        char operator = text.charAt(operatorIndex);
+        if (OPERATORS.indexOf(operator) < 0) {
             return new Malformed(nameEnd);
         }
-        Optional<String> value = variables.apply(name).filter(found -> !orEmpty || !found.isEmpty());
-        if (value.isPresent() != (sign == '+')) {
+        Optional<String> value = variables.apply(name).filter(found -> !emptyIsUnset || !found.isEmpty());
+        if (value.isPresent() != (operator == '+')) {
             return new Replaced(value.orElse(""), List.of(), List.of());
         }
-        String operand = text.substring(signAt + 1, end);
-        Result result = replace(operand, braces.within(signAt + 1, operand), depth + 1);
-        return sign == '?' && result instanceof Replaced(var message, var _, var _)
+        String operand = text.substring(operatorIndex + 1, end);
+        Result result = interpolate(operand, braces.within(operatorIndex + 1, operand), depth + 1);
+        return operator == '?' && result instanceof Replaced(var message, var _, var _)
                 ? new Missing(name, message, nameEnd, end - nameEnd)
                 : result;
     }

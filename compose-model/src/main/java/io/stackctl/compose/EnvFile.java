@@ -10,7 +10,7 @@ import java.util.Optional;
  */
 public final class EnvFile {
     /** The maximum line length, the same as Docker's. */
-    private static final int LONGEST_LINE = 64 << 10;
+    private static final int MAX_LINE_LENGTH = 64 << 10;
 
     private EnvFile() {}
 
@@ -52,28 +52,29 @@ public final class EnvFile {
         String[] lines = text.split("\n", -1);
         for (int i = 0; i < lines.length; i++) {
             String line = lines[i];
-            if (line.length() >= LONGEST_LINE) {
+            if (line.length() >= MAX_LINE_LENGTH) {
                 return new Invalid(i + 1, "the line is longer than 64 KiB");
             }
             String content = line.stripLeading();
             if (content.isEmpty() || content.startsWith("#")) {
                 continue;
             }
-            int sign = content.indexOf('=');
-            String name = sign < 0 ? content : content.substring(0, sign);
+            int separator = content.indexOf('=');
+            String name = separator < 0 ? content : content.substring(0, separator);
             if (name.isEmpty()) {
                 return new Invalid(i + 1, "no variable name before `=`");
             }
             if (name.chars().anyMatch(Character::isWhitespace)) {
                 // Any other text could be part of a secret value, such as the second line of a private key.
-                boolean printable = sign >= 0 && name.matches("(export\\s+)?[\\w.-]+\\s*");
+                boolean printable = separator >= 0 && name.matches("(export\\s+)?[\\w.-]+\\s*");
                 return new Invalid(
                         i + 1,
                         printable
                                 ? "the variable name `" + name + "` contains whitespace"
                                 : "the line is not in `NAME=value` format");
             }
-            parsed.add(new Line(name, sign < 0 ? Optional.empty() : Optional.of(content.substring(sign + 1)), i + 1));
+            parsed.add(new Line(
+                    name, separator < 0 ? Optional.empty() : Optional.of(content.substring(separator + 1)), i + 1));
         }
         return new Parsed(List.copyOf(parsed));
     }

@@ -13,15 +13,15 @@ import java.util.function.Function;
  * of difference is missed. Messages never contain values.
  */
 final class EnvFileComparison {
-    private static final int WARNINGS_PER_FILE = 50;
+    private static final int MAX_WARNINGS_PER_FILE = 50;
 
     private final String path;
-    private final Span place;
+    private final Span span;
     private final Context context;
 
-    EnvFileComparison(String path, Span place, Context context) {
+    EnvFileComparison(String path, Span span, Context context) {
         this.path = path;
-        this.place = place;
+        this.span = span;
         this.context = context;
     }
 
@@ -33,10 +33,10 @@ final class EnvFileComparison {
     /** {@code lines}: the file as docker stack reads it. */
     void warn(List<EnvFile.Line> lines, byte[] content, Function<String, Optional<String>> variables) {
         Map<Integer, String> compose = new HashMap<>();
-        DotEnv.parse(0, path, content, variables).lines().forEach(line -> compose.put(line.number(), line.value()));
+        DotEnv.parse(0, path, content, variables).lines().forEach(line -> compose.put(line.lineNumber(), line.value()));
         lines.stream()
                 .filter(line -> differs(line, Optional.ofNullable(compose.get(line.number()))))
-                .limit(WARNINGS_PER_FILE)
+                .limit(MAX_WARNINGS_PER_FILE)
                 .forEach(this::warn);
     }
 
@@ -51,21 +51,21 @@ final class EnvFileComparison {
     }
 
     private void warn(EnvFile.Line line) {
-        String at = path + ":" + line.number() + ": ";
+        String location = path + ":" + line.number() + ": ";
         String value = line.value().orElse("");
         if (isQuoted(value)) {
             context.warn(
-                    place,
+                    span,
                     Code.KEPT_QUOTES,
-                    at + "the quotes become part of the value of `" + line.name() + "`",
+                    location + "the quotes become part of the value of `" + line.name() + "`",
                     "write `- path: ...` to have the quotes removed");
             return;
         }
         String name = line.name().split(":", 2)[0];
         context.warn(
-                place,
+                span,
                 Code.ENV_FILE_DIFFERENCE,
-                at + "docker compose reads a different value for `" + name + "`: " + reason(line.name(), value),
+                location + "docker compose reads a different value for `" + name + "`: " + reason(line.name(), value),
                 "write `- path: ...` to read it as docker compose does, or also add `format: raw` to keep the "
                         + "literal value");
     }

@@ -32,9 +32,9 @@ public record Environment(SortedMap<String, Variable> variables) {
 
     /** Creates an environment from the variables of the CLI process. */
     public static Environment of(Map<String, String> variables) {
-        SortedMap<String, Variable> named = new TreeMap<>();
-        variables.forEach((name, value) -> named.put(name, new Variable(value, PROCESS)));
-        return new Environment(named);
+        SortedMap<String, Variable> byName = new TreeMap<>();
+        variables.forEach((name, value) -> byName.put(name, new Variable(value, PROCESS)));
+        return new Environment(byName);
     }
 
     public Optional<String> get(String name) {
@@ -42,7 +42,7 @@ public record Environment(SortedMap<String, Variable> variables) {
     }
 
     /** Returns the value only if it comes from the process environment rather than an env file. */
-    Optional<String> ofProcess(String name) {
+    Optional<String> getFromProcess(String name) {
         return variable(name)
                 .filter(variable -> variable.origin().equals(PROCESS))
                 .map(Variable::value);

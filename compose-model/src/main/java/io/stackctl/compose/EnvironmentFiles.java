@@ -46,17 +46,17 @@ public final class EnvironmentFiles {
     public static Read read(List<String> composeFiles, List<String> envFiles, Environment process, Files files) {
         EnvironmentFiles reader = new EnvironmentFiles(process, files);
         if (envFiles.isEmpty()) {
-            reader.standard(composeFiles);
+            reader.readDefault(composeFiles);
         } else {
             for (int i = 0; i < envFiles.size(); i++) {
-                reader.named(envFiles.get(i), FIRST_ORDINAL + i);
+                reader.readNamed(envFiles.get(i), FIRST_ORDINAL + i);
             }
         }
         reader.variables.putAll(process.variables());
         return new Read(new Environment(reader.variables), reader.diagnostics.toDiagnostics());
     }
 
-    private void standard(List<String> composeFiles) {
+    private void readDefault(List<String> composeFiles) {
         String directory = composeFiles.stream()
                 .findFirst()
                 .map(name -> name.split(",", -1)[0])
@@ -75,7 +75,7 @@ public final class EnvironmentFiles {
         }
     }
 
-    private void named(String name, int ordinal) {
+    private void readNamed(String name, int ordinal) {
         switch (files.read(PathNames.resolve(files.workingDirectory(), name))) {
             case Files.Content.Found found -> {
                 Source _ = add(name, ordinal, found);
@@ -93,8 +93,8 @@ public final class EnvironmentFiles {
                         diagnostics.add(Diagnostic.at(line(parsed.source(), note.line()), note.code(), note.message())
                                 .withLabel(note.label())));
         parsed.lines()
-                .forEach(line ->
-                        variables.put(line.name(), new Environment.Variable(line.value(), name + ":" + line.number())));
+                .forEach(line -> variables.put(
+                        line.name(), new Environment.Variable(line.value(), name + ":" + line.lineNumber())));
         return parsed.source();
     }
 

@@ -30,11 +30,12 @@ final class EnvironmentForm {
                                 variables, entry.key().name(), Forms.print(entry.value()), entry.key(), entry.value()));
             case Yaml.Sequence sequence ->
                 sequence.items().forEach(item -> {
-                    String text = Forms.given(item);
-                    int sign = text.indexOf('=');
-                    String name = sign < 0 ? text : text.substring(0, sign);
-                    Optional<String> given = sign < 0 ? Optional.empty() : Optional.of(text.substring(sign + 1));
-                    put(variables, name, given, new Yaml.Key(name, item.span()), item);
+                    String text = Forms.textOrEmpty(item);
+                    int separator = text.indexOf('=');
+                    String name = separator < 0 ? text : text.substring(0, separator);
+                    Optional<String> assigned =
+                            separator < 0 ? Optional.empty() : Optional.of(text.substring(separator + 1));
+                    put(variables, name, assigned, new Yaml.Key(name, item.span()), item);
                 });
             case Yaml.Scalar _ -> {} // already rejected by the schema
         }
@@ -66,8 +67,8 @@ final class EnvironmentForm {
                     .forEach(entry -> variables.put(entry.key().name(), entry));
         }
         reader.mappingAt("environment")
-                .ifPresent(own ->
-                        own.entries().forEach(entry -> variables.put(entry.key().name(), entry)));
+                .ifPresent(declared -> declared.entries()
+                        .forEach(entry -> variables.put(entry.key().name(), entry)));
         if (variables.isEmpty()) {
             return service;
         }
@@ -98,7 +99,7 @@ final class EnvironmentForm {
         }
         Optional<String> found = written.isEmpty()
                 ? context.environment().get(name)
-                : context.environment().ofProcess(name);
+                : context.environment().getFromProcess(name);
         if (written.isPresent() && !found.orElse("").isEmpty() && context.reading() != Reading.PEER) {
             context.warn(
                     value.span(),
@@ -125,18 +126,19 @@ final class EnvironmentForm {
 
     /** {@code kind} names the file in messages. */
     static List<Yaml.Entry> readFile(
-            Yaml place, String kind, Function<String, Optional<String>> variables, Context context) {
-        Optional<ValueReader> longForm = ValueReader.asMapping(place).map(ValueReader::of);
-        String written = longForm.flatMap(file -> file.text("path")).orElseGet(() -> Forms.given(place));
-        boolean required = longForm.flatMap(file -> file.choice("required")).orElse(true);
-        boolean quoted = longForm.filter(file -> !file.has("format")).isPresent();
+            Yaml origin, String kind, Function<String, Optional<String>> variables, Context context) {
+        Optional<ValueReader> longForm = ValueReader.asMapping(origin).map(ValueReader::of);
+        String written = longForm.flatMap(file -> file.text("path")).orElseGet(() -> Forms.textOrEmpty(origin));
+        boolean required =
+                longForm.flatMap(file -> file.optionalFlag("required")).orElse(true);
+        boolean dotEnvSyntax = longForm.filter(file -> !file.has("format")).isPresent();
         String path = context.absolute(written);
         return switch (context.files().read(path)) {
             case Files.Content.Failed _ when !required -> List.of();
-            case Files.Content.Found found when quoted -> quoted(found, path, place, variables, context);
+            case Files.Content.Found found when dotEnvSyntax -> parseDotEnv(found, path, origin, variables, context);
             case Files.Content.Failed(var reason) -> {
                 context.refuse(
-                        place.span(), Code.UNREADABLE_FILE, "cannot read " + kind + " file `" + path + "`", reason);
+                        origin.span(), Code.UNREADABLE_FILE, "cannot read " + kind + " file `" + path + "`", reason);
                 yield List.of();
             }
             case Files.Content.Found found ->
@@ -146,7 +148,7 @@ final class EnvironmentForm {
                                 && context.reading() != Reading.PEER
                                 && EnvFileComparison.composeAccepts(found.bytes(), variables);
                         context.refuse(
-                                place.span(),
+                                origin.span(),
                                 Code.INVALID_ENV_FILE,
                                 path + ":" + line + ": " + reason,
                                 longFormReads
@@ -156,48 +158,52 @@ final class EnvironmentForm {
                     }
                     case EnvFile.Parsed(var lines) -> {
                         if (longForm.isEmpty() && context.reading() != Reading.PEER) {
-                            new EnvFileComparison(path, place.span(), context).warn(lines, found.bytes(), variables);
+                            new EnvFileComparison(path, origin.span(), context).warn(lines, found.bytes(), variables);
                         }
-                        yield entries(lines, place, context);
+                        yield entries(lines, origin, context);
                     }
                 };
         };
     }
 
     /** Parses with {@code .env} syntax, which the long form uses unless it specifies {@code format: raw}. */
-    private static List<Yaml.Entry> quoted(
+    private static List<Yaml.Entry> parseDotEnv(
             Files.Content.Found found,
             String path,
-            Yaml place,
+            Yaml origin,
             Function<String, Optional<String>> variables,
             Context context) {
         DotEnv.Parsed parsed = DotEnv.parse(0, path, found.bytes(), variables);
         parsed.notes()
                 .forEach(note -> context.diagnostics()
-                        .add(Diagnostic.at(place.span(), note.code(), path + ":" + note.line() + ": " + note.message())
+                        .add(Diagnostic.at(origin.span(), note.code(), path + ":" + note.line() + ": " + note.message())
                                 .withLabel(note.label())));
         return parsed.lines().stream()
                 .map(line -> new Yaml.Entry(
-                        new Yaml.Key(line.name(), place.span()), Yaml.Scalar.text(line.value(), place.span())))
+                        new Yaml.Key(line.name(), origin.span()), Yaml.Scalar.text(line.value(), origin.span())))
                 .toList();
     }
 
     /** Drops a bare name that is not set, unlike {@code environment}, which keeps it. */
-    private static List<Yaml.Entry> entries(List<EnvFile.Line> lines, Yaml place, Context context) {
+    private static List<Yaml.Entry> entries(List<EnvFile.Line> lines, Yaml origin, Context context) {
         List<Yaml.Entry> entries = new ArrayList<>();
         for (EnvFile.Line line : lines) {
             line.value()
                     .or(() -> context.environment().get(line.name()))
                     .ifPresent(value -> entries.add(new Yaml.Entry(
-                            new Yaml.Key(line.name(), place.span()), Yaml.Scalar.text(value, place.span()))));
+                            new Yaml.Key(line.name(), origin.span()), Yaml.Scalar.text(value, origin.span()))));
         }
         return entries;
     }
 
     private static void put(
-            SequencedMap<String, Yaml.Entry> variables, String name, Optional<String> value, Yaml.Key key, Yaml place) {
-        Yaml scalar = value.<Yaml>map(text -> Yaml.Scalar.text(text, place.span()))
-                .orElseGet(() -> new Yaml.Scalar(new ScalarValue.Null(), place.span(), Optional.empty()));
+            SequencedMap<String, Yaml.Entry> variables,
+            String name,
+            Optional<String> value,
+            Yaml.Key key,
+            Yaml origin) {
+        Yaml scalar = value.<Yaml>map(text -> Yaml.Scalar.text(text, origin.span()))
+                .orElseGet(() -> new Yaml.Scalar(new ScalarValue.Null(), origin.span(), Optional.empty()));
         variables.put(name, new Yaml.Entry(key, scalar));
     }
 }

@@ -35,60 +35,60 @@ final class ExtendsResolver {
     /** Returns the normalized file with every {@code extends} resolved. */
     Yaml.Mapping resolve(Composition.Part part) {
         parts.put(part.path(), Optional.of(part));
-        Optional<Yaml.Mapping> written = part.normal().get("services").flatMap(ValueReader::asMapping);
-        if (written.isEmpty()) {
-            return part.normal();
+        Optional<Yaml.Mapping> declared = part.normalized().get("services").flatMap(ValueReader::asMapping);
+        if (declared.isEmpty()) {
+            return part.normalized();
         }
         SequencedMap<String, Yaml.Entry> services =
-                new LinkedHashMap<>(written.get().entries());
-        for (Yaml.Entry service : services(part.sound())) {
+                new LinkedHashMap<>(declared.get().entries());
+        for (Yaml.Entry service : services(part.validated())) {
             String name = service.key().name();
             if (ValueReader.asMapping(service.value())
                     .flatMap(found -> found.entry("extends"))
                     .isPresent()) {
-                service(part, name, new ArrayList<>())
-                        .ifPresent(whole -> services.put(name, new Yaml.Entry(service.key(), whole)));
+                resolveService(part, name, new ArrayList<>())
+                        .ifPresent(resolved -> services.put(name, new Yaml.Entry(service.key(), resolved)));
             }
         }
-        return part.normal()
-                .with("services", new Yaml.Mapping(services, written.get().span()));
+        return part.normalized()
+                .with("services", new Yaml.Mapping(services, declared.get().span()));
     }
 
     /** @param chain the chain of services being resolved, each as {@code path service} */
-    private Optional<Yaml.Mapping> service(Composition.Part part, String name, List<String> chain) {
+    private Optional<Yaml.Mapping> resolveService(Composition.Part part, String name, List<String> chain) {
         YamlPath path = YamlPath.of("services", name);
-        Optional<Yaml.Mapping> own = path.find(part.normal()).flatMap(ValueReader::asMapping);
-        Optional<Yaml> written = path.child("extends").find(part.sound());
-        if (own.isEmpty() || written.isEmpty()) {
-            return own;
+        Optional<Yaml.Mapping> definition = path.find(part.normalized()).flatMap(ValueReader::asMapping);
+        Optional<Yaml> declared = path.child("extends").find(part.validated());
+        if (definition.isEmpty() || declared.isEmpty()) {
+            return definition;
         }
-        Target target = target(part, written.get());
+        Target target = target(part, declared.get());
         String step = target.path() + " " + target.service();
         chain.add(part.path() + " " + name);
-        if (chain.contains(step) || chain.size() > Limits.FILES) {
+        if (chain.contains(step) || chain.size() > Limits.MAX_FILES) {
             composition.reportCycle(target.span(), "service `" + name + "` extends itself");
-            return own;
+            return definition;
         }
-        Optional<Yaml.Mapping> base = other(target).flatMap(found -> base(found, target, chain));
+        Optional<Yaml.Mapping> base = loadPart(target).flatMap(found -> base(found, target, chain));
         MergeTags tags = composition.tags(part);
-        return base.map(below -> merger.extend(at(tags, name, below), own.get()))
-                .or(() -> own);
+        return base.map(baseService -> merger.extend(applyMergeTags(tags, name, baseService), definition.get()))
+                .or(() -> definition);
     }
 
     /** Returns the base service without the values that the extending service resets or overrides. */
-    private static Yaml.Mapping at(MergeTags tags, String name, Yaml.Mapping base) {
+    private static Yaml.Mapping applyMergeTags(MergeTags tags, String name, Yaml.Mapping base) {
         Yaml.Mapping services =
                 Yaml.Mapping.of(List.of(new Yaml.Entry(new Yaml.Key(name, base.span()), base)), base.span());
         Yaml.Mapping file =
                 Yaml.Mapping.of(List.of(new Yaml.Entry(new Yaml.Key("services", base.span()), services)), base.span());
         return YamlPath.of("services", name)
-                .find(tags.earlier(file))
+                .find(tags.pruneBase(file))
                 .flatMap(ValueReader::asMapping)
                 .orElse(base);
     }
 
     private Optional<Yaml.Mapping> base(Composition.Part part, Target target, List<String> chain) {
-        Set<String> names = part.sound()
+        Set<String> names = part.validated()
                 .get("services")
                 .flatMap(ValueReader::asMapping)
                 .map(services -> services.entries().keySet())
@@ -103,10 +103,10 @@ final class ExtendsResolver {
                                     + part.file().root().span().source().name() + "`")));
             return Optional.empty();
         }
-        return service(part, target.service(), chain);
+        return resolveService(part, target.service(), chain);
     }
 
-    private Optional<Composition.Part> other(Target target) {
+    private Optional<Composition.Part> loadPart(Target target) {
         if (!parts.containsKey(target.path())) {
             parts.put(
                     target.path(),
@@ -123,9 +123,9 @@ final class ExtendsResolver {
     /** The service that an {@code extends} refers to. */
     private record Target(String path, String service, Span span) {}
 
-    private static Target target(Composition.Part part, Yaml written) {
-        if (!(written instanceof Yaml.Mapping mapping)) {
-            return new Target(part.path(), Forms.given(written), written.span());
+    private static Target target(Composition.Part part, Yaml declared) {
+        if (!(declared instanceof Yaml.Mapping mapping)) {
+            return new Target(part.path(), Forms.textOrEmpty(declared), declared.span());
         }
         ValueReader extension = ValueReader.of(mapping);
         return new Target(

@@ -31,7 +31,7 @@ final class ForbiddenKeys {
             LIMITS);
 
     /** Keys that only Docker rejects. */
-    private static final Map<String, String> REMEDIES_OF_PEER =
+    private static final Map<String, String> DOCKER_REMEDIES =
             Map.of("extends", "define the service in full, or use a YAML anchor and `<<`", "mem_limit", LIMITS);
 
     private ForbiddenKeys() {}
@@ -61,6 +61,6 @@ final class ForbiddenKeys {
         if (reading == Reading.PROJECT) {
             return remedy.filter(_ -> key.equals("volume_driver"));
         }
-        return reading != Reading.PEER ? remedy : remedy.or(() -> Optional.ofNullable(REMEDIES_OF_PEER.get(key)));
+        return reading != Reading.PEER ? remedy : remedy.or(() -> Optional.ofNullable(DOCKER_REMEDIES.get(key)));
     }
 }

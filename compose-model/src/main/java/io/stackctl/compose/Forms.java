@@ -17,7 +17,7 @@ import java.util.SequencedMap;
 
 /** Normalizers for scalars, lists and mappings, from which the normalizers for sections are built. */
 final class Forms {
-    private static final BigInteger LARGEST = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final BigInteger MAX_INTEGER = BigInteger.valueOf(Long.MAX_VALUE);
 
     private Forms() {}
 
@@ -28,7 +28,8 @@ final class Forms {
 
     /** A boolean; omitted if {@code false}, except in a project, where it overrides an earlier file. */
     static Optional<Yaml> flag(Yaml value, Context context) {
-        return Optional.of(value).filter(given -> ValueReader.isTrue(given) || context.reading() == Reading.PROJECT);
+        return Optional.of(value)
+                .filter(candidate -> ValueReader.isTrue(candidate) || context.reading() == Reading.PROJECT);
     }
 
     /** Any value, unchanged, including {@code false} and 0. */
@@ -38,7 +39,7 @@ final class Forms {
 
     /** A non-negative integer; 0 is kept. */
     static Optional<Yaml> count(Yaml value, Context context) {
-        return whole(value, context)
+        return integer(value, context)
                 .filter(number -> {
                     if (number.signum() < 0) {
                         context.refuse(
@@ -50,41 +51,41 @@ final class Forms {
     }
 
     /** An integer; omitted if 0. */
-    static Optional<Yaml> numberOrNothing(Yaml value, Context context) {
-        return whole(value, context)
+    static Optional<Yaml> nonZeroNumber(Yaml value, Context context) {
+        return integer(value, context)
                 .filter(number -> number.signum() != 0)
                 .map(number -> Yaml.Scalar.number(number.longValue(), value.span()));
     }
 
     /** An integer; 0 is kept. */
     static Optional<Yaml> number(Yaml value, Context context) {
-        return whole(value, context).map(number -> Yaml.Scalar.number(number.longValue(), value.span()));
+        return integer(value, context).map(number -> Yaml.Scalar.number(number.longValue(), value.span()));
     }
 
     /** A number; omitted if 0. */
     static Optional<Yaml> ratio(Yaml value, Context context) {
         return isDate(value, context)
                 ? Optional.empty()
-                : Optional.of(value).filter(given -> !given(given).equals("0"));
+                : Optional.of(value).filter(candidate -> !textOrEmpty(candidate).equals("0"));
     }
 
     /** A duration in Go's format; zero is kept. */
     static Optional<Yaml> duration(Yaml value, Context context) {
-        return GoDurations.parse(given(value))
+        return GoDurations.parse(textOrEmpty(value))
                 .map(duration -> Yaml.Scalar.text(GoDurations.print(duration), value.span()));
     }
 
     /** A duration; omitted if zero. */
-    static Optional<Yaml> durationOrNothing(Yaml value, Context context) {
-        return GoDurations.parse(given(value))
+    static Optional<Yaml> nonZeroDuration(Yaml value, Context context) {
+        return GoDurations.parse(textOrEmpty(value))
                 .filter(duration -> !duration.equals(Duration.ZERO))
                 .map(duration -> Yaml.Scalar.text(GoDurations.print(duration), value.span()));
     }
 
     /** A size, as a string of the byte count; omitted if zero. */
     static Optional<Yaml> size(Yaml value, Context context) {
-        String text = given(value);
-        OptionalLong bytes = context.reading() == Reading.PEER ? Sizes.parseAsPeer(text) : Sizes.parse(text);
+        String text = textOrEmpty(value);
+        OptionalLong bytes = context.reading() == Reading.PEER ? Sizes.parseLikeDocker(text) : Sizes.parse(text);
         if (bytes.isEmpty()) {
             return context.refuse(
                     value.span(), Code.INVALID_SIZE, "invalid size", "for example, `64M`, `1.5G` or `4096`");
@@ -97,9 +98,9 @@ final class Forms {
     /** A size, as a number of bytes; omitted if zero. */
     static Optional<Yaml> bytes(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text)) {
-            return numberOrNothing(value, context);
+            return nonZeroNumber(value, context);
         }
-        return size(value, context).map(bytes -> Yaml.Scalar.number(Long.parseLong(given(bytes)), value.span()));
+        return size(value, context).map(bytes -> Yaml.Scalar.number(Long.parseLong(textOrEmpty(bytes)), value.span()));
     }
 
     /** The form of a key that is unknown outside of {@link Reading#PROJECT}. */
@@ -111,7 +112,7 @@ final class Forms {
     }
 
     /** Wraps the form of a key that Docker silently drops. */
-    static Form ours(Form form) {
+    static Form stackctlOnly(Form form) {
         return (value, context) -> {
             if (context.reading() != Reading.PEER) {
                 return form.apply(value, context);
@@ -138,7 +139,7 @@ final class Forms {
         if (!(value instanceof Yaml.Scalar scalar)) {
             return texts(value, context);
         }
-        Optional<List<String>> words = ShellWords.split(given(scalar));
+        Optional<List<String>> words = ShellWords.split(textOrEmpty(scalar));
         if (words.isEmpty()) {
             return context.refuse(
                     value.span(),
@@ -165,10 +166,14 @@ final class Forms {
                                 entry.value().span()));
             case Yaml.Sequence sequence ->
                 sequence.items().forEach(item -> {
-                    String text = given(item);
-                    int sign = text.indexOf('=');
-                    String key = sign < 0 ? text : text.substring(0, sign);
-                    put(pairs, new Yaml.Key(key, item.span()), sign < 0 ? "" : text.substring(sign + 1), item.span());
+                    String text = textOrEmpty(item);
+                    int separator = text.indexOf('=');
+                    String key = separator < 0 ? text : text.substring(0, separator);
+                    put(
+                            pairs,
+                            new Yaml.Key(key, item.span()),
+                            separator < 0 ? "" : text.substring(separator + 1),
+                            item.span());
                 });
             case Yaml.Scalar _ -> {} // already rejected by the schema
         }
@@ -195,7 +200,7 @@ final class Forms {
                 return Optional.empty();
             }
             List<Yaml> items = new ArrayList<>();
-            sequence.items().forEach(one -> item.apply(one, context).ifPresent(items::add));
+            sequence.items().forEach(element -> item.apply(element, context).ifPresent(items::add));
             return items.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(items, sequence.span()));
         };
     }
@@ -226,22 +231,22 @@ final class Forms {
                 : Optional.empty();
     }
 
-    static String given(Yaml value) {
+    static String textOrEmpty(Yaml value) {
         return print(value).orElse("");
     }
 
-    static Optional<BigInteger> whole(Yaml value, Context context) {
+    static Optional<BigInteger> integer(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar) || isDate(value, context)) {
             return Optional.empty();
         }
         Optional<BigInteger> number = switch (scalar.value()) {
-            case ScalarValue.Int(var whole) -> Optional.of(whole);
+            case ScalarValue.Int(var integer) -> Optional.of(integer);
             case ScalarValue.Real(var real) ->
                 Optional.of(BigDecimal.valueOf(real).toBigInteger());
             case ScalarValue.Null _, ScalarValue.Bool _, ScalarValue.Timestamp _, ScalarValue.Text _ ->
                 Optional.<BigInteger>empty();
         };
-        if (number.isPresent() && number.get().abs().compareTo(LARGEST) > 0) {
+        if (number.isPresent() && number.get().abs().compareTo(MAX_INTEGER) > 0) {
             context.refuse(
                     value.span(),
                     Code.INVALID_NUMBER,

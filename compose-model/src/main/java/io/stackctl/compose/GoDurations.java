@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
 /** Parses and prints durations in Go's format: {@code 1m30s}, {@code 1.5h}, {@code -5s}, {@code 0}. */
 public final class GoDurations {
     private static final Pattern PART = Pattern.compile("(\\d++(?:\\.\\d*+)?|\\.\\d++)(ns|us|µs|μs|ms|s|m|h)");
-    private static final BigInteger LONGEST = BigInteger.valueOf(Long.MAX_VALUE);
+    private static final BigInteger MAX_NANOS = BigInteger.valueOf(Long.MAX_VALUE);
 
     /** The maximum digits on each side of the point. More would overflow or be insignificant. */
-    private static final int DIGITS = 40;
+    private static final int MAX_DIGITS = 40;
 
     private GoDurations() {}
 
@@ -34,7 +34,7 @@ public final class GoDurations {
             nanos = nanos.add(nanos(matcher.group(1), unit(matcher.group(2))));
             end = matcher.end();
         }
-        if (body.isEmpty() || nanos.compareTo(LONGEST) > 0) {
+        if (body.isEmpty() || nanos.compareTo(MAX_NANOS) > 0) {
             return Optional.empty();
         }
         return Optional.of(Duration.ofNanos(negative ? -nanos.longValue() : nanos.longValue()));
@@ -43,12 +43,12 @@ public final class GoDurations {
     /** Truncates each component to whole nanoseconds, as Go does. */
     private static BigInteger nanos(String number, long unit) {
         int point = number.indexOf('.');
-        var whole = point < 0 ? number : number.substring(0, point);
-        var fraction = point < 0 ? "" : number.substring(point + 1, Math.min(number.length(), point + 1 + DIGITS));
-        if (whole.length() > DIGITS) {
-            return LONGEST.add(BigInteger.ONE);
+        var integerPart = point < 0 ? number : number.substring(0, point);
+        var fraction = point < 0 ? "" : number.substring(point + 1, Math.min(number.length(), point + 1 + MAX_DIGITS));
+        if (integerPart.length() > MAX_DIGITS) {
+            return MAX_NANOS.add(BigInteger.ONE);
         }
-        var digits = new BigInteger(whole + fraction).multiply(BigInteger.valueOf(unit));
+        var digits = new BigInteger(integerPart + fraction).multiply(BigInteger.valueOf(unit));
         return fraction.isEmpty() ? digits : digits.divide(BigInteger.TEN.pow(fraction.length()));
     }
 

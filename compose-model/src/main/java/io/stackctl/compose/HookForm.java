@@ -25,7 +25,7 @@ final class HookForm {
     /** A hook that runs in the service's container. */
     static Optional<Yaml> inContainer(Yaml value, Context context) {
         Optional<Yaml.Mapping> hook =
-                ValueReader.asMapping(value).map(given -> Forms.apply(given, IN_CONTAINER, context));
+                ValueReader.asMapping(value).map(mapping -> Forms.apply(mapping, IN_CONTAINER, context));
         if (hook.filter(found -> found.get("command").isEmpty()).isPresent()) {
             return context.refuse(value.span(), Code.INVALID_COMMAND, "this hook has no command", "add `command:`");
         }
@@ -37,7 +37,7 @@ final class HookForm {
         Map<String, Form> keys = new HashMap<>(IN_CONTAINER);
         keys.put("image", Forms::text);
         keys.put("per_replica", Forms::flag);
-        Optional<Yaml.Mapping> hook = ValueReader.asMapping(value).map(given -> Forms.apply(given, keys, context));
+        Optional<Yaml.Mapping> hook = ValueReader.asMapping(value).map(mapping -> Forms.apply(mapping, keys, context));
         if (hook.filter(found ->
                         found.get("command").isEmpty() && found.get("image").isEmpty())
                 .isPresent()) {

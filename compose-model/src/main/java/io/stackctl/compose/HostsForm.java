@@ -20,7 +20,7 @@ final class HostsForm {
                         .values()
                         .forEach(entry -> address(entry.value(), context)
                                 .ifPresent(address -> hosts.add(host(entry.key().name(), address, entry.value()))));
-                hosts.sort(Comparator.comparing(Forms::given));
+                hosts.sort(Comparator.comparing(Forms::textOrEmpty));
             }
             case Yaml.Sequence sequence -> sequence.items().forEach(item -> fromText(item, hosts, context));
             case Yaml.Scalar _ -> {} // already rejected by the schema
@@ -31,7 +31,7 @@ final class HostsForm {
     /** Docker skips a key without a value, and renders a number with Go's {@code %s} mismatch syntax. */
     private static Optional<String> address(Yaml value, Context context) {
         if (context.reading() != Reading.PEER) {
-            return Optional.of(Forms.given(value));
+            return Optional.of(Forms.textOrEmpty(value));
         }
         return Forms.print(value).map(text -> switch (((Yaml.Scalar) value).value()) {
             case ScalarValue.Int _ -> "%!s(int=" + text + ")";
@@ -41,18 +41,18 @@ final class HostsForm {
     }
 
     private static void fromText(Yaml item, List<Yaml> hosts, Context context) {
-        String text = Forms.given(item);
-        int sign = text.indexOf('=') >= 0 ? text.indexOf('=') : text.indexOf(':');
-        if (sign < 0) {
+        String text = Forms.textOrEmpty(item);
+        int separator = text.indexOf('=') >= 0 ? text.indexOf('=') : text.indexOf(':');
+        if (separator < 0) {
             context.warn(item.span(), Code.IGNORED_KEY, "this host has no address", "write `name:address`");
         } else {
-            hosts.add(host(text.substring(0, sign), text.substring(sign + 1), item));
+            hosts.add(host(text.substring(0, separator), text.substring(separator + 1), item));
         }
     }
 
-    private static Yaml host(String name, String address, Yaml place) {
+    private static Yaml host(String name, String address, Yaml origin) {
         boolean brackets = address.length() > 2 && address.startsWith("[") && address.endsWith("]");
         String bare = brackets ? address.substring(1, address.length() - 1) : address;
-        return Yaml.Scalar.text(name + ":" + bare, place.span());
+        return Yaml.Scalar.text(name + ":" + bare, origin.span());
     }
 }

@@ -29,27 +29,27 @@ final class IncludeResolver {
     /**
      * Returns the file combined with everything that it includes.
      *
-     * @param normal the normalized file
-     * @param within the paths of the including files, ending with this file
+     * @param normalized the normalized file
+     * @param includeChain the paths of the including files, ending with this file
      */
-    Yaml.Mapping add(Yaml.Mapping normal, Composition.Part part, List<String> within) {
-        Yaml.Mapping whole = normal;
-        for (Yaml entry : ValueReader.of(part.sound()).items("include")) {
-            Optional<Yaml.Mapping> included = included(entry, part.context(), within);
+    Yaml.Mapping add(Yaml.Mapping normalized, Composition.Part part, List<String> includeChain) {
+        Yaml.Mapping combined = normalized;
+        for (Yaml entry : ValueReader.of(part.validated()).items("include")) {
+            Optional<Yaml.Mapping> included = included(entry, part.context(), includeChain);
             if (included.isPresent()) {
-                whole = unite(whole, included.get());
+                combined = combine(combined, included.get());
             }
         }
-        return whole;
+        return combined;
     }
 
-    private Optional<Yaml.Mapping> included(Yaml entry, Context context, List<String> within) {
+    private Optional<Yaml.Mapping> included(Yaml entry, Context context, List<String> includeChain) {
         Optional<ValueReader> longForm = ValueReader.asMapping(entry).map(ValueReader::of);
         List<String> paths =
-                longForm.map(form -> texts(form, "path")).orElseGet(() -> List.of(Forms.given(entry))).stream()
+                longForm.map(form -> texts(form, "path")).orElseGet(() -> List.of(Forms.textOrEmpty(entry))).stream()
                         .map(context::absolute)
                         .toList();
-        if (paths.stream().anyMatch(within::contains) || within.size() > Limits.FILES) {
+        if (paths.stream().anyMatch(includeChain::contains) || includeChain.size() > Limits.MAX_FILES) {
             composition.reportCycle(entry.span(), "the file includes itself");
             return Optional.empty();
         }
@@ -62,7 +62,7 @@ final class IncludeResolver {
         List<String> envFiles = longForm.map(form -> texts(form, "env_file")).orElse(List.of()).stream()
                 .map(context::absolute)
                 .toList();
-        return composition.compose(paths, directory, environment(directory, envFiles), within);
+        return composition.compose(paths, directory, environment(directory, envFiles), includeChain);
     }
 
     /** Reads a string or a list of strings. */
@@ -80,29 +80,29 @@ final class IncludeResolver {
         return read.environment();
     }
 
-    private Yaml.Mapping unite(Yaml.Mapping file, Yaml.Mapping included) {
-        Yaml.Mapping whole = file;
+    private Yaml.Mapping combine(Yaml.Mapping file, Yaml.Mapping included) {
+        Yaml.Mapping combined = file;
         for (Yaml.Entry section : included.entries().values()) {
             String name = section.key().name();
             if (SECTIONS.contains(name) && section.value() instanceof Yaml.Mapping theirs) {
-                Yaml.Mapping ours = whole.get(name)
+                Yaml.Mapping ours = combined.get(name)
                         .flatMap(ValueReader::asMapping)
                         .orElseGet(() -> Yaml.Mapping.of(List.of(), theirs.span()));
-                whole = whole.with(name, unite(name, ours, theirs));
+                combined = combined.with(name, combine(name, ours, theirs));
             }
         }
-        return whole;
+        return combined;
     }
 
-    private Yaml.Mapping unite(String section, Yaml.Mapping ours, Yaml.Mapping theirs) {
+    private Yaml.Mapping combine(String section, Yaml.Mapping ours, Yaml.Mapping theirs) {
         List<Yaml.Entry> all = new ArrayList<>(ours.entries().values());
         for (Yaml.Entry entry : theirs.entries().values()) {
-            Optional<Yaml.Entry> own = ours.entry(entry.key().name());
-            if (own.isEmpty()) {
+            Optional<Yaml.Entry> existing = ours.entry(entry.key().name());
+            if (existing.isEmpty()) {
                 all.add(entry);
-            } else if (!JsonView.of(own.get().value()).equals(JsonView.of(entry.value()))) {
+            } else if (!JsonView.of(existing.get().value()).equals(JsonView.of(entry.value()))) {
                 diagnostics.add(Diagnostic.at(
-                                own.get().key().span(),
+                                existing.get().key().span(),
                                 Code.CONFLICTING_KEYS,
                                 "`" + entry.key().name() + "` is also defined in `" + section + "` of an included file")
                         .withLabel("included definitions cannot be overridden; use a different name")

@@ -53,23 +53,26 @@ final class Interpolator {
         if (version || !(scalar.value() instanceof ScalarValue.Text(var text))) {
             return scalar;
         }
-        Place place = new Place(scalar, text);
-        return switch (Template.replace(text, environment::get, reading)) {
-            case Template.Malformed(int at) -> {
-                diagnostics.add(malformed(text, place.part(at, 1)));
+        ValueLocator locator = new ValueLocator(scalar, text);
+        return switch (Template.interpolate(text, environment::get, reading)) {
+            case Template.Malformed(int offset) -> {
+                diagnostics.add(malformed(text, locator.part(offset, 1)));
                 yield scalar;
             }
             case Template.Missing missing -> {
-                Template.withOthers(missing, text, environment::get, reading)
-                        .forEach(one -> diagnostics.add(missing(one, place.part(one.at(), one.length()))));
+                Template.allMissing(missing, text, environment::get, reading)
+                        .forEach(variable ->
+                                diagnostics.add(missing(variable, locator.part(variable.at(), variable.length()))));
                 yield scalar;
             }
             case Template.Replaced(var replaced, var uses, var dropped) -> {
-                dropped.stream().limit(Limits.WARNINGS_PER_VALUE).forEach(at -> warnOfDropped(place.part(at, 1)));
-                int odd = 0;
+                dropped.stream()
+                        .limit(Limits.MAX_WARNINGS_PER_VALUE)
+                        .forEach(offset -> warnDroppedDollar(locator.part(offset, 1)));
+                int suspiciousCount = 0;
                 for (Template.Use use : uses) {
-                    odd += use.suspiciousForm() == Template.SuspiciousForm.NONE ? 0 : 1;
-                    warn(use, odd <= Limits.WARNINGS_PER_VALUE, place);
+                    suspiciousCount += use.suspiciousForm() == Template.SuspiciousForm.NONE ? 0 : 1;
+                    warn(use, suspiciousCount <= Limits.MAX_WARNINGS_PER_VALUE, locator);
                 }
                 Yaml.Scalar result = new Yaml.Scalar(new ScalarValue.Text(replaced), scalar.span(), Optional.of(text));
                 yield replaced.equals(text) ? scalar : convert(path, result);
@@ -80,11 +83,11 @@ final class Interpolator {
     private Yaml.Scalar convert(YamlPath path, Yaml.Scalar scalar) {
         return switch (Conversions.convert(path, scalar, reading)) {
             case Conversions.Converted(var converted) -> converted;
-            case Conversions.Impossible(var wanted) -> {
+            case Conversions.TypeMismatch(var expected) -> {
                 diagnostics.add(Diagnostic.at(
                                 scalar.span(),
                                 Code.INVALID_CONVERSION,
-                                "`" + path + "` must be " + wanted + " after variable interpolation")
+                                "`" + path + "` must be " + expected + " after variable interpolation")
                         .withLabel("this becomes `" + scalar.value().print() + "`"));
                 yield scalar;
             }
@@ -110,43 +113,43 @@ final class Interpolator {
                 .withHelp("set the variable: " + missing.name() + "=... stackctl ...");
     }
 
-    private void warnOfDropped(Span span) {
+    private void warnDroppedDollar(Span span) {
         diagnostics.add(Diagnostic.at(span, Code.DROPPED_DOLLAR, "this `$` does not start a variable and is dropped")
                 .withLabel("write `$$` for a literal dollar sign"));
     }
 
-    private void warn(Template.Use use, boolean suspicious, Place place) {
+    private void warn(Template.Use use, boolean suspicious, ValueLocator locator) {
         if (suspicious && reading != Reading.PROJECT) {
-            warnIfSuspicious(use, place);
+            warnIfSuspicious(use, locator);
         }
         if (use.isEmpty() && warned.add(use.name())) {
             diagnostics.add(Diagnostic.at(
-                            place.part(use.at(), use.length()),
+                            locator.part(use.at(), use.length()),
                             Code.UNSET_VARIABLE,
                             "variable `" + use.name() + "` is not set; defaulting to an empty string")
                     .withLabel("write `${" + use.name() + ":-default}` to provide a default"));
         }
     }
 
-    private void warnIfSuspicious(Template.Use use, Place place) {
+    private void warnIfSuspicious(Template.Use use, ValueLocator locator) {
         switch (use.suspiciousForm()) {
             case NONE -> {}
             case BARE_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
-                                place.part(use.at(), use.length()),
+                                locator.part(use.at(), use.length()),
                                 Code.UNBRACED_OPERATOR,
                                 "an operator without braces consumes everything up to the next `}` or the end of the value")
                         .withLabel("write `${" + use.name() + "}` to end the variable here"));
             case MISREAD_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
-                                place.part(use.at(), use.length()),
+                                locator.part(use.at(), use.length()),
                                 Code.MISREAD_OPERATOR,
                                 "the variable name is parsed as `" + use.name()
                                         + "`, because `-` takes precedence over the operator before it")
                         .withLabel("remove the `-` from the text"));
             case NESTED ->
                 diagnostics.add(Diagnostic.at(
-                                place.part(use.at(), use.length()),
+                                locator.part(use.at(), use.length()),
                                 Code.NESTED_VARIABLE,
                                 "nested variables after the operator are interpolated")
                         .withLabel("docker stack treats them as literal text"));
@@ -154,13 +157,13 @@ final class Interpolator {
     }
 
     /** Maps offsets in a value to source positions. The start of the value is located lazily, at most once. */
-    private static final class Place {
+    private static final class ValueLocator {
         private final Yaml.Scalar scalar;
         private final String text;
         private Optional<Boolean> quoted = Optional.empty();
-        private boolean asWritten;
+        private boolean verbatim;
 
-        Place(Yaml.Scalar scalar, String text) {
+        ValueLocator(Yaml.Scalar scalar, String text) {
             this.scalar = scalar;
             this.text = text;
         }
@@ -169,11 +172,13 @@ final class Interpolator {
          * Returns the span of the substring if the value appears verbatim in the file, or else the span of the whole
          * value.
          */
-        Span part(int at, int length) {
+        Span part(int offset, int length) {
             boolean quote = quoted.orElseGet(this::looksQuoted);
-            return asWritten
+            return verbatim
                     ? scalar.span()
-                            .part((quote ? 1 : 0) + text.codePointCount(0, at), text.codePointCount(at, at + length))
+                            .part(
+                                    (quote ? 1 : 0) + text.codePointCount(0, offset),
+                                    text.codePointCount(offset, offset + length))
                     : scalar.span();
         }
 
@@ -183,7 +188,7 @@ final class Interpolator {
             int start = span.source().index(span.line(), span.column());
             boolean plain = line.startsWith(text, start);
             boolean quote = !plain && line.startsWith(text, start + 1);
-            asWritten = plain || quote;
+            verbatim = plain || quote;
             quoted = Optional.of(quote);
             return quote;
         }

@@ -30,7 +30,7 @@ final class JsonView {
     }
 
     private JsonNode of(Yaml yaml, int depth) {
-        if (depth > Limits.SCHEMA_DEPTH) {
+        if (depth > Limits.MAX_SCHEMA_DEPTH) {
             return NODES.nullNode();
         }
         return switch (yaml) {

@@ -69,7 +69,7 @@ final class KeyEffects {
             entry("uts", "only `host` is supported"));
 
     /** Compose Specification keys that Docker rejects rather than ignores. */
-    private static final Set<String> NEW = Set.of("cgroup", "pull_policy", "uts");
+    private static final Set<String> REJECTED_BY_DOCKER = Set.of("cgroup", "pull_policy", "uts");
 
     static final Map<String, String> DEPRECATED =
             Map.of("container_name", "container names are generated for each task", "expose", SAME_NETWORK);
@@ -90,11 +90,11 @@ final class KeyEffects {
         KeyEffects effects = new KeyEffects(file, reading, diagnostics);
         for (Yaml.Entry service : ValueReader.of(file).section("services").entries()) {
             ValueReader.asMapping(service.value())
-                    .ifPresent(mapping -> effects.service(service.key().name(), mapping));
+                    .ifPresent(mapping -> effects.checkService(service.key().name(), mapping));
         }
     }
 
-    private void service(String name, Yaml.Mapping service) {
+    private void checkService(String name, Yaml.Mapping service) {
         ValueReader reader = ValueReader.of(service);
         for (Yaml.Entry entry : service.entries().values()) {
             String key = entry.key().name();
@@ -110,9 +110,9 @@ final class KeyEffects {
                 noteHonored(name, reader, entry);
             }
         }
-        restart(reader);
-        dns(reader);
-        reader.section("networks").entries().forEach(this::attachment);
+        checkRestart(reader);
+        checkDns(reader);
+        reader.section("networks").entries().forEach(this::checkAttachment);
         reader.items("volumes").stream()
                 .flatMap(mount -> ValueReader.asMapping(mount).stream())
                 .flatMap(mount -> mount.entry("consistency").stream())
@@ -139,7 +139,7 @@ final class KeyEffects {
             warn(entry, Code.IGNORED_KEY, "docker stack ignores it");
         } else if (!AccessBinder.supports(reader, key)) {
             warn(entry, Code.IGNORED_KEY, HONORED.getOrDefault(key, ""));
-        } else if (!NEW.contains(key)) {
+        } else if (!REJECTED_BY_DOCKER.contains(key)) {
             diagnostics.add(Diagnostic.at(
                             entry.key().span(), Code.NOW_HONOURED, "`" + key + "` of `" + service + "` is honoured")
                     .withLabel("docker stack ignores it"));
@@ -147,7 +147,7 @@ final class KeyEffects {
     }
 
     /** docker stack accepts any text here, so this is not an error. */
-    private void dns(ValueReader reader) {
+    private void checkDns(ValueReader reader) {
         for (Located<String> server : reader.locatedTexts("dns")) {
             if (!Naming.isServer(server.value())) {
                 diagnostics.add(Diagnostic.at(
@@ -159,7 +159,7 @@ final class KeyEffects {
         }
     }
 
-    private void attachment(Yaml.Entry network) {
+    private void checkAttachment(Yaml.Entry network) {
         ValueReader.asMapping(network.value()).ifPresent(attachment -> {
             attachment
                     .entry("ipv6_address")
@@ -177,7 +177,7 @@ final class KeyEffects {
     }
 
     /** Docker restarts such tasks anyway and reports the key as ignored. */
-    private void restart(ValueReader reader) {
+    private void checkRestart(ValueReader reader) {
         boolean never = reader.text("restart").filter("no"::equals).isPresent();
         if (never && !reader.section("deploy").has("restart_policy")) {
             diagnostics.add(Diagnostic.at(

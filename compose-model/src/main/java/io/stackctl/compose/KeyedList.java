@@ -51,7 +51,7 @@ enum KeyedList {
     }
 
     /** Removes exact duplicates and, for mounts, keeps the last entry for each target. */
-    static Yaml keepingEach(String attribute, Yaml.Sequence list) {
+    static Yaml deduplicate(String attribute, Yaml.Sequence list) {
         Map<Object, Yaml> kept = new LinkedHashMap<>();
         for (Yaml item : list.items()) {
             boolean mount = attribute.equals(VOLUMES.attribute) && item instanceof Yaml.Mapping;
@@ -64,10 +64,10 @@ enum KeyedList {
     Yaml collapse(Yaml.Sequence list, Diagnostics.Collector diagnostics) {
         Map<String, Yaml> byKey = new LinkedHashMap<>();
         for (Yaml item : list.items()) {
-            Yaml lost = byKey.put(key(item), item);
-            if (lost != null && lost.span().source() == item.span().source()) {
+            Yaml replaced = byKey.put(key(item), item);
+            if (replaced != null && replaced.span().source() == item.span().source()) {
                 diagnostics.add(Diagnostic.at(
-                                lost.span(),
+                                replaced.span(),
                                 Code.COLLAPSED_ENTRY,
                                 "this `" + attribute
                                         + "` entry is dropped: when several files define a service, only the last entry with the same `"

@@ -24,12 +24,12 @@ final class LimitAliases {
     static Yaml.Mapping apply(Yaml.Mapping service, Context context) {
         Yaml.Mapping result = service;
         for (Alias alias : ALIASES) {
-            Optional<Yaml.Entry> given = service.entry(alias.key());
-            if (given.isPresent()) {
-                Optional<Yaml> value = alias.form().apply(given.get().value(), context);
+            Optional<Yaml.Entry> declared = service.entry(alias.key());
+            if (declared.isPresent()) {
+                Optional<Yaml> value = alias.form().apply(declared.get().value(), context);
                 result = result.without(alias.key());
                 if (value.isPresent()) {
-                    result = set(result, alias.path(), value.get(), given.get(), context);
+                    result = set(result, alias.path(), value.get(), declared.get(), context);
                 }
             }
         }
@@ -39,27 +39,27 @@ final class LimitAliases {
     private static Yaml.Mapping set(
             Yaml.Mapping mapping, List<String> path, Yaml value, Yaml.Entry alias, Context context) {
         String step = path.getFirst();
-        Optional<Yaml> found = mapping.get(step);
+        Optional<Yaml> existing = mapping.get(step);
         if (path.size() > 1) {
             Yaml.Mapping inner =
-                    found.flatMap(ValueReader::asMapping).orElseGet(() -> Yaml.Mapping.of(List.of(), value.span()));
+                    existing.flatMap(ValueReader::asMapping).orElseGet(() -> Yaml.Mapping.of(List.of(), value.span()));
             return mapping.with(step, set(inner, path.subList(1, path.size()), value, alias, context));
         }
-        if (found.isPresent() && !Forms.given(found.get()).equals(Forms.given(value))) {
+        if (existing.isPresent() && !Forms.textOrEmpty(existing.get()).equals(Forms.textOrEmpty(value))) {
             context.diagnostics()
                     .add(Diagnostic.at(
                                     alias.key().span(),
                                     Code.CONFLICTING_KEYS,
                                     "`" + alias.key().name() + "` conflicts with the value under `deploy`")
                             .withLabel("keep one of them")
-                            .withRelated(found.get().span(), "the conflicting value is here"));
+                            .withRelated(existing.get().span(), "the conflicting value is here"));
         }
         return mapping.with(step, value);
     }
 
     /** -1 means no limit. */
     private static Optional<Yaml> pids(Yaml value, Context context) {
-        String text = Forms.given(value);
+        String text = Forms.textOrEmpty(value);
         if (!text.matches("-?[0-9]{1,18}")) {
             return context.refuse(
                     value.span(),
@@ -69,6 +69,6 @@ final class LimitAliases {
         }
         return text.equals("-1")
                 ? Optional.empty()
-                : Forms.numberOrNothing(Yaml.Scalar.number(Long.parseLong(text), value.span()), context);
+                : Forms.nonZeroNumber(Yaml.Scalar.number(Long.parseLong(text), value.span()), context);
     }
 }

@@ -12,30 +12,30 @@ public final class Limits {
     public static final int CONFIG_BYTES = 1000 << 10;
 
     /** The maximum number of files per command, counting included and extended files. */
-    static final int FILES = 500;
+    static final int MAX_FILES = 500;
 
     /** The maximum nesting depth of variables. */
-    static final int VARIABLE_DEPTH = 20;
+    static final int MAX_VARIABLE_DEPTH = 20;
 
     /** The maximum number of interpolation warnings of one kind per value. */
-    static final int WARNINGS_PER_VALUE = 20;
+    static final int MAX_WARNINGS_PER_VALUE = 20;
 
     /**
      * The tree depth visible to the schema. It describes fewer than a dozen levels; deeper values are unconstrained.
      */
-    static final int SCHEMA_DEPTH = 32;
+    static final int MAX_SCHEMA_DEPTH = 32;
 
     /** The maximum number of ports in one range. */
-    static final int PORTS_PER_RANGE = 65_536;
+    static final int MAX_PORTS_PER_RANGE = 65_536;
 
     /** The maximum number of ports in all ranges of one file: every TCP and every UDP port. */
-    static final int RANGE_PORTS_PER_FILE = 2 * PORTS_PER_RANGE;
+    static final int MAX_RANGE_PORTS_PER_FILE = 2 * MAX_PORTS_PER_RANGE;
 
     /** The longest chain of services that borrow mounts from each other. */
-    static final int VOLUMES_FROM_DEPTH = 20;
+    static final int MAX_VOLUMES_FROM_DEPTH = 20;
 
     /** The maximum number of mounts that one {@code volumes_from} entry copies. */
-    static final int VOLUMES_FROM_MOUNTS = 100;
+    static final int MAX_VOLUMES_FROM_MOUNTS = 100;
 
     private Limits() {}
 }

@@ -33,15 +33,15 @@ record MergeTags(List<YamlPath> reset, List<YamlPath> override) {
     }
 
     /** Returns this file's tree without the reset values. */
-    Yaml.Mapping own(Yaml.Mapping file) {
+    Yaml.Mapping pruneReset(Yaml.Mapping file) {
         return (Yaml.Mapping) Pruner.without(file, reset);
     }
 
     /** Returns the earlier tree without the values that this file resets or overrides. */
-    Yaml.Mapping earlier(Yaml.Mapping file) {
-        List<YamlPath> gone = new ArrayList<>(reset);
-        gone.addAll(override);
-        return (Yaml.Mapping) Pruner.without(file, gone);
+    Yaml.Mapping pruneBase(Yaml.Mapping file) {
+        List<YamlPath> discarded = new ArrayList<>(reset);
+        discarded.addAll(override);
+        return (Yaml.Mapping) Pruner.without(file, discarded);
     }
 
     /** Descends only into mappings, because a list item has no counterpart in an earlier file. */
@@ -54,7 +54,7 @@ record MergeTags(List<YamlPath> reset, List<YamlPath> override) {
                 case OVERRIDE -> override.add(path);
             }
         }
-        if (node instanceof Yaml.Mapping mapping && path.length() < Limits.SCHEMA_DEPTH) {
+        if (node instanceof Yaml.Mapping mapping && path.length() < Limits.MAX_SCHEMA_DEPTH) {
             mapping.entries().forEach((key, entry) -> find(entry.value(), path.child(key), tags, reset, override));
         }
     }

@@ -19,7 +19,7 @@ import java.util.Set;
 final class Merger {
     private static final Set<String> OBJECTS = Set.of("networks", "volumes", "secrets", "configs");
     private static final Set<String> REPLACED = Set.of("command", "entrypoint", "x-pre-deploy");
-    private static final Set<String> UNITED_WHOLE = Set.of("ulimits");
+    private static final Set<String> SHALLOW_MERGED = Set.of("ulimits");
 
     private final Reading reading;
     private final Diagnostics.Collector diagnostics;
@@ -29,19 +29,19 @@ final class Merger {
         this.diagnostics = diagnostics;
     }
 
-    Yaml.Mapping merge(Yaml.Mapping base, Yaml.Mapping over) {
+    Yaml.Mapping merge(Yaml.Mapping base, Yaml.Mapping override) {
         Yaml.Mapping merged = base;
-        for (Yaml.Entry entry : over.entries().values()) {
+        for (Yaml.Entry entry : override.entries().values()) {
             String key = entry.key().name();
             if (key.equals("services")) {
                 merged = merged.with(key, services(base.get(key).orElseThrow(), entry.value()));
             } else if (OBJECTS.contains(key)) {
                 Yaml value = base.get(key)
-                        .map(below -> objects(key, below, entry.value()))
+                        .map(baseValue -> objects(key, baseValue, entry.value()))
                         .orElse(entry.value());
                 merged = merged.with(key, value);
             } else if (key.equals("name")) {
-                merged = (Yaml.Mapping) unite(
+                merged = (Yaml.Mapping) shallowMerge(
                         merged, Yaml.Mapping.of(List.of(entry), entry.key().span()));
             }
         }
@@ -49,40 +49,42 @@ final class Merger {
     }
 
     /** Docker replaces the earlier object instead of merging. */
-    private Yaml objects(String section, Yaml base, Yaml over) {
+    private Yaml objects(String section, Yaml base, Yaml override) {
         if (reading == Reading.PEER) {
-            return unite(base, over);
+            return shallowMerge(base, override);
         }
         ObjectMerger merger = new ObjectMerger(diagnostics);
-        return united(
+        return mergeByKey(
                 (Yaml.Mapping) base,
-                (Yaml.Mapping) over,
-                (key, below, above) -> merger.merge(section, key, (Yaml.Mapping) below, (Yaml.Mapping) above));
+                (Yaml.Mapping) override,
+                (key, baseValue, overrideValue) ->
+                        merger.merge(section, key, (Yaml.Mapping) baseValue, (Yaml.Mapping) overrideValue));
     }
 
-    private Yaml services(Yaml base, Yaml over) {
-        return united(
+    private Yaml services(Yaml base, Yaml override) {
+        return mergeByKey(
                 (Yaml.Mapping) base,
-                (Yaml.Mapping) over,
-                (_, below, above) -> service((Yaml.Mapping) below, (Yaml.Mapping) above));
+                (Yaml.Mapping) override,
+                (_, baseValue, overrideValue) -> service((Yaml.Mapping) baseValue, (Yaml.Mapping) overrideValue));
     }
 
     /** Merges the values of a key that both mappings contain. */
-    private interface Both {
-        Yaml merge(String key, Yaml below, Yaml above);
+    private interface ValueMerger {
+        Yaml merge(String key, Yaml baseValue, Yaml overrideValue);
     }
 
     /** Returns the union of both mappings in one pass. A shared key keeps its position in the first. */
-    private static Yaml.Mapping united(Yaml.Mapping base, Yaml.Mapping over, Both both) {
+    private static Yaml.Mapping mergeByKey(Yaml.Mapping base, Yaml.Mapping override, ValueMerger valueMerger) {
         SequencedMap<String, Yaml.Entry> merged = new LinkedHashMap<>(base.entries());
-        for (Yaml.Entry entry : over.entries().values()) {
+        for (Yaml.Entry entry : override.entries().values()) {
             String name = entry.key().name();
-            Yaml.Entry below = base.entries().get(name);
+            Yaml.Entry baseEntry = base.entries().get(name);
             merged.put(
                     name,
-                    below == null
+                    baseEntry == null
                             ? entry
-                            : new Yaml.Entry(below.key(), both.merge(name, below.value(), entry.value())));
+                            : new Yaml.Entry(
+                                    baseEntry.key(), valueMerger.merge(name, baseEntry.value(), entry.value())));
         }
         return new Yaml.Mapping(merged, base.span());
     }
@@ -91,18 +93,18 @@ final class Merger {
      * Merges a service over its base service. The rules are those for files, except that distinct list entries are
      * kept.
      */
-    Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping over) {
-        Yaml.Mapping merged = united(base, over, this::attribute);
+    Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping override) {
+        Yaml.Mapping merged = mergeByKey(base, override, this::attribute);
         if (reading == Reading.PROJECT) {
-            merged = withScalarsOf(merged, over, Limits.SCHEMA_DEPTH);
+            merged = withScalarsOf(merged, override, Limits.MAX_SCHEMA_DEPTH);
         }
         for (Yaml.Entry entry : merged.entries().values()) {
             String key = entry.key().name();
             if (entry.value() instanceof Yaml.Sequence list && base.get(key).isPresent() && !REPLACED.contains(key)) {
-                merged = merged.with(key, KeyedList.keepingEach(key, list));
+                merged = merged.with(key, KeyedList.deduplicate(key, list));
             }
         }
-        Optional<Yaml> test = YamlPath.of("healthcheck", "test").find(over);
+        Optional<Yaml> test = YamlPath.of("healthcheck", "test").find(override);
         Optional<Yaml.Mapping> check = merged.get("healthcheck").flatMap(ValueReader::asMapping);
         return test.isPresent() && check.isPresent()
                 ? merged.with("healthcheck", check.get().with("test", test.get()))
@@ -110,22 +112,23 @@ final class Merger {
     }
 
     /** In Compose, {@code false}, zero and empty values override like any other. */
-    private static Yaml.Mapping withScalarsOf(Yaml.Mapping merged, Yaml.Mapping over, int depth) {
-        return Trees.mapValues(merged, entry -> switch (over.get(entry.key().name())
+    private static Yaml.Mapping withScalarsOf(Yaml.Mapping merged, Yaml.Mapping override, int depth) {
+        return Trees.mapValues(merged, entry -> switch (override.get(entry.key().name())
                 .orElse(null)) {
             case Yaml.Scalar scalar when entry.value() instanceof Yaml.Scalar -> scalar;
-            case Yaml.Mapping above
-            when depth > 0 && entry.value() instanceof Yaml.Mapping below -> withScalarsOf(below, above, depth - 1);
+            case Yaml.Mapping overrideValue
+            when depth > 0 && entry.value() instanceof Yaml.Mapping baseValue ->
+                withScalarsOf(baseValue, overrideValue, depth - 1);
             case null, default -> entry.value();
         });
     }
 
-    private Yaml service(Yaml.Mapping base, Yaml.Mapping over) {
+    private Yaml service(Yaml.Mapping base, Yaml.Mapping override) {
         if (reading == Reading.PROJECT) {
             // Compose merges files and base services by the same rules.
-            return extend(base, over);
+            return extend(base, override);
         }
-        Yaml.Mapping merged = united(base, over, this::attribute);
+        Yaml.Mapping merged = mergeByKey(base, override, this::attribute);
         for (KeyedList keyed : KeyedList.values()) {
             Optional<Yaml> list = merged.get(keyed.attribute());
             if (list.isPresent() && base.get(keyed.attribute()).isPresent()) {
@@ -135,32 +138,32 @@ final class Merger {
         return merged;
     }
 
-    private Yaml attribute(String key, Yaml base, Yaml over) {
+    private Yaml attribute(String key, Yaml base, Yaml override) {
         if (REPLACED.contains(key) || (key.equals(BackupForm.KEY) && reading != Reading.PEER)) {
-            return over;
+            return override;
         }
-        if (UNITED_WHOLE.contains(key)) {
-            return unite(base, over);
+        if (SHALLOW_MERGED.contains(key)) {
+            return shallowMerge(base, override);
         }
         return switch (key) {
-            case "logging" -> logging((Yaml.Mapping) base, (Yaml.Mapping) over);
-            case "networks" -> attachments((Yaml.Mapping) base, (Yaml.Mapping) over);
-            case "depends_on" -> DependencyForm.merge(base, over);
-            default -> deep(base, over);
+            case "logging" -> logging((Yaml.Mapping) base, (Yaml.Mapping) override);
+            case "networks" -> attachments((Yaml.Mapping) base, (Yaml.Mapping) override);
+            case "depends_on" -> DependencyForm.merge(base, override);
+            default -> deepMerge(base, override);
         };
     }
 
     /** Merges mappings by key and appends lists. Other values are replaced unless the new value is empty. */
-    static Yaml deep(Yaml base, Yaml over) {
-        if (base instanceof Yaml.Mapping below && over instanceof Yaml.Mapping above) {
-            return united(below, above, (_, earlier, later) -> deep(earlier, later));
+    static Yaml deepMerge(Yaml base, Yaml override) {
+        if (base instanceof Yaml.Mapping baseValue && override instanceof Yaml.Mapping overrideValue) {
+            return mergeByKey(baseValue, overrideValue, (_, earlier, later) -> deepMerge(earlier, later));
         }
-        if (base instanceof Yaml.Sequence below && over instanceof Yaml.Sequence above) {
-            List<Yaml> items = new ArrayList<>(below.items());
-            items.addAll(above.items());
-            return new Yaml.Sequence(items, above.span());
+        if (base instanceof Yaml.Sequence baseValue && override instanceof Yaml.Sequence overrideValue) {
+            List<Yaml> items = new ArrayList<>(baseValue.items());
+            items.addAll(overrideValue.items());
+            return new Yaml.Sequence(items, overrideValue.span());
         }
-        return isEmptyValue(over) ? base : over;
+        return isEmptyValue(override) ? base : override;
     }
 
     private static boolean isEmptyValue(Yaml value) {
@@ -174,22 +177,24 @@ final class Merger {
     }
 
     /** Merges options if the driver is the same; a different driver replaces them. */
-    private static Yaml logging(Yaml.Mapping base, Yaml.Mapping over) {
-        Optional<String> below = ValueReader.of(base).text("driver");
-        Optional<String> above = ValueReader.of(over).text("driver");
-        boolean sameDriver = below.isEmpty() || above.isEmpty() || below.equals(above);
-        return sameDriver ? deep(base, over) : over;
+    private static Yaml logging(Yaml.Mapping base, Yaml.Mapping override) {
+        Optional<String> baseDriver = ValueReader.of(base).text("driver");
+        Optional<String> overrideDriver = ValueReader.of(override).text("driver");
+        boolean sameDriver = baseDriver.isEmpty() || overrideDriver.isEmpty() || baseDriver.equals(overrideDriver);
+        return sameDriver ? deepMerge(base, override) : override;
     }
 
     /** In a stack, a network's aliases are replaced. Compose combines them. */
-    private Yaml attachments(Yaml.Mapping base, Yaml.Mapping over) {
-        return united(base, over, (_, below, above) -> {
-            if (below instanceof Yaml.Mapping earlier && above instanceof Yaml.Mapping) {
+    private Yaml attachments(Yaml.Mapping base, Yaml.Mapping override) {
+        return mergeByKey(base, override, (_, baseValue, overrideValue) -> {
+            if (baseValue instanceof Yaml.Mapping earlier && overrideValue instanceof Yaml.Mapping) {
                 return reading == Reading.PROJECT
-                        ? withAliasesOf(earlier, (Yaml.Mapping) unite(below, above))
-                        : unite(below, above);
+                        ? withAliasesOf(earlier, (Yaml.Mapping) shallowMerge(baseValue, overrideValue))
+                        : shallowMerge(baseValue, overrideValue);
             }
-            return above instanceof Yaml.Mapping || !(below instanceof Yaml.Mapping) ? above : below;
+            return overrideValue instanceof Yaml.Mapping || !(baseValue instanceof Yaml.Mapping)
+                    ? overrideValue
+                    : baseValue;
         });
     }
 
@@ -198,15 +203,15 @@ final class Merger {
         for (Yaml.Mapping attachment : List.of(base, merged)) {
             ValueReader.of(attachment)
                     .items("aliases")
-                    .forEach(alias -> aliases.putIfAbsent(Forms.given(alias), alias));
+                    .forEach(alias -> aliases.putIfAbsent(Forms.textOrEmpty(alias), alias));
         }
         return aliases.isEmpty() ? merged : Trees.withItems(merged, "aliases", List.copyOf(aliases.values()));
     }
 
     /** Replaces whole entries, including key positions, so that diagnostics point to the winning file. */
-    private static Yaml unite(Yaml base, Yaml over) {
+    private static Yaml shallowMerge(Yaml base, Yaml override) {
         SequencedMap<String, Yaml.Entry> merged = new LinkedHashMap<>(((Yaml.Mapping) base).entries());
-        merged.putAll(((Yaml.Mapping) over).entries());
+        merged.putAll(((Yaml.Mapping) override).entries());
         return new Yaml.Mapping(merged, base.span());
     }
 }

@@ -11,8 +11,8 @@ import java.util.Optional;
 
 /** Normalizes a service volume to long syntax and makes host paths absolute. */
 final class MountForms {
-    private static final String CREATE = "create_host_path";
-    private static final Form LONG = Forms.mapping(Map.of(
+    private static final String CREATE_HOST_PATH = "create_host_path";
+    private static final Form LONG_SYNTAX = Forms.mapping(Map.of(
             "type",
             Forms::text,
             "source",
@@ -24,21 +24,23 @@ final class MountForms {
             "consistency",
             Forms::text,
             "bind",
-            Forms.mapping(Map.of("propagation", Forms::text, CREATE, Forms.ours(MountForms::create))),
+            Forms.mapping(Map.of(
+                    "propagation", Forms::text, CREATE_HOST_PATH, Forms.stackctlOnly(MountForms::createHostPath))),
             "x-bind",
             Forms::text,
             "x-owner",
             MountForms::owner,
             "volume",
-            Forms.mapping(Map.of("nocopy", Forms::flag, "subpath", Forms::text, "labels", Forms.ours(Forms::pairs))),
+            Forms.mapping(
+                    Map.of("nocopy", Forms::flag, "subpath", Forms::text, "labels", Forms.stackctlOnly(Forms::pairs))),
             "tmpfs",
-            Forms.mapping(Map.of("size", Forms::bytes, "mode", Forms.ours(ServiceForms::mode)))));
+            Forms.mapping(Map.of("size", Forms::bytes, "mode", Forms.stackctlOnly(ServiceForms::mode)))));
 
     private MountForms() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         Optional<Yaml> mount =
-                value instanceof Yaml.Scalar scalar ? shortForm(scalar, context) : LONG.apply(value, context);
+                value instanceof Yaml.Scalar scalar ? shortForm(scalar, context) : LONG_SYNTAX.apply(value, context);
         mount.flatMap(ValueReader::asMapping)
                 .map(ValueReader::of)
                 .filter(reader -> reader.text("type").equals(Optional.of("bind")))
@@ -61,7 +63,8 @@ final class MountForms {
                                 "volume option `" + option + "` is not supported",
                                 "it is ignored"));
                 Yaml.Mapping mount = longForm(parsed, span);
-                yield Optional.of(parsed.bind() && context.reading() == Reading.PROJECT ? created(mount) : mount);
+                yield Optional.of(
+                        parsed.bind() && context.reading() == Reading.PROJECT ? withCreateHostPath(mount) : mount);
             }
         };
     }
@@ -73,12 +76,12 @@ final class MountForms {
     }
 
     /** A project keeps {@code false}, because its default can be true. */
-    private static Optional<Yaml> create(Yaml value, Context context) {
+    private static Optional<Yaml> createHostPath(Yaml value, Context context) {
         return context.reading() == Reading.PROJECT ? Optional.of(value) : Forms.flag(value, context);
     }
 
     private static Optional<Yaml> owner(Yaml value, Context context) {
-        return Forms.given(value).matches("[0-9]{1,9}(:[0-9]{1,9})?")
+        return Forms.textOrEmpty(value).matches("[0-9]{1,9}(:[0-9]{1,9})?")
                 ? Forms.text(value, context)
                 : context.refuse(
                         value.span(),
@@ -88,13 +91,13 @@ final class MountForms {
     }
 
     /** Makes {@code create_host_path} default to true. */
-    private static Yaml.Mapping created(Yaml.Mapping mount) {
+    private static Yaml.Mapping withCreateHostPath(Yaml.Mapping mount) {
         Yaml.Mapping bind = mount.get("bind")
                 .flatMap(ValueReader::asMapping)
                 .orElseGet(() -> Yaml.Mapping.of(List.of(), mount.span()));
-        return bind.get(CREATE).isPresent()
+        return bind.get(CREATE_HOST_PATH).isPresent()
                 ? mount
-                : mount.with("bind", bind.with(CREATE, Yaml.Scalar.bool(true, mount.span())));
+                : mount.with("bind", bind.with(CREATE_HOST_PATH, Yaml.Scalar.bool(true, mount.span())));
     }
 
     private static Yaml.Mapping longForm(VolumeSyntax.Parsed parsed, Span span) {
@@ -138,7 +141,7 @@ final class MountForms {
         }
         // Only the written form shows whether a path means the project's files or the node's.
         Yaml.Mapping bind = mount.with("source", new Yaml.Scalar(new ScalarValue.Text(resolved), span, source));
-        return Optional.of(absolute ? bind : created(bind));
+        return Optional.of(absolute ? bind : withCreateHostPath(bind));
     }
 
     private static String expandHome(String path, Span span, Context context) {

@@ -20,14 +20,14 @@ import java.util.function.Function;
  * @param operandAt the index of the text after the operator
  */
 record NestedVariable(String name, String operator, String operand, int at, int operandAt, int end) {
-    private static final String SIGNS = "-?+";
+    private static final String OPERATORS = "-?+";
 
     /** Parses the variable at this index, or returns empty if it is not of this kind. */
-    static Optional<NestedVariable> at(String text, int at, Braces braces) {
+    static Optional<NestedVariable> parseAt(String text, int at, Braces braces) {
         int operatorAt = VariableName.end(text, at + 2);
         boolean named = text.startsWith("{", at + 1) && operatorAt > at + 2;
         int signAt = text.startsWith(":", operatorAt) ? operatorAt + 1 : operatorAt;
-        if (!named || signAt >= text.length() || SIGNS.indexOf(text.charAt(signAt)) < 0) {
+        if (!named || signAt >= text.length() || OPERATORS.indexOf(text.charAt(signAt)) < 0) {
             return Optional.empty();
         }
         int end = braces.closing(at + 1);
@@ -37,8 +37,8 @@ record NestedVariable(String name, String operator, String operand, int at, int 
         String operand = text.substring(signAt + 1, end);
         String operator = text.substring(operatorAt, signAt + 1);
         int dollar = operand.indexOf('$');
-        boolean known = !operator.endsWith("+") && (dollar < 0 || dollar == operand.length() - 1);
-        return known
+        boolean dockerSupports = !operator.endsWith("+") && (dollar < 0 || dollar == operand.length() - 1);
+        return dockerSupports
                 ? Optional.empty()
                 : Optional.of(new NestedVariable(
                         text.substring(at + 2, operatorAt), operator, operand, at, signAt + 1, end + 1));
@@ -47,12 +47,13 @@ record NestedVariable(String name, String operator, String operand, int at, int 
     /** @param braces the brace matches of the text that contains the variable */
     Result replace(Function<String, Optional<String>> variables, Reading reading, Braces braces, int depth) {
         Optional<String> value = variables.apply(name);
-        boolean counts = operator.startsWith(":") ? !value.orElse("").isEmpty() : value.isPresent();
-        boolean takesOperand = operator.endsWith("+") == counts;
+        boolean isSet = operator.startsWith(":") ? !value.orElse("").isEmpty() : value.isPresent();
+        boolean takesOperand = operator.endsWith("+") == isSet;
         if (!takesOperand) {
             return new Replaced(operator.endsWith("+") ? "" : value.orElse(""), List.of(use(value)), List.of());
         }
-        return switch (Template.replace(operand, variables, reading, braces.within(operandAt, operand), depth + 1)) {
+        return switch (Template.interpolate(
+                operand, variables, reading, braces.within(operandAt, operand), depth + 1)) {
             case Malformed(int inner) -> new Malformed(operandAt + inner);
             case Missing(var missing, var message, int inner, int length) ->
                 new Missing(missing, message, operandAt + inner, length);
@@ -67,9 +68,9 @@ record NestedVariable(String name, String operator, String operand, int at, int 
                         use.suspiciousForm(),
                         operandAt + use.at(),
                         use.length())));
-                List<Integer> places =
-                        dropped.stream().map(place -> operandAt + place).toList();
-                yield new Replaced(text, uses, places);
+                List<Integer> offsets =
+                        dropped.stream().map(offset -> operandAt + offset).toList();
+                yield new Replaced(text, uses, offsets);
             }
         };
     }

@@ -22,21 +22,21 @@ final class NoBreakSpaces {
     private static final Pattern MISPLACED =
             Pattern.compile("[ -]*+(?:[\\w./-]++ *+(?:: *+)?[\\w./:-]*+)?([\\u00a0\\u2007\\u202f])");
 
-    private static final int ERRORS_EXAMINED = 100;
+    private static final int MAX_ERRORS_EXAMINED = 100;
 
     /** The parser notices a missing key separator only at the next key, which may follow comments or empty lines. */
     private static final int LINES_BEFORE_SYNTAX_ERROR = 10;
 
     private NoBreakSpaces() {}
 
-    static Diagnostics explain(Diagnostics found) {
-        if (!found.hasErrors()) {
-            return found;
+    static Diagnostics explain(Diagnostics diagnostics) {
+        if (!diagnostics.hasErrors()) {
+            return diagnostics;
         }
         List<Diagnostic> all = new ArrayList<>();
         int errors = 0;
-        for (Diagnostic diagnostic : found.all()) {
-            all.add(diagnostic.isError() && errors++ < ERRORS_EXAMINED ? explain(diagnostic) : diagnostic);
+        for (Diagnostic diagnostic : diagnostics.all()) {
+            all.add(diagnostic.isError() && errors++ < MAX_ERRORS_EXAMINED ? explain(diagnostic) : diagnostic);
         }
         return new Diagnostics(all);
     }
@@ -44,7 +44,7 @@ final class NoBreakSpaces {
     private static Diagnostic explain(Diagnostic error) {
         int before = error.code() == Code.YAML_SYNTAX ? LINES_BEFORE_SYNTAX_ERROR : 0;
         return Stream.concat(error.span().stream(), error.related().stream().map(Diagnostic.Related::span))
-                .flatMap(span -> near(span, before))
+                .flatMap(span -> findNear(span, before))
                 .findFirst()
                 .map(cause -> new Diagnostic(
                                 error.code(),
@@ -57,13 +57,13 @@ final class NoBreakSpaces {
                 .orElse(error);
     }
 
-    private static Stream<String> near(Span span, int linesBefore) {
+    private static Stream<String> findNear(Span span, int linesBefore) {
         return IntStream.rangeClosed(0, linesBefore)
-                .mapToObj(back -> inLine(span.source(), span.line() - back))
+                .mapToObj(back -> findInLine(span.source(), span.line() - back))
                 .flatMap(Optional::stream);
     }
 
-    private static Optional<String> inLine(Source source, int line) {
+    private static Optional<String> findInLine(Source source, int line) {
         Matcher matcher = MISPLACED.matcher(source.line(line));
         if (!matcher.lookingAt()) {
             return Optional.empty();

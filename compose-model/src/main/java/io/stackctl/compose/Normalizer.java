@@ -28,7 +28,7 @@ final class Normalizer {
         Yaml services = file.get("services").orElseGet(() -> Yaml.Mapping.of(List.of(), file.span()));
         sections.add(new Yaml.Entry(
                 file.entry("services").map(Yaml.Entry::key).orElseGet(() -> new Yaml.Key("services", file.span())),
-                each(
+                normalizeEntries(
                         services,
                         (_, value) ->
                                 ValueReader.asMapping(value).map(service -> ServiceForms.apply(service, context)))));
@@ -43,8 +43,8 @@ final class Normalizer {
         file.entries().values().stream()
                 .filter(entry -> entry.key().name().startsWith("x-"))
                 .forEach(sections::add);
-        Yaml.Mapping normal = Yaml.Mapping.of(sections, file.span());
-        return context.reading() == Reading.PEER ? ObjectDefaults.fill(normal, context.directory()) : normal;
+        Yaml.Mapping normalized = Yaml.Mapping.of(sections, file.span());
+        return context.reading() == Reading.PEER ? ObjectDefaults.fill(normalized, context.directory()) : normalized;
     }
 
     private interface NamedForm {
@@ -53,11 +53,11 @@ final class Normalizer {
 
     private static Optional<Yaml.Entry> section(Yaml.Mapping file, String name, NamedForm form) {
         return file.entry(name)
-                .map(entry -> new Yaml.Entry(entry.key(), each(entry.value(), form)))
+                .map(entry -> new Yaml.Entry(entry.key(), normalizeEntries(entry.value(), form)))
                 .filter(entry -> Forms.isNotEmpty(entry.value()));
     }
 
-    private static Yaml each(Yaml section, NamedForm form) {
+    private static Yaml normalizeEntries(Yaml section, NamedForm form) {
         List<Yaml.Entry> entries = new ArrayList<>();
         ValueReader.asMapping(section)
                 .ifPresent(mapping -> mapping.entries()

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * Normalizes top-level networks, volumes, secrets and configs, without filling in defaults; see {@link ObjectDefaults}.
  */
 final class ObjectForms {
-    private static final ComposeVersion NAME_OF_VOLUMES = new ComposeVersion(4);
-    private static final ComposeVersion NAME_OF_OTHERS = new ComposeVersion(5);
+    private static final ComposeVersion VOLUME_NAME_SINCE = new ComposeVersion(4);
+    private static final ComposeVersion OBJECT_NAME_SINCE = new ComposeVersion(5);
 
     private static final Map<String, Form> POOL =
             Map.of("gateway", Forms::text, "ip_range", Forms::text, "subnet", Forms::text);
@@ -68,7 +68,7 @@ final class ObjectForms {
     static Yaml.Mapping network(String key, Yaml value, Context context) {
         Yaml.Mapping network = Forms.apply(mapping(value), NETWORK, context);
         return isExternal(network)
-                ? withExtensions(named("network", key, network, NAME_OF_OTHERS, context), value)
+                ? withExtensions(normalizeExternal("network", key, network, OBJECT_NAME_SINCE, context), value)
                 : network;
     }
 
@@ -80,10 +80,10 @@ final class ObjectForms {
                 Stream.of(DISPOSABLE, BackupForm.KEY)
                         .forEach(extension -> mapping(value).entry(extension).ifPresent(entries::add));
             }
-            Yaml.Mapping own = Yaml.Mapping.of(entries, volume.span());
+            Yaml.Mapping managed = Yaml.Mapping.of(entries, volume.span());
             return clusterSpec(value, context)
-                    .map(spec -> own.with(CLUSTER_SPEC, spec))
-                    .orElse(own);
+                    .map(spec -> managed.with(CLUSTER_SPEC, spec))
+                    .orElse(managed);
         }
         for (String conflicting : List.of("driver", "driver_opts", "labels")) {
             volume.entry(conflicting)
@@ -94,7 +94,7 @@ final class ObjectForms {
                                             "external volume `" + key + "` cannot have `" + conflicting + "`")
                                     .withLabel("an external volume is created outside the stack; remove this key")));
         }
-        return withExtensions(named("volume", key, volume, NAME_OF_VOLUMES, context), value);
+        return withExtensions(normalizeExternal("volume", key, volume, VOLUME_NAME_SINCE, context), value);
     }
 
     /**
@@ -105,7 +105,7 @@ final class ObjectForms {
     static Yaml.Mapping fileObject(String kind, String key, Yaml value, Context context) {
         Yaml.Mapping object = Forms.apply(mapping(value), FILE_OBJECT, context);
         if (isExternal(object)) {
-            return withExtensions(named(kind, key, object, NAME_OF_OTHERS, context), value);
+            return withExtensions(normalizeExternal(kind, key, object, OBJECT_NAME_SINCE, context), value);
         }
         Optional<Yaml.Entry> file = object.entry("file");
         if (object.entries().containsKey("driver")) {
@@ -117,16 +117,17 @@ final class ObjectForms {
             return withExtensions(object, value);
         }
         if (object.entries().containsKey("content") || object.entries().containsKey("environment")) {
-            oneSource(kind, key, object, context);
+            requireSingleSource(kind, key, object, context);
             return withExtensions(object, value);
         }
-        Yaml.Mapping found = file.map(Yaml.Entry::value)
-                .map(path -> object.with("file", Yaml.Scalar.text(context.absolute(Forms.given(path)), path.span())))
+        Yaml.Mapping resolved = file.map(Yaml.Entry::value)
+                .map(path ->
+                        object.with("file", Yaml.Scalar.text(context.absolute(Forms.textOrEmpty(path)), path.span())))
                 .orElse(object);
-        return withExtensions(found, value);
+        return withExtensions(resolved, value);
     }
 
-    private static void oneSource(String kind, String key, Yaml.Mapping object, Context context) {
+    private static void requireSingleSource(String kind, String key, Yaml.Mapping object, Context context) {
         List<Yaml.Entry> sources = Stream.of("file", "content", "environment")
                 .flatMap(source -> object.entry(source).stream())
                 .toList();
@@ -143,24 +144,24 @@ final class ObjectForms {
 
     /** Normalizes sizes and segments in {@code x-cluster-spec}, the only volume extension that Docker interprets. */
     private static Optional<Yaml> clusterSpec(Yaml value, Context context) {
-        Yaml.Mapping given = mapping(value);
-        if (context.reading() != Reading.PEER && given.entries().containsKey(CLUSTER_SPEC)) {
+        Yaml.Mapping declared = mapping(value);
+        if (context.reading() != Reading.PEER && declared.entries().containsKey(CLUSTER_SPEC)) {
             context.warn(
-                    ValueReader.of(given).keySpan(CLUSTER_SPEC),
+                    ValueReader.of(declared).keySpan(CLUSTER_SPEC),
                     Code.IGNORED_KEY,
                     "`" + CLUSTER_SPEC + "` has no effect",
                     "cluster volumes are not supported");
         }
-        return given.get(CLUSTER_SPEC).flatMap(ValueReader::asMapping).map(spec -> {
-            Yaml.Mapping normal = spec;
+        return declared.get(CLUSTER_SPEC).flatMap(ValueReader::asMapping).map(spec -> {
+            Yaml.Mapping normalized = spec;
             for (Map.Entry<String, Form> part : CLUSTER_SPEC_PARTS.entrySet()) {
-                Optional<Yaml> found =
-                        spec.get(part.getKey()).flatMap(one -> part.getValue().apply(one, context));
+                Optional<Yaml> found = spec.get(part.getKey())
+                        .flatMap(partValue -> part.getValue().apply(partValue, context));
                 if (found.isPresent()) {
-                    normal = normal.with(part.getKey(), found.get());
+                    normalized = normalized.with(part.getKey(), found.get());
                 }
             }
-            return normal;
+            return normalized;
         });
     }
 
@@ -171,14 +172,14 @@ final class ObjectForms {
     }
 
     /** {@code external: {name: n}} becomes {@code external: true, name: n}. */
-    private static Yaml.Mapping named(
+    private static Yaml.Mapping normalizeExternal(
             String kind, String key, Yaml.Mapping object, ComposeVersion nameSince, Context context) {
         Yaml external = object.get("external").orElseThrow();
         ValueReader.asMapping(external).ifPresent(mapping -> Forms.apply(mapping, EXTERNAL, context));
         Yaml.Mapping flagged = object.with("external", Yaml.Scalar.bool(true, external.span()));
         Optional<Yaml.Entry> inner = ValueReader.asMapping(external)
                 .flatMap(mapping -> mapping.entry("name"))
-                .filter(entry -> !Forms.given(entry.value()).isEmpty());
+                .filter(entry -> !Forms.textOrEmpty(entry.value()).isEmpty());
         if (inner.isPresent()) {
             if (object.entries().containsKey("name")) {
                 context.refuse(
@@ -192,7 +193,7 @@ final class ObjectForms {
                         Code.DEPRECATED_KEY,
                         "`external.name` of a " + kind + " is deprecated",
                         "write `external: true` and `name: "
-                                + Forms.given(inner.get().value()) + "`");
+                                + Forms.textOrEmpty(inner.get().value()) + "`");
             }
             return flagged.with("name", inner.get().value());
         }

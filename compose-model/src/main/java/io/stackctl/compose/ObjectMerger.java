@@ -29,31 +29,31 @@ final class ObjectMerger {
     }
 
     /** @param section the section name, such as {@code volumes} */
-    Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping over) {
-        Yaml.Mapping merged = definition(section, key, base, over);
+    Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
+        Yaml.Mapping merged = definition(section, key, base, override);
         // A backup policy is replaced as a whole, also by `false`, and is kept when the volume becomes external.
-        return over.get(BackupForm.KEY)
+        return override.get(BackupForm.KEY)
                 .or(() -> base.get(BackupForm.KEY))
                 .filter(_ -> section.equals("volumes"))
                 .map(policy -> merged.with(BackupForm.KEY, policy))
                 .orElse(merged);
     }
 
-    private Yaml.Mapping definition(String section, String key, Yaml.Mapping base, Yaml.Mapping over) {
-        if (isExternal(over)) {
+    private Yaml.Mapping definition(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
+        if (isExternal(override)) {
             return base.entry("name")
-                    .filter(_ -> !has(over, "name"))
-                    .map(name -> over.with("name", name.value()))
-                    .orElse(over);
+                    .filter(_ -> !has(override, "name"))
+                    .map(name -> override.with("name", name.value()))
+                    .orElse(override);
         }
         boolean hasContent = section.equals("secrets") || section.equals("configs");
         if (!isExternal(base)) {
-            return hasContent ? withOneSource(base, over) : withOneDriver(base, over);
+            return hasContent ? withOneSource(base, override) : withOneDriver(base, override);
         }
-        if (has(over, "external") || (hasContent && hasSource(over))) {
-            return over;
+        if (has(override, "external") || (hasContent && hasSource(override))) {
+            return override;
         }
-        Optional<Yaml.Entry> creationKey = over.entries().values().stream()
+        Optional<Yaml.Entry> creationKey = override.entries().values().stream()
                 .filter(entry -> CREATION_KEYS.contains(entry.key().name()))
                 .findFirst();
         if (creationKey.isPresent()) {
@@ -62,60 +62,61 @@ final class ObjectMerger {
                     "external",
                     creationKey.get(),
                     "this key means that the stack creates `" + key + "`");
-            return over;
+            return override;
         }
-        return (Yaml.Mapping) Merger.deep(base, section.equals("volumes") ? withoutLabels(key, base, over) : over);
+        return (Yaml.Mapping)
+                Merger.deepMerge(base, section.equals("volumes") ? withoutLabels(key, base, override) : override);
     }
 
-    private Yaml.Mapping withoutLabels(String key, Yaml.Mapping base, Yaml.Mapping over) {
-        over.entry("labels")
+    private Yaml.Mapping withoutLabels(String key, Yaml.Mapping base, Yaml.Mapping override) {
+        override.entry("labels")
                 .ifPresent(labels -> warn(
                         labels.key().span(),
                         "labels",
                         base.entry("external").orElseThrow(),
                         "volume `" + key + "` is external"));
-        return over.without("labels");
+        return override.without("labels");
     }
 
-    private void warn(Span place, String ignored, Yaml.Entry because, String reason) {
-        diagnostics.add(Diagnostic.at(place, Code.IGNORED_KEY, "`" + ignored + "` has no effect")
+    private void warn(Span span, String ignored, Yaml.Entry cause, String reason) {
+        diagnostics.add(Diagnostic.at(span, Code.IGNORED_KEY, "`" + ignored + "` has no effect")
                 .withLabel("it conflicts with another file")
-                .withRelated(because.key().span(), reason));
+                .withRelated(cause.key().span(), reason));
     }
 
-    private static Yaml.Mapping withOneSource(Yaml.Mapping base, Yaml.Mapping over) {
-        Yaml.Mapping below = hasSource(over)
+    private static Yaml.Mapping withOneSource(Yaml.Mapping base, Yaml.Mapping override) {
+        Yaml.Mapping prunedBase = hasSource(override)
                 ? without(
                         base,
                         Stream.concat(SOURCES.stream(), Stream.of("driver_opts"))
                                 .toList())
                 : base;
-        return (Yaml.Mapping) Merger.deep(below, over);
+        return (Yaml.Mapping) Merger.deepMerge(prunedBase, override);
     }
 
     /** Address pools are replaced rather than appended, so a new subnet supersedes the old one. */
-    private static Yaml.Mapping withOneDriver(Yaml.Mapping base, Yaml.Mapping over) {
-        Optional<String> driver = ValueReader.of(over).text("driver");
-        boolean another =
+    private static Yaml.Mapping withOneDriver(Yaml.Mapping base, Yaml.Mapping override) {
+        Optional<String> driver = ValueReader.of(override).text("driver");
+        boolean driverChanged =
                 driver.isPresent() && !driver.equals(ValueReader.of(base).text("driver"));
-        Yaml.Mapping below = another && has(base, "driver") ? without(base, List.of("driver_opts")) : base;
-        Optional<Yaml.Mapping> ipam = below.get("ipam").flatMap(ValueReader::asMapping);
-        boolean pools = over.get("ipam")
+        Yaml.Mapping prunedBase = driverChanged && has(base, "driver") ? without(base, List.of("driver_opts")) : base;
+        Optional<Yaml.Mapping> ipam = prunedBase.get("ipam").flatMap(ValueReader::asMapping);
+        boolean overridesPools = override.get("ipam")
                 .flatMap(ValueReader::asMapping)
                 .filter(found -> has(found, "config"))
                 .isPresent();
-        if (pools && ipam.isPresent()) {
-            below = below.with("ipam", ipam.get().without("config"));
+        if (overridesPools && ipam.isPresent()) {
+            prunedBase = prunedBase.with("ipam", ipam.get().without("config"));
         }
-        return (Yaml.Mapping) Merger.deep(below, over);
+        return (Yaml.Mapping) Merger.deepMerge(prunedBase, override);
     }
 
     private static Yaml.Mapping without(Yaml.Mapping object, List<String> keys) {
-        Yaml.Mapping left = object;
+        Yaml.Mapping result = object;
         for (String key : keys) {
-            left = left.without(key);
+            result = result.without(key);
         }
-        return left;
+        return result;
     }
 
     private static boolean has(Yaml.Mapping object, String key) {

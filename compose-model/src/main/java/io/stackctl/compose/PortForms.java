@@ -18,7 +18,7 @@ final class PortForms {
 
     static final String PROXY_PROTOCOL = "proxy_protocol";
 
-    private static final Form LONG = Forms.mapping(Map.of(
+    private static final Form LONG_SYNTAX = Forms.mapping(Map.of(
             "app_protocol",
             new Forms.ProjectOnly(Forms::text),
             "name",
@@ -32,7 +32,7 @@ final class PortForms {
             "published",
             PortForms::published,
             "target",
-            Forms::numberOrNothing,
+            Forms::nonZeroNumber,
             PARK,
             Forms::duration,
             PUBLISH,
@@ -50,7 +50,7 @@ final class PortForms {
                 if (item instanceof Yaml.Scalar scalar) {
                     ports.addAll(shortForm(scalar, context));
                 } else {
-                    LONG.apply(item, context).ifPresent(ports::add);
+                    LONG_SYNTAX.apply(item, context).ifPresent(ports::add);
                 }
             }
         }
@@ -75,7 +75,7 @@ final class PortForms {
     /** Accepts a number or, as the Compose Specification allows, a numeric string. */
     private static Optional<Yaml> published(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
-            return Forms.numberOrNothing(value, context);
+            return Forms.nonZeroNumber(value, context);
         }
         if (context.reading() == Reading.PROJECT && text.matches("([0-9]{1,5}-[0-9]{1,5})?")) {
             // Compose publishes any one free port of a range, or any port at all for an empty string.
@@ -95,28 +95,28 @@ final class PortForms {
                 .map(number -> Yaml.Scalar.number(number, value.span()));
     }
 
-    private static Yaml longForm(PortSyntax.Port port, Yaml place, Context context) {
+    private static Yaml longForm(PortSyntax.Port port, Yaml origin, Context context) {
         List<Yaml.Entry> entries = new ArrayList<>();
-        entries.add(entry("mode", Yaml.Scalar.text("ingress", place.span())));
+        entries.add(entry("mode", Yaml.Scalar.text("ingress", origin.span())));
         if (port.target() != 0) {
-            entries.add(entry("target", Yaml.Scalar.number(port.target(), place.span())));
+            entries.add(entry("target", Yaml.Scalar.number(port.target(), origin.span())));
         }
         if (port.published() != 0) {
-            entries.add(entry("published", Yaml.Scalar.number(port.published(), place.span())));
+            entries.add(entry("published", Yaml.Scalar.number(port.published(), origin.span())));
         }
-        entries.add(entry("protocol", Yaml.Scalar.text(port.protocol(), place.span())));
+        entries.add(entry("protocol", Yaml.Scalar.text(port.protocol(), origin.span())));
         port.address().filter(address -> !address.equals("0.0.0.0")).ifPresent(address -> {
             if (context.reading() != Reading.PEER) {
-                entries.add(entry(ADDRESS, Yaml.Scalar.text(address, place.span())));
+                entries.add(entry(ADDRESS, Yaml.Scalar.text(address, origin.span())));
             } else {
                 context.warn(
-                        place.span(),
+                        origin.span(),
                         Code.IGNORED_KEY,
                         "the address `" + address + "` has no effect",
                         "the port is published on all addresses");
             }
         });
-        return Yaml.Mapping.of(entries, place.span());
+        return Yaml.Mapping.of(entries, origin.span());
     }
 
     private static Yaml.Entry entry(String key, Yaml value) {

@@ -17,16 +17,16 @@ final class PortRangeCheck {
                 continue;
             }
             for (Yaml item : ValueReader.of(mapping).items("ports")) {
-                String text = Forms.given(item);
+                String text = Forms.textOrEmpty(item);
                 if (text.indexOf('-') >= 0 && PortSyntax.parse(text) instanceof PortSyntax.Parsed(var ports)) {
                     total += ports.size();
                 }
-                if (total > Limits.RANGE_PORTS_PER_FILE) {
+                if (total > Limits.MAX_RANGE_PORTS_PER_FILE) {
                     diagnostics.add(Diagnostic.at(
                                     item.span(),
                                     Code.LIMIT_EXCEEDED,
                                     "the port ranges of this file have too many ports: the limit is "
-                                            + Limits.RANGE_PORTS_PER_FILE)
+                                            + Limits.MAX_RANGE_PORTS_PER_FILE)
                             .withLabel("use smaller ranges, or `network_mode: host`"));
                     return false;
                 }

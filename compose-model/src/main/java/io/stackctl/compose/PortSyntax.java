@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Parses the short port syntax, {@code [address:][published:]target[/protocol]}. Both ports may be ranges. */
 public final class PortSyntax {
-    private static final int LARGEST = 65_535;
+    private static final int MAX_PORT = 65_535;
     private static final List<String> PROTOCOLS = List.of("tcp", "udp", "sctp");
 
     private PortSyntax() {}
@@ -64,8 +64,8 @@ public final class PortSyntax {
         if (published.isPresent() && published.get().length() != targets && targets != 1) {
             return new Invalid("the ranges `" + host + "` and `" + sections[0] + "` differ in length");
         }
-        Optional<String> given = bare.isEmpty() ? Optional.empty() : Optional.of(bare);
-        return new Parsed(expand(given, published, target.get(), protocol.toLowerCase(Locale.ROOT)));
+        Optional<String> hostAddress = bare.isEmpty() ? Optional.empty() : Optional.of(bare);
+        return new Parsed(expand(hostAddress, published, target.get(), protocol.toLowerCase(Locale.ROOT)));
     }
 
     private static List<Port> expand(
@@ -93,6 +93,6 @@ public final class PortSyntax {
         if (text.isEmpty() || text.length() > 5 || !text.chars().allMatch(c -> c >= '0' && c <= '9')) {
             return Optional.empty();
         }
-        return Optional.of(Integer.parseInt(text)).filter(port -> port <= LARGEST);
+        return Optional.of(Integer.parseInt(text)).filter(port -> port <= MAX_PORT);
     }
 }

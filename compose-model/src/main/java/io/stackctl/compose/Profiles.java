@@ -22,10 +22,10 @@ final class Profiles {
         }
         List<Yaml.Entry> kept = new ArrayList<>();
         for (Yaml.Entry service : ValueReader.of(file).section("services").entries()) {
-            List<String> wanted = ValueReader.asMapping(service.value())
+            List<String> profiles = ValueReader.asMapping(service.value())
                     .map(mapping -> ValueReader.of(mapping).texts("profiles"))
                     .orElse(List.of());
-            if (wanted.isEmpty() || active.contains(ALL) || wanted.stream().anyMatch(active::contains)) {
+            if (profiles.isEmpty() || active.contains(ALL) || profiles.stream().anyMatch(active::contains)) {
                 kept.add(service);
             }
         }

@@ -22,7 +22,7 @@ final class ProjectAliases {
     /** The service that a link's name stands for, by network and name. */
     private final Map<List<String>, String> linked = new HashMap<>();
 
-    private final Map<String, Integer> spellings = new HashMap<>();
+    private final Map<String, Integer> nameCounts = new HashMap<>();
 
     private ProjectAliases(Yaml.Mapping services, Context context) {
         this.services = services;
@@ -112,7 +112,7 @@ final class ProjectAliases {
                     .section("networks")
                     .section(network.getKey())
                     .items("aliases")
-                    .forEach(alias -> all.put(Forms.given(alias), alias));
+                    .forEach(alias -> all.put(Forms.textOrEmpty(alias), alias));
             network.getValue()
                     .forEach(alias -> all.putIfAbsent(alias.value(), Yaml.Scalar.text(alias.value(), alias.span())));
             result = Trees.put(
@@ -131,7 +131,8 @@ final class ProjectAliases {
         return withClusterNames(Trees.mapValues(all, entry -> {
             Yaml.Mapping service = (Yaml.Mapping) entry.value();
             return service.get("depends_on")
-                    .map(on -> service.with("depends_on", withClusterNames((Yaml.Mapping) DependencyForm.mapping(on))))
+                    .map(dependencies -> service.with(
+                            "depends_on", withClusterNames((Yaml.Mapping) DependencyForm.mapping(dependencies))))
                     .orElse(service);
         }));
     }
@@ -154,14 +155,14 @@ final class ProjectAliases {
             return name;
         }
         String plain = name.replace('.', '-');
-        return spellings().getOrDefault(plain, 0) > 1 ? name : plain;
+        return nameCounts().getOrDefault(plain, 0) > 1 ? name : plain;
     }
 
     /** The number of services that have each name once dots are replaced. */
-    private Map<String, Integer> spellings() {
-        if (spellings.isEmpty()) {
-            services.entries().keySet().forEach(name -> spellings.merge(name.replace('.', '-'), 1, Integer::sum));
+    private Map<String, Integer> nameCounts() {
+        if (nameCounts.isEmpty()) {
+            services.entries().keySet().forEach(name -> nameCounts.merge(name.replace('.', '-'), 1, Integer::sum));
         }
-        return spellings;
+        return nameCounts;
     }
 }

@@ -43,9 +43,9 @@ public final class ProjectFiles {
         String directory = files.workingDirectory();
         for (String prefix = ""; ; prefix += "../") {
             List<String> found = new ArrayList<>();
-            first(MAIN, prefix, files).ifPresent(found::add);
+            firstExisting(MAIN, prefix, files).ifPresent(found::add);
             if (!found.isEmpty()) {
-                first(OVERRIDES, prefix, files).ifPresent(found::add);
+                firstExisting(OVERRIDES, prefix, files).ifPresent(found::add);
                 return List.copyOf(found);
             }
             String parent = PathNames.parent(directory);
@@ -78,9 +78,9 @@ public final class ProjectFiles {
         String name = directory.substring(directory.lastIndexOf('/') + 1);
         Interpolator interpolator = new Interpolator(environment, Reading.PROJECT, diagnostics);
         for (String path : paths) {
-            Optional<Yaml> given =
+            Optional<Yaml> declared =
                     reader.read(0, path, path).flatMap(file -> file.root().get("name"));
-            if (given.map(interpolator::interpolate).orElse(null) instanceof Yaml.Scalar scalar
+            if (declared.map(interpolator::interpolate).orElse(null) instanceof Yaml.Scalar scalar
                     && scalar.value() instanceof ScalarValue.Text(var text)
                     && !text.isEmpty()) {
                 name = text;
@@ -93,7 +93,7 @@ public final class ProjectFiles {
                         !usable.isEmpty() && !diagnostics.toDiagnostics().hasErrors());
     }
 
-    private static Optional<String> first(List<String> names, String prefix, Files files) {
+    private static Optional<String> firstExisting(List<String> names, String prefix, Files files) {
         return names.stream()
                 .map(name -> prefix + name)
                 .filter(name ->

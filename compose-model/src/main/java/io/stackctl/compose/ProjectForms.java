@@ -14,11 +14,11 @@ import tools.jackson.databind.json.JsonMapper;
 /** The service keys that are normalized differently for {@link Reading#PROJECT}. */
 final class ProjectForms {
     private static final Map<String, Form> KEYS = Map.ofEntries(
-            entry("command", (value, context) -> orIfEmpty(value, context, List.of())),
+            entry("command", (value, context) -> commandOrElse(value, context, List.of())),
             // One empty argument is how the engine is told to drop the image's entrypoint.
             entry(
                     "entrypoint",
-                    (value, context) -> orIfEmpty(value, context, List.of(Yaml.Scalar.text("", value.span())))),
+                    (value, context) -> commandOrElse(value, context, List.of(Yaml.Scalar.text("", value.span())))),
             entry("cpu_quota", Forms::asIs),
             entry("cpu_shares", Forms::asIs),
             entry("cpuset", Forms::asIs),
@@ -38,14 +38,14 @@ final class ProjectForms {
     private ProjectForms() {}
 
     /** Returns the forms of a stack with those of a project laid over them. */
-    static Map<String, Form> over(Map<String, Form> ofStack) {
-        Map<String, Form> keys = new HashMap<>(ofStack);
+    static Map<String, Form> overlay(Map<String, Form> stackForms) {
+        Map<String, Form> keys = new HashMap<>(stackForms);
         keys.putAll(KEYS);
         return Map.copyOf(keys);
     }
 
     /** An empty command is kept, because it overrides an earlier file or the image. Only null means the default. */
-    private static Optional<Yaml> orIfEmpty(Yaml value, Context context, List<Yaml> ifEmpty) {
+    private static Optional<Yaml> commandOrElse(Yaml value, Context context, List<Yaml> ifEmpty) {
         boolean isNull = value instanceof Yaml.Scalar scalar && scalar.isNull();
         return Forms.command(value, context)
                 .or(() -> Optional.of(new Yaml.Sequence(isNull ? List.of() : ifEmpty, value.span())));
@@ -56,7 +56,9 @@ final class ProjectForms {
         Form file = (item, _) -> {
             Yaml.Mapping longForm = ValueReader.asMapping(item)
                     .orElseGet(() -> Trees.empty(item.span()).with("path", item));
-            return longForm.get("path").flatMap(given -> path(given, context)).map(path -> longForm.with("path", path));
+            return longForm.get("path")
+                    .flatMap(declared -> path(declared, context))
+                    .map(path -> longForm.with("path", path));
         };
         return EnvironmentForm.files(value, context)
                 .flatMap(files -> Forms.list(file).apply(files, context));
@@ -68,7 +70,7 @@ final class ProjectForms {
 
     /** The engine takes the content of a seccomp profile; the path is one of this host. */
     private static Optional<Yaml> securityOption(Yaml value, Context context) {
-        String[] parts = Forms.given(value).split("[:=]", 2);
+        String[] parts = Forms.textOrEmpty(value).split("[:=]", 2);
         if (parts.length < 2
                 || !parts[0].equals("seccomp")
                 || parts[1].startsWith("{")

@@ -46,7 +46,7 @@ final class ProjectKeyEffects {
     boolean report(ValueReader service, Yaml.Entry entry) {
         String key = entry.key().name();
         Span span = entry.key().span();
-        String value = Forms.given(entry.value());
+        String value = Forms.textOrEmpty(entry.value());
         if (REFUSED.containsKey(key)) {
             if (!value.equals("false")) {
                 report(
@@ -64,7 +64,7 @@ final class ProjectKeyEffects {
                     "`network_mode: " + value + "` cannot be used here",
                     "use `host`, `none` or `service:NAME` without `networks`, or list the network under `networks`");
         } else if (key.equals(HookForm.PRE_START)) {
-            service.mappings(key).forEach(hook -> preStart(service, hook));
+            service.mappings(key).forEach(hook -> checkPreStart(service, hook));
         } else if (key.equals("external_links")) {
             return service.texts(key).stream().noneMatch(link -> link.contains(":"));
         } else if (key.equals("devices")) {
@@ -77,7 +77,7 @@ final class ProjectKeyEffects {
         return true;
     }
 
-    private void preStart(ValueReader service, ValueReader hook) {
+    private void checkPreStart(ValueReader service, ValueReader hook) {
         hook.located("image")
                 .filter(image -> ImageReference.parse(image.value()).isEmpty())
                 .ifPresent(image -> report(
@@ -94,9 +94,9 @@ final class ProjectKeyEffects {
                     "make it a service, and depend on it with `service_completed_successfully`");
         }
         ValueReader deploy = service.section("deploy");
-        boolean several = deploy.number("replicas").orElse(1L) > 1
+        boolean multipleTasks = deploy.number("replicas").orElse(1L) > 1
                 || deploy.text("mode").orElse("").startsWith("global");
-        if (several && !hook.flag("per_replica")) {
+        if (multipleTasks && !hook.flag("per_replica")) {
             report(
                     hook.span(),
                     Code.IGNORED_KEY,

@@ -30,19 +30,20 @@ final class ProjectNamespaces {
 
     static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
         ProjectNamespaces namespaces = new ProjectNamespaces(Trees.child(file, "services"), context);
-        Yaml.Mapping result = Trees.mapServices(file, (name, service) -> namespaces.joining(name.name(), service));
+        Yaml.Mapping result =
+                Trees.mapServices(file, (name, service) -> namespaces.rewriteJoiner(name.name(), service));
         return namespaces.joins.isEmpty()
                 ? result
-                : Trees.mapServices(result, (name, service) -> namespaces.owning(name.name(), service));
+                : Trees.mapServices(result, (name, service) -> namespaces.rewriteOwner(name.name(), service));
     }
 
-    private Yaml.Mapping joining(String name, Yaml.Mapping service) {
+    private Yaml.Mapping rewriteJoiner(String name, Yaml.Mapping service) {
         Yaml.Mapping result = service;
         for (Kind kind : Kind.values()) {
             Optional<Located<String>> mode = ValueReader.of(service)
                     .located(kind.key())
-                    .filter(given ->
-                            given.value().startsWith(SERVICE) || given.value().startsWith(CONTAINER));
+                    .filter(setting -> setting.value().startsWith(SERVICE)
+                            || setting.value().startsWith(CONTAINER));
             if (mode.isEmpty()) {
                 continue;
             }
@@ -62,14 +63,14 @@ final class ProjectNamespaces {
 
     private Optional<String> owner(String name, Kind kind, Located<String> mode) {
         boolean byContainer = mode.value().startsWith(CONTAINER);
-        String wanted = mode.value().split(":", 2)[1];
+        String target = mode.value().split(":", 2)[1];
         Optional<String> owner = byContainer
                 ? services.entries().keySet().stream()
                         .filter(other -> ValueReader.of(Trees.child(services, other))
                                 .text("container_name")
-                                .equals(Optional.of(wanted)))
+                                .equals(Optional.of(target)))
                         .findFirst()
-                : services.get(wanted).map(_ -> wanted);
+                : services.get(target).map(_ -> target);
         if (owner.isEmpty() && byContainer) {
             context.refuse(
                     mode.span(),
@@ -80,7 +81,7 @@ final class ProjectNamespaces {
             context.refuse(
                     mode.span(),
                     Code.UNDEFINED_REFERENCE,
-                    "`" + kind.key() + "` names service `" + wanted + "`, which the file does not define",
+                    "`" + kind.key() + "` names service `" + target + "`, which the file does not define",
                     "correct the name, or activate the profile of that service");
         } else if (owner.get().equals(name)) {
             context.refuse(
@@ -111,17 +112,18 @@ final class ProjectNamespaces {
         return switch (value) {
             case Yaml.Mapping mapping -> !mapping.entries().isEmpty();
             case Yaml.Sequence sequence -> !sequence.items().isEmpty();
-            case Yaml.Scalar _ -> !Forms.given(value).isEmpty();
+            case Yaml.Scalar _ -> !Forms.textOrEmpty(value).isEmpty();
         };
     }
 
     /** The engine lets other containers join only an IPC namespace that is shareable. */
-    private Yaml.Mapping owning(String name, Yaml.Mapping service) {
+    private Yaml.Mapping rewriteOwner(String name, Yaml.Mapping service) {
         Optional<Join> join = joins.stream()
                 .filter(other -> other.kind() == Kind.IPC && other.owner().equals(name))
                 .findFirst();
         boolean joinsAnother = joins.stream()
-                .anyMatch(own -> own.kind() == Kind.IPC && own.service().equals(name));
+                .anyMatch(candidate ->
+                        candidate.kind() == Kind.IPC && candidate.service().equals(name));
         if (join.isEmpty() || joinsAnother) {
             return service;
         }

@@ -84,11 +84,11 @@ final class ScheduleForm {
                     "a scheduled service must be a job; set `deploy: {mode: " + JOB + "}`");
         }
         problem(schedule.cron().value())
-                .ifPresent(why -> report(
+                .ifPresent(reason -> report(
                         schedule.cron().span(),
                         Code.INVALID_VALUE,
                         "`" + schedule.cron().value() + "` is not a valid cron schedule",
-                        why));
+                        reason));
         schedule.timezone()
                 .filter(zone -> !ZoneId.getAvailableZoneIds().contains(zone.value()))
                 .ifPresent(zone -> report(

@@ -27,9 +27,9 @@ final class SchemaFormats {
         @Override
         public boolean matches(ExecutionContext execution, SchemaContext schema, JsonNode node) {
             if (node.isString()) {
-                return ValueFormats.fits(name, node.stringValue());
+                return ValueFormats.matches(name, node.stringValue());
             }
-            return !numbers || !node.isIntegralNumber() || ValueFormats.fits(name, node.asString());
+            return !numbers || !node.isIntegralNumber() || ValueFormats.matches(name, node.asString());
         }
     }
 }

@@ -22,7 +22,7 @@ import tools.jackson.databind.JsonNode;
 /** Converts the validator's errors to diagnostics with source positions. */
 final class SchemaMessages {
     private static final Set<String> NAMED_SECTIONS = Set.of("services", "networks", "volumes", "secrets", "configs");
-    private static final int LISTED_KEYS = 12;
+    private static final int MAX_LISTED_KEYS = 12;
 
     private final VersionedSchema schema;
     private final ComposeVersion version;
@@ -211,14 +211,14 @@ final class SchemaMessages {
                 : known.suggestions().computeIfAbsent(key, _ -> Suggestion.didYouMean(key, known.all()));
     }
 
-    private Keys keys(SchemaLocation place) {
-        List<String> all = schema.keys(place);
+    private Keys keys(SchemaLocation location) {
+        List<String> all = schema.keys(location);
         return new Keys(all, "allowed here: " + shortened(all), new HashMap<>());
     }
 
     private static String shortened(List<String> keys) {
         List<String> sorted = keys.stream().sorted().toList();
-        String shown = String.join(", ", sorted.subList(0, Math.min(LISTED_KEYS, sorted.size())));
-        return sorted.size() > LISTED_KEYS ? shown + ", ..." : shown;
+        String shown = String.join(", ", sorted.subList(0, Math.min(MAX_LISTED_KEYS, sorted.size())));
+        return sorted.size() > MAX_LISTED_KEYS ? shown + ", ..." : shown;
     }
 }

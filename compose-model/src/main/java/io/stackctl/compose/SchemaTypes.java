@@ -16,8 +16,8 @@ final class SchemaTypes {
     private SchemaTypes() {}
 
     /** Empty where the schema does not know the path or allows any type. */
-    static List<String> at(YamlPath path) {
-        if (path.length() > Limits.SCHEMA_DEPTH) {
+    static List<String> allowedAt(YamlPath path) {
+        if (path.length() > Limits.MAX_SCHEMA_DEPTH) {
             return List.of();
         }
         JsonNode root = VersionedSchema.bundled();

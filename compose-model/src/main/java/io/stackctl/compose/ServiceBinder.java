@@ -75,7 +75,7 @@ final class ServiceBinder {
                 service.texts("group_add"),
                 service.flag("tty"),
                 service.flag("stdin_open"),
-                service.choice("init"),
+                service.optionalFlag("init"),
                 service.text("stop_signal"),
                 service.duration("stop_grace_period"));
     }
@@ -107,7 +107,7 @@ final class ServiceBinder {
                         mount.mappingAt("tmpfs")
                                 .map(tmpfs -> new Mount.TmpfsOptions(
                                         mount.keySpan("tmpfs"), tmpfs.number("size"), tmpfs.number("mode")))),
-                mount.written("source")
+                mount.originalText("source")
                         .map(written ->
                                 new Mount.ProjectBind(written, mount.located("x-bind"), mount.located("x-owner"))));
     }
@@ -171,12 +171,12 @@ final class ServiceBinder {
     private static Security.Ulimit ulimit(Yaml.Entry entry) {
         return ValueReader.asMapping(entry.value())
                 .map(ValueReader::of)
-                .map(both -> new Security.Ulimit(
+                .map(limits -> new Security.Ulimit(
                         entry.key().name(),
-                        both.number("soft").orElse(0L),
-                        both.number("hard").orElse(0L)))
+                        limits.number("soft").orElse(0L),
+                        limits.number("hard").orElse(0L)))
                 .orElseGet(() -> {
-                    long single = Long.parseLong(Forms.given(entry.value()));
+                    long single = Long.parseLong(Forms.textOrEmpty(entry.value()));
                     return new Security.Ulimit(entry.key().name(), single, single);
                 });
     }

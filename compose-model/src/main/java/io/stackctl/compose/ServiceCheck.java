@@ -41,15 +41,15 @@ final class ServiceCheck {
     }
 
     void check() {
-        image();
+        checkImage();
         service.networks().stream()
                 .filter(attachment -> !attachment.network().value().equals(DEFAULT_NETWORK))
-                .forEach(attachment ->
-                        defined("network", attachment.network(), file.networks().keySet()));
-        service.mounts().forEach(this::mount);
-        fileUses("secret", service.secrets(), file.secrets());
-        fileUses("config", service.configs(), file.configs());
-        service.security().credentialSpec().ifPresent(this::credentialSpec);
+                .forEach(attachment -> requireDefined(
+                        "network", attachment.network(), file.networks().keySet()));
+        service.mounts().forEach(this::checkMount);
+        checkFileUses("secret", service.secrets(), file.secrets());
+        checkFileUses("config", service.configs(), file.configs());
+        service.security().credentialSpec().ifPresent(this::checkCredentialSpec);
         service.access()
                 .platform()
                 .filter(platform -> PlatformName.parse(platform.value()).isEmpty())
@@ -59,8 +59,8 @@ final class ServiceCheck {
                         "`" + platform.value() + "` is not a valid platform",
                         "for example, `linux/amd64`"));
         if (reading != Reading.PEER) {
-            duplicateTargets();
-            service.ports().forEach(this::port);
+            checkDuplicateTargets();
+            service.ports().forEach(this::checkPort);
         }
         service.healthcheck()
                 .filter(check -> check.disable() && !check.test().isEmpty())
@@ -71,31 +71,31 @@ final class ServiceCheck {
                         "keep one of them"));
     }
 
-    private void image() {
+    private void checkImage() {
         if (service.image().isEmpty()) {
             if (service.build().isPresent()) {
                 return;
             }
-            Span whole = YamlPath.of("services", service.name())
+            Span serviceSpan = YamlPath.of("services", service.name())
                     .find(file.tree())
                     .map(Yaml::span)
                     .orElse(service.span());
-            if (diagnostics.hasErrorWithin(whole)) {
+            if (diagnostics.hasErrorWithin(serviceSpan)) {
                 return; // the image may be present but invalid, which has already been reported
             }
             report(service.span(), Code.MISSING_IMAGE, "service `" + service.name() + "` has no image", "add `image:`");
         } else if (ImageReference.parse(service.image().get().value()).isEmpty()) {
             Located<String> image = service.image().get();
-            boolean capitals = image.value().chars().anyMatch(Character::isUpperCase);
+            boolean hasUppercase = image.value().chars().anyMatch(Character::isUpperCase);
             report(
                     image.span(),
                     Code.INVALID_IMAGE,
                     "`" + image.value() + "` is not a valid image reference",
-                    capitals ? "repository names must be lowercase" : "write [host/]path[:tag][@digest]");
+                    hasUppercase ? "repository names must be lowercase" : "write [host/]path[:tag][@digest]");
         }
     }
 
-    private void mount(Mount mount) {
+    private void checkMount(Mount mount) {
         String type = mount.type().value();
         Mount.Options options = mount.options();
         if (!MOUNT_TYPES.contains(type)) {
@@ -106,9 +106,9 @@ final class ServiceCheck {
                     "use volume, bind, tmpfs or npipe");
             return;
         }
-        options.bind().ifPresent(block -> foreign("bind", type, block.span()));
-        options.volume().ifPresent(block -> foreign("volume", type, block.span()));
-        options.tmpfs().ifPresent(block -> foreign("tmpfs", type, block.span()));
+        options.bind().ifPresent(block -> checkOptionsMatchType("bind", type, block.span()));
+        options.volume().ifPresent(block -> checkOptionsMatchType("volume", type, block.span()));
+        options.tmpfs().ifPresent(block -> checkOptionsMatchType("tmpfs", type, block.span()));
         if (reading != Reading.PEER && mount.target().isEmpty()) {
             report(mount.span(), Code.INVALID_VOLUME, "this mount has no target", "add `target: /path`");
         }
@@ -124,12 +124,12 @@ final class ServiceCheck {
         }
         if (type.equals("volume")) {
             mount.source()
-                    .ifPresent(
-                            source -> defined("volume", source, file.volumes().keySet()));
+                    .ifPresent(source ->
+                            requireDefined("volume", source, file.volumes().keySet()));
         }
     }
 
-    private void foreign(String block, String type, Span span) {
+    private void checkOptionsMatchType(String block, String type, Span span) {
         if (!block.equals(type)) {
             report(
                     span,
@@ -139,10 +139,10 @@ final class ServiceCheck {
         }
     }
 
-    private void fileUses(String kind, List<FileUse> uses, SortedMap<String, FileObject> objects) {
+    private void checkFileUses(String kind, List<FileUse> uses, SortedMap<String, FileObject> objects) {
         Map<String, Span> targets = new HashMap<>();
         for (FileUse use : uses) {
-            defined(kind, use.source(), objects.keySet());
+            requireDefined(kind, use.source(), objects.keySet());
             String target = use.target().map(Located::value).orElse(use.source().value());
             Span earlier = targets.putIfAbsent(target, use.span());
             if (earlier != null) {
@@ -153,23 +153,24 @@ final class ServiceCheck {
         }
     }
 
-    private void credentialSpec(Security.CredentialSpec spec) {
-        List<String> given = new ArrayList<>();
-        spec.config().ifPresent(_ -> given.add("`config`"));
-        spec.file().ifPresent(_ -> given.add("`file`"));
-        spec.registry().ifPresent(_ -> given.add("`registry`"));
-        if (given.size() > 1) {
+    private void checkCredentialSpec(Security.CredentialSpec spec) {
+        List<String> sources = new ArrayList<>();
+        spec.config().ifPresent(_ -> sources.add("`config`"));
+        spec.file().ifPresent(_ -> sources.add("`file`"));
+        spec.registry().ifPresent(_ -> sources.add("`registry`"));
+        if (sources.size() > 1) {
             report(
                     spec.span(),
                     Code.CONFLICTING_KEYS,
-                    "`credential_spec` has " + String.join(" and ", given),
+                    "`credential_spec` has " + String.join(" and ", sources),
                     "keep one of them");
         }
         spec.config()
-                .ifPresent(config -> defined("config", config, file.configs().keySet()));
+                .ifPresent(config ->
+                        requireDefined("config", config, file.configs().keySet()));
     }
 
-    private void duplicateTargets() {
+    private void checkDuplicateTargets() {
         Map<String, Span> targets = new HashMap<>();
         for (Mount mount : service.mounts()) {
             Span earlier = targets.putIfAbsent(mount.target(), mount.span());
@@ -183,7 +184,7 @@ final class ServiceCheck {
         }
     }
 
-    private void port(Port port) {
+    private void checkPort(Port port) {
         long target = port.target().orElse(0L);
         long published = port.published().orElse(0L);
         if (target < 1 || target > 65_535 || published < 0 || published > 65_535) {
@@ -195,18 +196,18 @@ final class ServiceCheck {
         }
     }
 
-    private void defined(String kind, Located<String> reference, Set<String> known) {
+    private void requireDefined(String kind, Located<String> reference, Set<String> known) {
         if (known.contains(reference.value())) {
             return;
         }
-        Optional<String> near = diagnostics.didYouMean(reference.value(), known);
+        Optional<String> suggestion = diagnostics.didYouMean(reference.value(), known);
         String section = kind + "s";
         diagnostics.add(Diagnostic.at(
                         reference.span(),
                         Code.UNDEFINED_REFERENCE,
                         "service `" + service.name() + "` uses the " + kind + " `" + reference.value()
                                 + "`, which the file does not define")
-                .withLabel(near.orElse("define it under the top-level `" + section + "`")));
+                .withLabel(suggestion.orElse("define it under the top-level `" + section + "`")));
     }
 
     private void report(Span span, Code code, String message, String label) {

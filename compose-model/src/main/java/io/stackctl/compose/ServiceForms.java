@@ -84,7 +84,7 @@ final class ServiceForms {
             entry("env_file", EnvironmentForm::files),
             entry("environment", EnvironmentForm::unresolved),
             entry("expose", Forms::texts),
-            entry("extends", ServiceForms::nothing),
+            entry("extends", ServiceForms::omit),
             entry("external_links", Forms::texts),
             entry("extra_hosts", HostsForm::apply),
             entry("gpus", Forms::asIs),
@@ -139,7 +139,7 @@ final class ServiceForms {
             entry("volumes", Forms.list(MountForms::apply)),
             entry("working_dir", Forms::text)));
 
-    private static final Map<String, Form> PROJECT_KEYS = ProjectForms.over(KEYS);
+    private static final Map<String, Form> PROJECT_KEYS = ProjectForms.overlay(KEYS);
 
     private ServiceForms() {}
 
@@ -169,14 +169,14 @@ final class ServiceForms {
         if (!entry.key().name().equals("x-pre-deploy")) {
             return Optional.of(entry);
         }
-        Optional<Yaml> words = entry.value() instanceof Yaml.Mapping mapping
+        Optional<Yaml> arguments = entry.value() instanceof Yaml.Mapping mapping
                 ? context.refuse(
                         mapping.span(),
                         Code.INVALID_COMMAND,
                         "`x-pre-deploy` must be a command",
                         "use a string such as `./migrate`, or a list of arguments")
                 : Forms.command(entry.value(), context);
-        return words.map(command -> new Yaml.Entry(entry.key(), command));
+        return arguments.map(command -> new Yaml.Entry(entry.key(), command));
     }
 
     private static Optional<Yaml> build(Yaml value, Context context) {
@@ -213,7 +213,7 @@ final class ServiceForms {
 
     private static final int OCTAL = 8;
 
-    /** Docker's schema allows this key, but Docker drops it during conversion. */
+    /** Adds a form for each {@link NumberOption}. */
     private static Map<String, Form> withOptions(Map<String, Form> keys) {
         var all = new HashMap<>(keys);
         for (var option : NumberOption.values()) {
@@ -229,13 +229,13 @@ final class ServiceForms {
             return Optional.empty();
         }
         // The schema allows some of these numbers to be quoted.
-        var text = Forms.given(value);
+        var text = Forms.textOrEmpty(value);
         boolean quoted = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Text;
         if (quoted && !text.matches("-?[0-9]{1,18}")) {
             return context.refuse(value.span(), Code.INVALID_NUMBER, key + " is not a number", "use an integer");
         }
         return Forms.number(quoted ? Yaml.Scalar.number(Long.parseLong(text), value.span()) : value, context)
-                .flatMap(number -> option.problem(Long.parseLong(Forms.given(number)))
+                .flatMap(number -> option.problem(Long.parseLong(Forms.textOrEmpty(number)))
                         .map(problem -> context.refuse(
                                 value.span(), Code.INVALID_NUMBER, key + " is out of range", "it " + problem))
                         .orElse(Optional.of(number)));
@@ -248,7 +248,7 @@ final class ServiceForms {
         return Optional.of(new Yaml.Sequence(
                 List.of(
                         Yaml.Scalar.text("CMD-SHELL", value.span()),
-                        Yaml.Scalar.text(Forms.given(scalar), value.span())),
+                        Yaml.Scalar.text(Forms.textOrEmpty(scalar), value.span())),
                 value.span()));
     }
 
@@ -267,35 +267,35 @@ final class ServiceForms {
             case Yaml.Sequence sequence ->
                 sequence.items()
                         .forEach(item -> networks.add(
-                                new Yaml.Entry(new Yaml.Key(Forms.given(item), item.span()), nothing(item))));
+                                new Yaml.Entry(new Yaml.Key(Forms.textOrEmpty(item), item.span()), nullValue(item))));
             case Yaml.Mapping mapping ->
                 mapping.entries()
                         .values()
                         .forEach(entry -> networks.add(new Yaml.Entry(
                                 entry.key(),
-                                ATTACHMENT.apply(entry.value(), context).orElse(nothing(entry.value())))));
+                                ATTACHMENT.apply(entry.value(), context).orElse(nullValue(entry.value())))));
             case Yaml.Scalar _ -> {} // already rejected by the schema
         }
         return networks.isEmpty() ? Optional.empty() : Optional.of(Yaml.Mapping.of(networks, value.span()));
     }
 
     /** Drops a key that is resolved before the files are merged. */
-    private static Optional<Yaml> nothing(Yaml value, Context context) {
+    private static Optional<Yaml> omit(Yaml value, Context context) {
         return Optional.empty();
     }
 
-    private static Yaml nothing(Yaml place) {
-        return new Yaml.Scalar(new ScalarValue.Null(), place.span(), Optional.empty());
+    private static Yaml nullValue(Yaml origin) {
+        return new Yaml.Scalar(new ScalarValue.Null(), origin.span(), Optional.empty());
     }
 
     private static Optional<Yaml> ulimits(Yaml value, Context context) {
         if (!(value instanceof Yaml.Mapping mapping)) {
             return Optional.empty();
         }
-        Form both = Forms.mapping(Map.of("hard", Forms::number, "soft", Forms::number));
+        Form softAndHard = Forms.mapping(Map.of("hard", Forms::number, "soft", Forms::number));
         List<Yaml.Entry> limits = new ArrayList<>();
         mapping.entries().values().forEach(entry -> {
-            Form form = entry.value() instanceof Yaml.Mapping ? both : ServiceForms::ulimit;
+            Form form = entry.value() instanceof Yaml.Mapping ? softAndHard : ServiceForms::ulimit;
             form.apply(entry.value(), context).ifPresent(limit -> limits.add(new Yaml.Entry(entry.key(), limit)));
         });
         return limits.isEmpty() ? Optional.empty() : Optional.of(Yaml.Mapping.of(limits, value.span()));

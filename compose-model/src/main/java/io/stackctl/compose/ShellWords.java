@@ -13,7 +13,7 @@ public final class ShellWords {
     private final String text;
     private final List<String> words = new ArrayList<>();
     private final StringBuilder word = new StringBuilder();
-    private int next;
+    private int position;
 
     private ShellWords(String text) {
         this.text = text;
@@ -33,10 +33,10 @@ public final class ShellWords {
     }
 
     private boolean readAll() {
-        while (next < text.length()) {
-            char c = text.charAt(next);
+        while (position < text.length()) {
+            char c = text.charAt(position);
             if (isBlank(c)) {
-                next++;
+                position++;
             } else if (c == '#') {
                 skipComment();
             } else if (!readWord()) {
@@ -47,16 +47,16 @@ public final class ShellWords {
     }
 
     private void skipComment() {
-        while (next < text.length() && text.charAt(next) != '\n') {
-            next++;
+        while (position < text.length() && text.charAt(position) != '\n') {
+            position++;
         }
     }
 
     private boolean readWord() {
         word.setLength(0);
-        while (next < text.length() && !isBlank(text.charAt(next))) {
-            char c = text.charAt(next++);
-            boolean whole = switch (c) {
+        while (position < text.length() && !isBlank(text.charAt(position))) {
+            char c = text.charAt(position++);
+            boolean terminated = switch (c) {
                 case '\'' -> readQuoted('\'', false);
                 case '"' -> readQuoted('"', true);
                 case '\\' -> readEscaped();
@@ -65,7 +65,7 @@ public final class ShellWords {
                     yield true;
                 }
             };
-            if (!whole) {
+            if (!terminated) {
                 return false;
             }
         }
@@ -74,8 +74,8 @@ public final class ShellWords {
     }
 
     private boolean readQuoted(char quote, boolean escapes) {
-        while (next < text.length()) {
-            char c = text.charAt(next++);
+        while (position < text.length()) {
+            char c = text.charAt(position++);
             if (c == quote) {
                 return true;
             }
@@ -91,10 +91,10 @@ public final class ShellWords {
     }
 
     private boolean readEscaped() {
-        if (next >= text.length()) {
+        if (position >= text.length()) {
             return false;
         }
-        word.append(text.charAt(next++));
+        word.append(text.charAt(position++));
         return true;
     }
 

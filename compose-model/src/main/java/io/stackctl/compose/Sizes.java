@@ -14,12 +14,12 @@ public final class Sizes {
 
     /** Returns the byte count, or empty if the size is invalid, negative or larger than 63 bits. */
     public static OptionalLong parse(String text) {
-        OptionalLong size = parseAsPeer(text);
+        OptionalLong size = parseLikeDocker(text);
         return size.isPresent() && size.getAsLong() >= 0 ? size : OptionalLong.empty();
     }
 
     /** Like {@link #parse}, but an overflow yields {@code Long.MIN_VALUE}, as Go's conversion does. */
-    static OptionalLong parseAsPeer(String text) {
+    static OptionalLong parseLikeDocker(String text) {
         int last = lastOf(text, "0123456789. ");
         if (last < 0) {
             return OptionalLong.empty();

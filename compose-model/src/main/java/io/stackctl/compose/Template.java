@@ -68,17 +68,17 @@ final class Template {
         return text.indexOf('$') >= 0;
     }
 
-    static Result replace(String text, Function<String, Optional<String>> variables, Reading reading) {
-        return replace(text, variables, reading, Braces.of(text), 0);
+    static Result interpolate(String text, Function<String, Optional<String>> variables, Reading reading) {
+        return interpolate(text, variables, reading, Braces.of(text), 0);
     }
 
     /** Returns the first missing variable and the missing variables after it, up to a limit. */
-    static List<Missing> withOthers(
+    static List<Missing> allMissing(
             Missing first, String text, Function<String, Optional<String>> variables, Reading reading) {
         List<Missing> all = new ArrayList<>(List.of(first));
-        while (all.size() < Limits.WARNINGS_PER_VALUE) {
+        while (all.size() < Limits.MAX_WARNINGS_PER_VALUE) {
             int from = all.getLast().at() + all.getLast().length();
-            if (!(replace(text.substring(from), variables, reading) instanceof Missing next)) {
+            if (!(interpolate(text.substring(from), variables, reading) instanceof Missing next)) {
                 break;
             }
             all.add(new Missing(next.name(), next.message(), from + next.at(), next.length()));
@@ -87,7 +87,7 @@ final class Template {
     }
 
     /** @param depth the current nesting depth */
-    static Result replace(
+    static Result interpolate(
             String text, Function<String, Optional<String>> variables, Reading reading, Braces braces, int depth) {
         StringBuilder out = new StringBuilder();
         Set<String> unset = new HashSet<>();
@@ -104,9 +104,9 @@ final class Template {
                 from = dollar + 2;
                 continue;
             }
-            boolean unclosed = text.startsWith("{", dollar + 1) && !braces.anyAfter(dollar);
-            Optional<NestedVariable> nested = !unclosed && reading != Reading.PEER && depth < Limits.VARIABLE_DEPTH
-                    ? NestedVariable.at(text, dollar, braces)
+            boolean unclosed = text.startsWith("{", dollar + 1) && !braces.hasClosingAfter(dollar);
+            Optional<NestedVariable> nested = !unclosed && reading != Reading.PEER && depth < Limits.MAX_VARIABLE_DEPTH
+                    ? NestedVariable.parseAt(text, dollar, braces)
                     : Optional.empty();
             if (nested.isPresent()) {
                 from = nested.get().end();
@@ -125,16 +125,16 @@ final class Template {
                 }
                 continue;
             }
-            Optional<Written> written = unclosed ? Optional.empty() : Written.at(text, dollar, reading);
-            if (written.isEmpty()) {
+            Optional<Reference> reference = unclosed ? Optional.empty() : Reference.parseAt(text, dollar, reading);
+            if (reference.isEmpty()) {
                 literal.set(out.length() + malformed.size());
                 brokenBraces |= text.startsWith("{", dollar + 1);
                 malformed.add(dollar);
                 from = dollar + 1;
                 continue;
             }
-            from = written.get().end();
-            Substitution substitution = Substitution.of(written.get(), reading);
+            from = reference.get().end();
+            Substitution substitution = Substitution.of(reference.get(), reading);
             Optional<String> value = variables.apply(substitution.name());
             int length = from - dollar;
             if (substitution.isMissing(value)) {
@@ -145,7 +145,7 @@ final class Template {
                     substitution.name(),
                     value.isPresent(),
                     substitution.operator() != Operator.NONE,
-                    suspiciousForm(!written.get().braced(), substitution),
+                    suspiciousForm(!reference.get().braced(), substitution),
                     dollar,
                     length);
             if (use.suspiciousForm() != SuspiciousForm.NONE || (use.isEmpty() && unset.add(use.name()))) {
@@ -207,9 +207,9 @@ final class Template {
      * @param plain whether there is no operator
      * @param end the index after the reference
      */
-    private record Written(String body, boolean plain, boolean braced, int end) {
+    private record Reference(String body, boolean plain, boolean braced, int end) {
         /** Parses the reference whose dollar sign is at this index, if there is one. */
-        static Optional<Written> at(String text, int dollar, Reading reading) {
+        static Optional<Reference> parseAt(String text, int dollar, Reading reading) {
             boolean braced = text.startsWith("{", dollar + 1);
             int start = braced ? dollar + 2 : dollar + 1;
             int nameEnd = VariableName.end(text, start);
@@ -220,7 +220,8 @@ final class Template {
             if (braced && !text.startsWith("}", end)) {
                 return Optional.empty();
             }
-            return Optional.of(new Written(text.substring(start, end), end == nameEnd, braced, braced ? end + 1 : end));
+            return Optional.of(
+                    new Reference(text.substring(start, end), end == nameEnd, braced, braced ? end + 1 : end));
         }
 
         private static int operandEnd(String text, int nameEnd) {
@@ -234,9 +235,9 @@ final class Template {
     }
 
     private record Substitution(String name, Operator operator, String operand) {
-        static Substitution of(Written written, Reading reading) {
-            String body = written.body();
-            if (written.plain()) {
+        static Substitution of(Reference reference, Reading reading) {
+            String body = reference.body();
+            if (reference.plain()) {
                 return new Substitution(body, Operator.NONE, "");
             }
             for (Operator operator : Operator.values()) {

@@ -38,7 +38,7 @@ final class UniqueEntries {
             } else if (key.equals("devices")) {
                 result = unique(result, key, UniqueEntries::device);
             } else if (PLAIN.contains(key)) {
-                result = unique(result, key, Forms::given);
+                result = unique(result, key, Forms::textOrEmpty);
             }
         }
         return result;
@@ -55,7 +55,7 @@ final class UniqueEntries {
         return Forms.print(item)
                 .flatMap(Devices::parse)
                 .<Object>map(device -> device.target())
-                .orElseGet(() -> Forms.given(item));
+                .orElseGet(() -> Forms.textOrEmpty(item));
     }
 
     private static String target(ValueReader use) {

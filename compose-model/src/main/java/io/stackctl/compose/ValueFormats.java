@@ -7,7 +7,7 @@ final class ValueFormats {
 
     private ValueFormats() {}
 
-    static boolean fits(String format, String text) {
+    static boolean matches(String format, String text) {
         return switch (format) {
             case DURATION -> GoDurations.parse(text).isPresent();
             case PORTS -> PortSyntax.parse(text) instanceof PortSyntax.Parsed;

@@ -62,7 +62,7 @@ final class ValueReader {
     }
 
     /** Returns the text that a normalized value was derived from, where its form has kept that. */
-    Optional<String> written(String key) {
+    Optional<String> originalText(String key) {
         return mapping.get(key)
                 .flatMap(value -> value instanceof Yaml.Scalar scalar ? scalar.template() : Optional.empty());
     }
@@ -71,7 +71,7 @@ final class ValueReader {
         return mapping.get(key).filter(ValueReader::isTrue).isPresent();
     }
 
-    Optional<Boolean> choice(String key) {
+    Optional<Boolean> optionalFlag(String key) {
         return mapping.get(key).map(ValueReader::isTrue);
     }
 
@@ -91,11 +91,11 @@ final class ValueReader {
     }
 
     List<Located<String>> locatedTexts(String key) {
-        return each(items(key), item -> Optional.of(new Located<>(Forms.given(item), item.span())));
+        return mapItems(items(key), item -> Optional.of(new Located<>(Forms.textOrEmpty(item), item.span())));
     }
 
     List<String> texts(String key) {
-        return each(items(key), item -> Optional.of(Forms.given(item)));
+        return mapItems(items(key), item -> Optional.of(Forms.textOrEmpty(item)));
     }
 
     List<Yaml> items(String key) {
@@ -103,20 +103,20 @@ final class ValueReader {
     }
 
     /** Avoids allocating for absent lists, which are the common case in files with very many services. */
-    private static <T> List<T> each(List<Yaml> items, Function<Yaml, Optional<T>> reader) {
+    private static <T> List<T> mapItems(List<Yaml> items, Function<Yaml, Optional<T>> reader) {
         if (items.isEmpty()) {
             return List.of();
         }
-        List<T> read = new ArrayList<>(items.size());
+        List<T> result = new ArrayList<>(items.size());
         for (Yaml item : items) {
-            reader.apply(item).ifPresent(read::add);
+            reader.apply(item).ifPresent(result::add);
         }
-        return Collections.unmodifiableList(read);
+        return Collections.unmodifiableList(result);
     }
 
     /** The mappings of a list. */
     List<ValueReader> mappings(String key) {
-        return each(items(key), item -> asMapping(item).map(ValueReader::new));
+        return mapItems(items(key), item -> asMapping(item).map(ValueReader::new));
     }
 
     SortedMap<String, String> pairs(String key) {
@@ -125,8 +125,8 @@ final class ValueReader {
         }
         SortedMap<String, String> pairs = new TreeMap<>();
         mappingAt(key)
-                .ifPresent(inner ->
-                        inner.entries().forEach(entry -> pairs.put(entry.key().name(), Forms.given(entry.value()))));
+                .ifPresent(inner -> inner.entries()
+                        .forEach(entry -> pairs.put(entry.key().name(), Forms.textOrEmpty(entry.value()))));
         return Collections.unmodifiableSortedMap(pairs);
     }
 

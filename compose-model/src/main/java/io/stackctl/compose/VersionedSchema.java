@@ -47,21 +47,21 @@ final class VersionedSchema {
     private static final Map<Key, VersionedSchema> CACHE = new ConcurrentHashMap<>();
 
     /** Holds the bundled schema, which is never modified. */
-    private static final class Whole {
+    private static final class Bundled {
         static final JsonNode SCHEMA = read();
     }
 
-    private final JsonNode whole;
+    private final JsonNode fullSchema;
     private final Schema schema;
 
-    private VersionedSchema(JsonNode whole, Schema schema) {
-        this.whole = whole;
+    private VersionedSchema(JsonNode fullSchema, Schema schema) {
+        this.fullSchema = fullSchema;
         this.schema = schema;
     }
 
     /** Returns the bundled schema, with the keys of every version. Callers must not modify it. */
     static JsonNode bundled() {
-        return Whole.SCHEMA;
+        return Bundled.SCHEMA;
     }
 
     /** Returns the schema for a version. Schemas are built lazily and cached, one for each version and reading. */
@@ -73,11 +73,11 @@ final class VersionedSchema {
         Dialect dialect = dialect();
         SchemaRegistry registry = SchemaRegistry.withDefaultDialect(
                 dialect, builder -> builder.dialectRegistry(new BasicDialectRegistry(dialect)));
-        JsonNode whole = Whole.SCHEMA;
-        ObjectNode cut = (ObjectNode) whole.deepCopy();
-        cut.remove("$schema");
-        cut(cut, version);
-        return new VersionedSchema(whole, registry.getSchema(SchemaLocation.of(LOCATION), cut));
+        JsonNode fullSchema = Bundled.SCHEMA;
+        ObjectNode pruned = (ObjectNode) fullSchema.deepCopy();
+        pruned.remove("$schema");
+        prune(pruned, version);
+        return new VersionedSchema(fullSchema, registry.getSchema(SchemaLocation.of(LOCATION), pruned));
     }
 
     List<com.networknt.schema.Error> validate(JsonNode file) {
@@ -111,7 +111,7 @@ final class VersionedSchema {
 
     /** Returns the schema object that contains a keyword. */
     private JsonNode parent(SchemaLocation keyword) {
-        JsonNode node = whole;
+        JsonNode node = fullSchema;
         for (int i = 0; i < keyword.getFragment().getNameCount() - 1; i++) {
             node = node.path(keyword.getFragment().getName(i));
         }
@@ -126,10 +126,10 @@ final class VersionedSchema {
         }
     }
 
-    private static void cut(JsonNode node, Key version) {
+    private static void prune(JsonNode node, Key version) {
         if (node instanceof ObjectNode object) {
-            cutForms(object, version);
-            cutRules(object, version);
+            pruneTypes(object, version);
+            relaxRules(object, version);
             object.remove("$comment");
             Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator();
             List<String> newer = new ArrayList<>();
@@ -142,11 +142,11 @@ final class VersionedSchema {
             newer.forEach(object::remove);
             object.remove("since");
         }
-        node.forEach(child -> cut(child, version));
+        node.forEach(child -> prune(child, version));
     }
 
     /** Relaxes rules where Docker's schema for the version is less strict. */
-    private static void cutRules(ObjectNode object, Key version) {
+    private static void relaxRules(ObjectNode object, Key version) {
         JsonNode uniqueBefore = object.remove("uniqueBefore");
         if (uniqueBefore != null && !isNewer(uniqueBefore, version)) {
             object.remove("uniqueItems");
@@ -166,7 +166,7 @@ final class VersionedSchema {
         }
     }
 
-    private static void cutForms(ObjectNode object, Key version) {
+    private static void pruneTypes(ObjectNode object, Key version) {
         JsonNode since = object.remove("typeSince");
         if (since != null && object.get("type") instanceof ArrayNode types) {
             for (int i = types.size() - 1; i >= 0; i--) {

@@ -27,7 +27,7 @@ final class VolumesFrom {
     /** The final mounts of each service that lends or borrows. */
     private final Map<String, List<Yaml>> mounts = new HashMap<>();
 
-    private final Set<String> lenders = new HashSet<>();
+    private final Set<String> sourceServices = new HashSet<>();
     private final Set<String> resolving = new HashSet<>();
     private final List<Yaml.Entry> newVolumes = new ArrayList<>();
 
@@ -41,8 +41,9 @@ final class VolumesFrom {
         sharing.services
                 .entries()
                 .keySet()
-                .forEach(name -> sharing.sources(name).forEach(source -> sharing.lenders.add(sourceService(source))));
-        if (sharing.lenders.isEmpty()) {
+                .forEach(name ->
+                        sharing.sources(name).forEach(source -> sharing.sourceServices.add(sourceService(source))));
+        if (sharing.sourceServices.isEmpty()) {
             return file;
         }
         Yaml.Mapping result = Trees.mapServices(file, (name, service) -> sharing.rewrite(name.name(), service));
@@ -65,15 +66,16 @@ final class VolumesFrom {
 
     /** Borrowed mounts come first, so that the service's own win at the same target. */
     private List<Yaml> mounts(String name) {
-        List<Yaml> known = mounts.get(name);
-        if (known != null) {
-            return known;
+        List<Yaml> cached = mounts.get(name);
+        if (cached != null) {
+            return cached;
         }
         resolving.add(name);
         Map<String, Yaml> byTarget = new LinkedHashMap<>();
         sources(name).forEach(source -> mountsFrom(source).forEach(mount -> byTarget.put(target(mount), mount)));
         for (Yaml mount : ValueReader.of(Trees.child(services, name)).items("volumes")) {
-            byTarget.put(target(mount), lenders.contains(name) ? named(name, (Yaml.Mapping) mount) : mount);
+            byTarget.put(
+                    target(mount), sourceServices.contains(name) ? withVolumeName(name, (Yaml.Mapping) mount) : mount);
         }
         resolving.remove(name);
         List<Yaml> all = List.copyOf(byTarget.values());
@@ -93,11 +95,12 @@ final class VolumesFrom {
                     Code.UNDEFINED_REFERENCE,
                     "`volumes_from` names service `" + sourceService + "`, which the file does not define");
         }
-        if (resolving.contains(sourceService) || resolving.size() > Limits.VOLUMES_FROM_DEPTH) {
+        if (resolving.contains(sourceService) || resolving.size() > Limits.MAX_VOLUMES_FROM_DEPTH) {
             return refuse(
                     source,
                     Code.CIRCULAR_REFERENCE,
-                    "`volumes_from` forms a cycle, or a chain of more than " + Limits.VOLUMES_FROM_DEPTH + " services");
+                    "`volumes_from` forms a cycle, or a chain of more than " + Limits.MAX_VOLUMES_FROM_DEPTH
+                            + " services");
         }
         List<Yaml.Mapping> shared = mounts(sourceService).stream()
                 .map(Yaml.Mapping.class::cast)
@@ -109,11 +112,11 @@ final class VolumesFrom {
                     Code.FORBIDDEN_KEY,
                     "service `" + sourceService + "` lists no volumes, and those of its image cannot be shared");
         }
-        if (shared.size() > Limits.VOLUMES_FROM_MOUNTS) {
+        if (shared.size() > Limits.MAX_VOLUMES_FROM_MOUNTS) {
             return refuse(
                     source,
                     Code.LIMIT_EXCEEDED,
-                    "`volumes_from` can share at most " + Limits.VOLUMES_FROM_MOUNTS + " mounts");
+                    "`volumes_from` can share at most " + Limits.MAX_VOLUMES_FROM_MOUNTS + " mounts");
         }
         boolean readOnly = source.value().endsWith(":ro");
         return shared.stream()
@@ -121,7 +124,7 @@ final class VolumesFrom {
                 .toList();
     }
 
-    private Yaml named(String service, Yaml.Mapping mount) {
+    private Yaml withVolumeName(String service, Yaml.Mapping mount) {
         ValueReader reader = ValueReader.of(mount);
         if (reader.has("source") || !reader.text("type").equals(Optional.of("volume"))) {
             return mount;

@@ -28,15 +28,16 @@ final class BackupExport {
                 }
             }
         }
-        users.forEach((volume, mounting) -> {
+        users.forEach((volume, mountingServices) -> {
             var label = BackupPolicy.VOLUME_LABEL + volume;
-            var texts = mounting.stream()
+            var texts = mountingServices.stream()
                     .map(service -> service.labels().getOrDefault(label, ""))
                     .distinct()
                     .toList();
             extension(texts.getFirst()).filter(_ -> texts.size() == 1).ifPresent(value -> {
                 volumes.withObjectProperty(names.of(volume)).set(BackupForm.KEY, value);
-                mounting.forEach(service -> removeLabel((ObjectNode) services.get(names.of(service.name())), label));
+                mountingServices.forEach(
+                        service -> removeLabel((ObjectNode) services.get(names.of(service.name())), label));
             });
         });
     }

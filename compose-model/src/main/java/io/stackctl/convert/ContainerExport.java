@@ -91,7 +91,7 @@ final class ContainerExport {
     static String image(ServiceSpec service) {
         var image = service.container().image();
         return Optional.ofNullable(service.labels().get(Scope.IMAGE_LABEL))
-                .filter(written -> ImageReference.parse(written)
+                .filter(declared -> ImageReference.parse(declared)
                         .map(ImageReference::withTag)
                         .equals(Optional.of(image)))
                 .orElse(image);
@@ -123,7 +123,7 @@ final class ContainerExport {
         if (!spec.stopGrace().equals(Defaults.STOP_GRACE)) {
             body.put("stop_grace_period", GoDurations.print(spec.stopGrace()));
         }
-        JsonFields.pairs(body, "labels", new Scope(names.stack()).own(spec.labels()));
+        JsonFields.pairs(body, "labels", new Scope(names.stack()).userLabels(spec.labels()));
     }
 
     private static void variable(ObjectNode environment, String variable) {
@@ -138,20 +138,20 @@ final class ContainerExport {
     private void naming(Naming naming) {
         naming.hostname().ifPresent(name -> body.put("hostname", name));
         naming.domain().ifPresent(domain -> body.put("domainname", domain));
-        once(
+        putDistinct(
                 "extra_hosts",
                 naming.hosts().stream()
                         .map(host -> host.name() + ":" + host.address())
                         .toList());
-        once("dns", naming.servers());
-        once("dns_search", naming.search());
+        putDistinct("dns", naming.servers());
+        putDistinct("dns_search", naming.search());
         if (!naming.options().isEmpty()) {
             warn.accept("DNS options are omitted because a docker stack file cannot express them");
         }
     }
 
     /** Removes duplicates, which the schema rejects. */
-    private void once(String key, List<String> texts) {
+    private void putDistinct(String key, List<String> texts) {
         var distinct = texts.stream().distinct().toList();
         JsonFields.texts(body, key, distinct);
         if (distinct.size() < texts.size()) {
@@ -164,18 +164,19 @@ final class ContainerExport {
      * too, to keep their order.
      */
     private void mounts() {
-        boolean brief = false;
+        boolean useShortSyntax = false;
         for (var mount : spec.mounts()) {
-            brief |= mount instanceof MountSpec.Tmpfs tmpfs && tmpfs.mode().isPresent();
-            if (brief && mount instanceof MountSpec.Tmpfs tmpfs) {
-                body.withArray("/tmpfs").add(brief(tmpfs));
+            useShortSyntax |=
+                    mount instanceof MountSpec.Tmpfs tmpfs && tmpfs.mode().isPresent();
+            if (useShortSyntax && mount instanceof MountSpec.Tmpfs tmpfs) {
+                body.withArray("/tmpfs").add(shortSyntax(tmpfs));
             } else {
                 add(body.withArray("/volumes"), mount);
             }
         }
     }
 
-    private static String brief(MountSpec.Tmpfs tmpfs) {
+    private static String shortSyntax(MountSpec.Tmpfs tmpfs) {
         return tmpfs.target() + ":size=" + tmpfs.sizeBytes()
                 + tmpfs.mode()
                         .map(mode -> ",mode=" + Integer.toOctalString(mode))
@@ -184,35 +185,36 @@ final class ContainerExport {
     }
 
     private void add(ArrayNode mounts, MountSpec mount) {
-        var one = mounts.addObject();
+        var entry = mounts.addObject();
         switch (mount) {
             case MountSpec.Bind bind -> {
-                one.put("type", "bind").put("source", bind.source());
-                bind.propagation().ifPresent(how -> one.putObject("bind").put("propagation", how));
+                entry.put("type", "bind").put("source", bind.source());
+                bind.propagation()
+                        .ifPresent(propagation -> entry.putObject("bind").put("propagation", propagation));
                 if (bind.createSource()) {
                     warn.accept("the option to create " + bind.source()
                             + " is omitted because a docker stack file cannot express it");
                 }
             }
             case MountSpec.Volume volume -> {
-                one.put("type", "volume");
-                volume.name().ifPresent(name -> one.put("source", names.of(name)));
+                entry.put("type", "volume");
+                volume.name().ifPresent(name -> entry.put("source", names.of(name)));
                 if (volume.noCopy() || volume.subpath().isPresent()) {
-                    var options = one.putObject("volume");
+                    var options = entry.putObject("volume");
                     JsonFields.flag(options, "nocopy", volume.noCopy());
                     volume.subpath().ifPresent(subpath -> options.put("subpath", subpath));
                 }
             }
             case MountSpec.Tmpfs tmpfs -> {
-                one.put("type", "tmpfs");
+                entry.put("type", "tmpfs");
                 if (tmpfs.sizeBytes() != 0) {
-                    one.putObject("tmpfs").put("size", tmpfs.sizeBytes());
+                    entry.putObject("tmpfs").put("size", tmpfs.sizeBytes());
                 }
             }
-            case MountSpec.NamedPipe pipe -> one.put("type", "npipe").put("source", pipe.source());
+            case MountSpec.NamedPipe pipe -> entry.put("type", "npipe").put("source", pipe.source());
         }
-        one.put("target", mount.target());
-        JsonFields.flag(one, "read_only", mount.readOnly());
+        entry.put("target", mount.target());
+        JsonFields.flag(entry, "read_only", mount.readOnly());
     }
 
     private void files(String key, List<FileReference> references) {
@@ -229,25 +231,25 @@ final class ContainerExport {
 
     private void healthcheck(Healthcheck check) {
         var health = body.putObject("healthcheck");
-        boolean bare = check.interval().isEmpty()
+        boolean noTimings = check.interval().isEmpty()
                 && check.timeout().isEmpty()
                 && check.startPeriod().isEmpty()
                 && check.startInterval().isEmpty()
                 && check.retries().isEmpty();
-        if (check.disabled() && bare) {
+        if (check.disabled() && noTimings) {
             health.put("disable", true);
             return;
         }
         JsonFields.texts(health, "test", check.test());
-        time(health, "interval", check.interval());
-        time(health, "timeout", check.timeout());
-        time(health, "start_period", check.startPeriod());
-        time(health, "start_interval", check.startInterval());
+        putDuration(health, "interval", check.interval());
+        putDuration(health, "timeout", check.timeout());
+        putDuration(health, "start_period", check.startPeriod());
+        putDuration(health, "start_interval", check.startInterval());
         check.retries().ifPresent(retries -> health.put("retries", retries));
     }
 
-    private static void time(ObjectNode body, String key, Optional<Duration> time) {
-        time.ifPresent(given -> body.put(key, GoDurations.print(given)));
+    private static void putDuration(ObjectNode body, String key, Optional<Duration> time) {
+        time.ifPresent(duration -> body.put(key, GoDurations.print(duration)));
     }
 
     private void privileges(Privileges privileges) {

@@ -15,11 +15,11 @@ final class ContainerRequestBody {
 
     /** @param configNames maps a config's key in the file to its name in the cluster */
     static void adjust(
-            ObjectNode body, ContainerSpec spec, Service written, UnaryOperator<String> configNames, Reading reading) {
+            ObjectNode body, ContainerSpec spec, Service declared, UnaryOperator<String> configNames, Reading reading) {
         body.remove(List.of("Privileged", "SecurityOpt"));
         JsonFields.keepIf(body, "Isolation", spec.privileges().isolation().isPresent());
         JsonFields.keepIf(
-                body, "StopGracePeriod", written.command().stopGracePeriod().isPresent());
+                body, "StopGracePeriod", declared.command().stopGracePeriod().isPresent());
         if (body.path("Healthcheck") instanceof ObjectNode check) {
             check.removeIf(value -> value.isNumber() && value.longValue() == 0);
         }
@@ -30,18 +30,24 @@ final class ContainerRequestBody {
             body.remove(List.of("Groups", "OomScoreAdj"));
         }
         JsonFields.keepIf(body, "DNSConfig", !dns.isEmpty());
-        mounts(body, written, reading);
+        mounts(body, declared, reading);
         body.putObject("Privileges");
-        written.security().credentialSpec().ifPresent(given -> credentials(body, given, configNames));
+        declared.security()
+                .credentialSpec()
+                .ifPresent(credentialSpec -> credentials(body, credentialSpec, configNames));
     }
 
     /** Mounts from the short {@code tmpfs} key, which Docker does not send, follow those from {@code volumes}. */
-    private static void mounts(ObjectNode body, Service written, Reading reading) {
+    private static void mounts(ObjectNode body, Service declared, Reading reading) {
         ArrayNode mounts = body.withArrayProperty("Mounts");
         for (int i = mounts.size() - 1; i >= 0; i--) {
             ObjectNode mount = (ObjectNode) mounts.get(i);
-            if (i < written.mounts().size()) {
-                written.mounts().get(i).options().consistency().ifPresent(word -> mount.put("Consistency", word));
+            if (i < declared.mounts().size()) {
+                declared.mounts()
+                        .get(i)
+                        .options()
+                        .consistency()
+                        .ifPresent(consistency -> mount.put("Consistency", consistency));
             } else if (reading == Reading.PEER) {
                 mounts.remove(i);
             }
@@ -57,18 +63,19 @@ final class ContainerRequestBody {
     }
 
     /** Reads from the file because the spec has no credential spec: Windows nodes are not supported. */
-    private static void credentials(ObjectNode body, Security.CredentialSpec given, UnaryOperator<String> configNames) {
+    private static void credentials(
+            ObjectNode body, Security.CredentialSpec credentialSpec, UnaryOperator<String> configNames) {
         ObjectNode credentials = body.withObjectProperty("Privileges").putObject("CredentialSpec");
-        given.file().ifPresent(file -> credentials.put("File", file));
-        given.registry().ifPresent(registry -> credentials.put("Registry", registry));
-        given.config().map(config -> configNames.apply(config.value())).ifPresent(name -> {
+        credentialSpec.file().ifPresent(file -> credentials.put("File", file));
+        credentialSpec.registry().ifPresent(registry -> credentials.put("Registry", registry));
+        credentialSpec.config().map(config -> configNames.apply(config.value())).ifPresent(name -> {
             credentials.put("Config", ServiceRequest.CONFIG_ID + name);
             // The config is referenced without a file, in name order.
             ArrayNode configs = body.withArrayProperty("Configs");
-            long earlier = configs.valueStream()
+            long insertAt = configs.valueStream()
                     .filter(config -> config.path("ConfigName").asString("").compareTo(name) <= 0)
                     .count();
-            configs.insertObject((int) earlier)
+            configs.insertObject((int) insertAt)
                     .put("ConfigID", ServiceRequest.CONFIG_ID + name)
                     .put("ConfigName", name);
         });

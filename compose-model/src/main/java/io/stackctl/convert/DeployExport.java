@@ -28,7 +28,7 @@ final class DeployExport {
     static ObjectNode of(ServiceSpec spec, Scope scope) {
         var export = new DeployExport(spec);
         export.mode();
-        var labels = scope.own(spec.labels());
+        var labels = scope.userLabels(spec.labels());
         labels.remove(Scope.IMAGE_LABEL, ContainerExport.image(spec));
         JsonFields.pairs(export.body, "labels", labels);
         if (spec.endpointMode() != Defaults.ENDPOINT_MODE) {
@@ -61,13 +61,13 @@ final class DeployExport {
         if (rollout.equals(Defaults.ROLLOUT)) {
             return;
         }
-        var all = body.putObject(key);
-        all.put("parallelism", rollout.parallelism());
-        all.put("delay", GoDurations.print(rollout.delay()));
-        all.put("failure_action", displayName(rollout.onFailure()));
-        all.put("monitor", GoDurations.print(rollout.monitor()));
-        all.put("max_failure_ratio", BigDecimal.valueOf(rollout.maxFailureRatio()));
-        all.put("order", displayName(rollout.order()));
+        var section = body.putObject(key);
+        section.put("parallelism", rollout.parallelism());
+        section.put("delay", GoDurations.print(rollout.delay()));
+        section.put("failure_action", displayName(rollout.onFailure()));
+        section.put("monitor", GoDurations.print(rollout.monitor()));
+        section.put("max_failure_ratio", BigDecimal.valueOf(rollout.maxFailureRatio()));
+        section.put("order", displayName(rollout.order()));
     }
 
     private void device(DeviceRequest request) {
@@ -132,17 +132,17 @@ final class DeployExport {
     }
 
     private void placement(Placement placement) {
-        var all = JsonNodeFactory.instance.objectNode();
+        var section = JsonNodeFactory.instance.objectNode();
         JsonFields.texts(
-                all,
+                section,
                 "constraints",
                 placement.constraints().stream().map(Object::toString).toList());
         placement
                 .preferences()
-                .forEach(spread -> all.withArray("/preferences").addObject().put("spread", spread));
-        JsonFields.number(all, "max_replicas_per_node", placement.maxReplicasPerNode());
-        if (!all.isEmpty()) {
-            body.set("placement", all);
+                .forEach(spread -> section.withArray("/preferences").addObject().put("spread", spread));
+        JsonFields.number(section, "max_replicas_per_node", placement.maxReplicasPerNode());
+        if (!section.isEmpty()) {
+            body.set("placement", section);
         }
     }
 

@@ -94,20 +94,20 @@ public final class EngineRequests {
         body.put("Attachable", network.attachable());
         JsonFields.flag(body, "EnableIPv6", network.ipv6().isPresent());
         JsonFields.pairs(body, "Labels", network.labels());
-        Optional.ofNullable(byName(file.networks(), written -> scope.name(written.key(), written.name()))
+        Optional.ofNullable(byName(file.networks(), declared -> scope.name(declared.key(), declared.name()))
                         .get(network.name()))
-                .filter(written ->
-                        written.ipamDriver().isPresent() || !written.pools().isEmpty())
-                .ifPresent(written -> {
+                .filter(declared ->
+                        declared.ipamDriver().isPresent() || !declared.pools().isEmpty())
+                .ifPresent(declared -> {
                     ObjectNode ipam = body.putObject("IPAM");
-                    written.ipamDriver().ifPresent(driver -> ipam.put("Driver", driver));
-                    if (!written.pools().isEmpty()) {
+                    declared.ipamDriver().ifPresent(driver -> ipam.put("Driver", driver));
+                    if (!declared.pools().isEmpty()) {
                         ArrayNode pools = ipam.putArray("Config");
-                        written.pools().forEach(pool -> {
-                            ObjectNode one = pools.addObject()
+                        declared.pools().forEach(pool -> {
+                            ObjectNode poolJson = pools.addObject()
                                     .put("Subnet", pool.subnet().value());
-                            pool.range().ifPresent(range -> one.put("IPRange", range.value()));
-                            pool.gateway().ifPresent(gateway -> one.put("Gateway", gateway.value()));
+                            pool.range().ifPresent(range -> poolJson.put("IPRange", range.value()));
+                            pool.gateway().ifPresent(gateway -> poolJson.put("Gateway", gateway.value()));
                         });
                     }
                 });
@@ -116,12 +116,12 @@ public final class EngineRequests {
 
     private ObjectNode secret(SecretSpec secret, List<FileContent> contents) {
         ObjectNode body = content(secret.name(), secret.labels(), contents);
-        Optional.ofNullable(byName(file.secrets(), written -> scope.name(written.key(), written.name()))
+        Optional.ofNullable(byName(file.secrets(), declared -> scope.name(declared.key(), declared.name()))
                         .get(secret.name()))
-                .ifPresent(written -> written.driver().ifPresent(driver -> {
-                    ObjectNode named = body.putObject("Driver");
-                    named.put("Name", driver.value());
-                    JsonFields.pairs(named, "Options", written.driverOptions());
+                .ifPresent(declared -> declared.driver().ifPresent(driver -> {
+                    ObjectNode driverJson = body.putObject("Driver");
+                    driverJson.put("Name", driver.value());
+                    JsonFields.pairs(driverJson, "Options", declared.driverOptions());
                 }));
         secret.templating().ifPresent(templating -> body.putObject("Templating").put("Name", templating));
         return body;
@@ -143,7 +143,7 @@ public final class EngineRequests {
         return body;
     }
 
-    private static <T> Map<String, T> byName(SortedMap<String, T> written, Function<T, String> name) {
-        return written.values().stream().collect(Collectors.toMap(name, one -> one, (first, _) -> first));
+    private static <T> Map<String, T> byName(SortedMap<String, T> declared, Function<T, String> name) {
+        return declared.values().stream().collect(Collectors.toMap(name, value -> value, (first, _) -> first));
     }
 }

@@ -13,11 +13,11 @@ final class EnumKeywords {
      * Returns the constant, or the default if the value is absent or unknown. Only {@link Reading#PEER} allows unknown
      * values.
      */
-    static <E extends Enum<E>> E constant(List<E> constants, Optional<Located<String>> written, E standard) {
-        return written.map(text -> text.value().toUpperCase(Locale.ROOT).replace('-', '_'))
+    static <E extends Enum<E>> E constant(List<E> constants, Optional<Located<String>> keyword, E fallback) {
+        return keyword.map(text -> text.value().toUpperCase(Locale.ROOT).replace('-', '_'))
                 .flatMap(name -> constants.stream()
                         .filter(constant -> constant.name().equals(name))
                         .findFirst())
-                .orElse(standard);
+                .orElse(fallback);
     }
 }

@@ -10,12 +10,12 @@ import java.util.List;
  * with the constants of Go's {@code sort.Slice}. Up to twelve elements it is stable.
  */
 final class GoSort<T> {
-    private static final int INSERTION = 12;
-    private static final int MEDIAN = 8;
+    private static final int MAX_INSERTION_LENGTH = 12;
+    private static final int MIN_MEDIAN_LENGTH = 8;
     private static final int MEDIAN_OF_MEDIANS = 50;
-    private static final int MOST_SWAPS = 12;
-    private static final int BALANCE = 8;
-    private static final int SHIFTS = 5;
+    private static final int MAX_SWAPS = 12;
+    private static final int BALANCE_DIVISOR = 8;
+    private static final int MAX_SHIFTS = 5;
 
     private final List<T> items;
     private final Comparator<T> order;
@@ -27,8 +27,8 @@ final class GoSort<T> {
         this.order = order;
     }
 
-    static <T> List<T> sorted(List<T> given, Comparator<T> order) {
-        List<T> items = new ArrayList<>(given);
+    static <T> List<T> sorted(List<T> input, Comparator<T> order) {
+        List<T> items = new ArrayList<>(input);
         new GoSort<>(items, order).sort(0, items.size());
         return Collections.unmodifiableList(items);
     }
@@ -46,19 +46,19 @@ final class GoSort<T> {
         int to = end;
         boolean balanced = true;
         boolean partitioned = true;
-        while (to - from > INSERTION) {
+        while (to - from > MAX_INSERTION_LENGTH) {
             int length = to - from;
             if (!balanced) {
-                scatter(from, to);
+                breakPatterns(from, to);
             }
             int pivot = pivot(from, to);
             boolean increasing = swaps == 0;
-            if (swaps == MOST_SWAPS) {
+            if (swaps == MAX_SWAPS) {
                 Collections.reverse(items.subList(from, to));
                 pivot = to - 1 - (pivot - from);
                 increasing = true;
             }
-            if (balanced && partitioned && increasing && sortedWithFewShifts(from, to)) {
+            if (balanced && partitioned && increasing && partialInsertionSort(from, to)) {
                 return;
             }
             if (from > 0 && !less(from - 1, pivot)) {
@@ -69,7 +69,7 @@ final class GoSort<T> {
             int middle = partition(from, to, pivot);
             int left = middle - from;
             int right = to - middle;
-            balanced = Math.min(left, right) >= length / BALANCE;
+            balanced = Math.min(left, right) >= length / BALANCE_DIVISOR;
             if (left < right) {
                 sort(from, middle);
                 from = middle + 1;
@@ -88,7 +88,7 @@ final class GoSort<T> {
         int middle = from + quarter * 2;
         int high = from + quarter * 3;
         swaps = 0;
-        if (to - from < MEDIAN) {
+        if (to - from < MIN_MEDIAN_LENGTH) {
             return middle;
         }
         if (to - from >= MEDIAN_OF_MEDIANS) {
@@ -99,10 +99,10 @@ final class GoSort<T> {
         return median(low, middle, high);
     }
 
-    private int median(int one, int two, int three) {
-        int low = one;
-        int middle = two;
-        int high = three;
+    private int median(int first, int second, int third) {
+        int low = first;
+        int middle = second;
+        int high = third;
         if (less(middle, low)) {
             swaps++;
             int other = low;
@@ -121,23 +121,23 @@ final class GoSort<T> {
     }
 
     /** Finishes sorting a nearly sorted range, and returns whether it succeeded. */
-    private boolean sortedWithFewShifts(int from, int to) {
-        int place = from + 1;
-        for (int shift = 0; shift < SHIFTS; shift++) {
-            while (place < to && !less(place, place - 1)) {
-                place++;
+    private boolean partialInsertionSort(int from, int to) {
+        int index = from + 1;
+        for (int shift = 0; shift < MAX_SHIFTS; shift++) {
+            while (index < to && !less(index, index - 1)) {
+                index++;
             }
-            if (place == to) {
+            if (index == to) {
                 return true;
             }
             if (to - from < MEDIAN_OF_MEDIANS) {
                 return false;
             }
-            swap(place, place - 1);
-            for (int back = place - 1; place - from >= 2 && back >= 1 && less(back, back - 1); back--) {
+            swap(index, index - 1);
+            for (int back = index - 1; index - from >= 2 && back >= 1 && less(back, back - 1); back--) {
                 swap(back, back - 1);
             }
-            for (int ahead = place + 1; to - place >= 2 && ahead < to && less(ahead, ahead - 1); ahead++) {
+            for (int ahead = index + 1; to - index >= 2 && ahead < to && less(ahead, ahead - 1); ahead++) {
                 swap(ahead, ahead - 1);
             }
         }
@@ -149,11 +149,11 @@ final class GoSort<T> {
         T value = items.get(pivot);
         List<T> others = new ArrayList<>(items.subList(from, to));
         Collections.swap(others, 0, pivot - from);
-        int place = 1;
-        while (place < others.size() && order.compare(others.get(place), value) < 0) {
-            place++;
+        int index = 1;
+        while (index < others.size() && order.compare(others.get(index), value) < 0) {
+            index++;
         }
-        return others.subList(place, others.size()).stream().noneMatch(other -> order.compare(other, value) < 0);
+        return others.subList(index, others.size()).stream().noneMatch(other -> order.compare(other, value) < 0);
     }
 
     private int partition(int from, int to, int pivot) {
@@ -195,17 +195,17 @@ final class GoSort<T> {
     }
 
     /** Breaks patterns that make partitions lopsided. */
-    private void scatter(int from, int to) {
+    private void breakPatterns(int from, int to) {
         int length = to - from;
         long random = length;
         int mask = (Integer.highestOneBit(length) << 1) - 1;
-        int place = from + length / 4 * 2;
+        int index = from + length / 4 * 2;
         for (int i = 0; i < 3; i++) {
             random ^= random << 13;
             random ^= random >>> 7;
             random ^= random << 17;
             int other = (int) random & mask;
-            swap(place - 1 + i, from + (other >= length ? other - length : other));
+            swap(index - 1 + i, from + (other >= length ? other - length : other));
         }
     }
 }

@@ -16,13 +16,13 @@ final class HooksExport {
 
     private static void add(ObjectNode body, String key, List<Hooks.Hook> hooks) {
         for (var hook : hooks) {
-            var one = body.withArray("/" + key).addObject();
-            JsonFields.texts(one, "command", hook.command());
-            hook.image().ifPresent(image -> one.put("image", image));
-            hook.user().ifPresent(user -> one.put("user", user));
-            hook.workingDirectory().ifPresent(directory -> one.put("working_dir", directory));
-            JsonFields.texts(one, "environment", hook.environment());
-            JsonFields.flag(one, "privileged", hook.privileged());
+            var entry = body.withArray("/" + key).addObject();
+            JsonFields.texts(entry, "command", hook.command());
+            hook.image().ifPresent(image -> entry.put("image", image));
+            hook.user().ifPresent(user -> entry.put("user", user));
+            hook.workingDirectory().ifPresent(directory -> entry.put("working_dir", directory));
+            JsonFields.texts(entry, "environment", hook.environment());
+            JsonFields.flag(entry, "privileged", hook.privileged());
         }
     }
 }

@@ -26,8 +26,8 @@ final class LimitCheck {
     }
 
     private static Diagnostic diagnostic(Yaml owner, SpecLimits.Violation violation) {
-        var place = YamlPath.of(violation.key().split("\\.", -1)).find(owner).orElse(owner);
-        return Diagnostic.at(place.span(), Code.LIMIT_EXCEEDED, violation.message())
+        var node = YamlPath.of(violation.key().split("\\.", -1)).find(owner).orElse(owner);
+        return Diagnostic.at(node.span(), Code.LIMIT_EXCEEDED, violation.message())
                 .withLabel("reduce the number");
     }
 }

@@ -79,21 +79,21 @@ final class MountConverter {
                 mount.options().volume().filter(Mount.VolumeOptions::noCopy).isPresent();
         Optional<String> subpath = mount.options().volume().flatMap(Mount.VolumeOptions::subpath);
         Optional<Volume> volume = mount.source().map(source -> file.volumes().get(source.value()));
-        boolean own = volume.isPresent() && !volume.get().external();
+        boolean stackOwned = volume.isPresent() && !volume.get().external();
         SortedMap<String, String> labels = new TreeMap<>();
-        if (own) {
+        if (stackOwned) {
             labels.putAll(scope.labels(volume.get().labels()));
         }
         mount.options().volume().ifPresent(options -> labels.putAll(options.labels()));
         if (volume.filter(Volume::disposable).isPresent()) {
             labels.put(MountSpec.Volume.DISPOSABLE_LABEL, "true");
         }
-        Optional<MountSpec.Driver> driver = volume.filter(found -> own)
-                .filter(found ->
-                        found.driver().isPresent() || !found.driverOptions().isEmpty())
-                .map(found -> new MountSpec.Driver(found.driver().orElse(""), found.driverOptions()));
+        Optional<MountSpec.Driver> driver = volume.filter(declared -> stackOwned)
+                .filter(declared -> declared.driver().isPresent()
+                        || !declared.driverOptions().isEmpty())
+                .map(declared -> new MountSpec.Driver(declared.driver().orElse(""), declared.driverOptions()));
         return new MountSpec.Volume(
-                volume.map(found -> scope.name(found.key(), found.name())),
+                volume.map(declared -> scope.name(declared.key(), declared.name())),
                 mount.target(),
                 mount.readOnly(),
                 noCopy,

@@ -51,7 +51,7 @@ final class NetworkConverter {
         for (String key : used) {
             Optional<Network> network = Optional.ofNullable(file.networks().get(key));
             if (network.isEmpty()) {
-                owned.add(unwritten(key));
+                owned.add(implicitNetwork(key));
             } else if (!network.get().external()) {
                 owned.add(convert(network.get()));
             }
@@ -98,8 +98,8 @@ final class NetworkConverter {
     }
 
     /** Predefined networks do not support aliases. */
-    private static List<String> aliases(String network, List<String> given, Service service) {
-        List<String> aliases = new ArrayList<>(given);
+    private static List<String> aliases(String network, List<String> declared, Service service) {
+        List<String> aliases = new ArrayList<>(declared);
         if (!PREDEFINED.contains(network)) {
             aliases.add(service.name());
         }
@@ -141,7 +141,7 @@ final class NetworkConverter {
                         pool.range().map(Located::value).flatMap(Subnet::parse)));
     }
 
-    private NetworkSpec unwritten(String key) {
+    private NetworkSpec implicitNetwork(String key) {
         return new NetworkSpec(
                 scope.name(key),
                 Defaults.NETWORK_DRIVER,

@@ -12,8 +12,8 @@ import java.util.regex.Pattern;
 
 /** Checks the names that objects will have in the cluster. The rules are those of Docker's manager. */
 final class ObjectNames {
-    private static final Pattern FILE_LIKE = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?");
-    private static final int LONGEST_FILE_LIKE = 64;
+    private static final Pattern FILE_OBJECT_NAME = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?");
+    private static final int MAX_FILE_OBJECT_NAME_LENGTH = 64;
 
     private final Scope scope;
     private final Diagnostics.Collector diagnostics;
@@ -23,14 +23,14 @@ final class ObjectNames {
         this.diagnostics = diagnostics;
     }
 
-    void service(Service service) {
+    void checkService(Service service) {
         check("service", scope.name(service.name()), service.span());
     }
 
-    void network(Network network) {
+    void checkNetwork(Network network) {
         if (!network.external()) {
             String name = scope.name(network.key(), network.name());
-            if (fits("network", name, network.span(), DnsName.LONGEST) && !DnsName.validForNetwork(name)) {
+            if (checkLength("network", name, network.span(), DnsName.LONGEST) && !DnsName.validForNetwork(name)) {
                 refuse(
                         "network",
                         name,
@@ -40,11 +40,11 @@ final class ObjectNames {
         }
     }
 
-    void fileObject(FileObject object) {
+    void checkFileObject(FileObject object) {
         if (!object.external()) {
             String name = scope.name(object.key(), object.name());
-            if (fits("secret or config", name, object.span(), LONGEST_FILE_LIKE)
-                    && !FILE_LIKE.matcher(name).matches()) {
+            if (checkLength("secret or config", name, object.span(), MAX_FILE_OBJECT_NAME_LENGTH)
+                    && !FILE_OBJECT_NAME.matcher(name).matches()) {
                 refuse(
                         "secret or config",
                         name,
@@ -55,20 +55,20 @@ final class ObjectNames {
     }
 
     private void check(String kind, String name, Span span) {
-        if (fits(kind, name, span, DnsName.LONGEST) && !DnsName.valid(name)) {
+        if (checkLength(kind, name, span, DnsName.LONGEST) && !DnsName.valid(name)) {
             refuse(kind, name, span, "use letters, digits, `-` and `_`; no `.`");
         }
     }
 
-    private boolean fits(String kind, String name, Span span, int longest) {
-        if (name.length() > longest) {
+    private boolean checkLength(String kind, String name, Span span, int maxLength) {
+        if (name.length() > maxLength) {
             diagnostics.add(Diagnostic.at(
                             span,
                             Code.INVALID_OBJECT_NAME,
                             kind + " name `" + name + "` is too long: " + name.length() + " characters")
-                    .withLabel("the limit is " + longest + ", including the stack name"));
+                    .withLabel("the limit is " + maxLength + ", including the stack name"));
         }
-        return name.length() <= longest;
+        return name.length() <= maxLength;
     }
 
     private void refuse(String kind, String name, Span span, String remedy) {

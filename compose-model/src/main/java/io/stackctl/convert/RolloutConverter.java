@@ -16,24 +16,25 @@ import java.util.Optional;
 final class RolloutConverter {
     private RolloutConverter() {}
 
-    static Rollout rollout(Optional<Deploy.Rollout> given) {
-        return given.map(RolloutConverter::rollout).orElse(Defaults.ROLLOUT);
+    static Rollout rollout(Optional<Deploy.Rollout> declared) {
+        return declared.map(RolloutConverter::rollout).orElse(Defaults.ROLLOUT);
     }
 
-    private static Rollout rollout(Deploy.Rollout given) {
-        Rollout standard = Defaults.ROLLOUT;
+    private static Rollout rollout(Deploy.Rollout declared) {
+        Rollout defaults = Defaults.ROLLOUT;
         return new Rollout(
-                given.parallelism().map(RolloutConverter::toInt).orElse(standard.parallelism()),
-                given.delay().map(Located::value).orElse(standard.delay()),
-                given.monitor()
+                declared.parallelism().map(RolloutConverter::toInt).orElse(defaults.parallelism()),
+                declared.delay().map(Located::value).orElse(defaults.delay()),
+                declared.monitor()
                         .map(Located::value)
                         .filter(monitor -> !monitor.isZero())
-                        .orElse(standard.monitor()),
-                given.maxFailureRatio()
+                        .orElse(defaults.monitor()),
+                declared.maxFailureRatio()
                         .map(ratio -> Math.clamp(ratio.value(), 0, 1))
-                        .orElse(standard.maxFailureRatio()),
-                EnumKeywords.constant(List.of(Rollout.OnFailure.values()), given.failureAction(), standard.onFailure()),
-                EnumKeywords.constant(List.of(Rollout.Order.values()), given.order(), standard.order()));
+                        .orElse(defaults.maxFailureRatio()),
+                EnumKeywords.constant(
+                        List.of(Rollout.OnFailure.values()), declared.failureAction(), defaults.onFailure()),
+                EnumKeywords.constant(List.of(Rollout.Order.values()), declared.order(), defaults.order()));
     }
 
     /** Uses {@code deploy.restart_policy}, then the legacy {@code restart}, then the default. */
@@ -49,22 +50,22 @@ final class RolloutConverter {
     }
 
     private static Restart restart(Deploy.RestartPolicy policy) {
-        Restart standard = Defaults.RESTART;
+        Restart defaults = Defaults.RESTART;
         return new Restart(
                 EnumKeywords.constant(
                         List.of(Restart.Condition.values()),
                         policy.condition().map(RestartConditions::canonical),
-                        standard.condition()),
-                policy.delay().map(Located::value).orElse(standard.delay()),
-                policy.maxAttempts().map(RolloutConverter::toInt).orElse(standard.maxAttempts()),
-                policy.window().map(Located::value).orElse(standard.window()));
+                        defaults.condition()),
+                policy.delay().map(Located::value).orElse(defaults.delay()),
+                policy.maxAttempts().map(RolloutConverter::toInt).orElse(defaults.maxAttempts()),
+                policy.window().map(Located::value).orElse(defaults.window()));
     }
 
     private static Restart restart(LegacyRestart legacy) {
-        Restart standard = Defaults.RESTART;
-        Duration delay = standard.delay();
+        Restart defaults = Defaults.RESTART;
+        Duration delay = defaults.delay();
         return new Restart(
-                legacy.condition().orElse(standard.condition()), delay, legacy.attempts(), standard.window());
+                legacy.condition().orElse(defaults.condition()), delay, legacy.attempts(), defaults.window());
     }
 
     /** Clamps a count to the int range. */

@@ -16,20 +16,20 @@ record Scope(String stack) {
     }
 
     /** The name given in the file, or the key with the stack's prefix. */
-    String name(String key, Optional<Located<String>> given) {
-        return given.map(Located::value).orElseGet(() -> name(key));
+    String name(String key, Optional<Located<String>> explicitName) {
+        return explicitName.map(Located::value).orElseGet(() -> name(key));
     }
 
-    SortedMap<String, String> labels(SortedMap<String, String> own) {
-        SortedMap<String, String> labels = new TreeMap<>(own);
+    SortedMap<String, String> labels(SortedMap<String, String> userLabels) {
+        SortedMap<String, String> labels = new TreeMap<>(userLabels);
         labels.put(Namespace.LABEL, stack);
         return labels;
     }
 
     /** Returns the labels without the automatic namespace label. */
-    SortedMap<String, String> own(SortedMap<String, String> labels) {
-        SortedMap<String, String> own = new TreeMap<>(labels);
-        own.remove(Namespace.LABEL, stack);
-        return own;
+    SortedMap<String, String> userLabels(SortedMap<String, String> labels) {
+        SortedMap<String, String> userLabels = new TreeMap<>(labels);
+        userLabels.remove(Namespace.LABEL, stack);
+        return userLabels;
     }
 }

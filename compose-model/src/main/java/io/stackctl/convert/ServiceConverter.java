@@ -81,16 +81,17 @@ final class ServiceConverter {
         if (reading == Reading.PEER || service.dependsOn().isEmpty()) {
             return Optional.empty();
         }
-        SortedMap<String, Condition> on = new TreeMap<>();
-        service.dependsOn().forEach(dependency -> on.put(dependency.service().value(), dependency.condition()));
-        return Optional.of(new Dependencies(on));
+        SortedMap<String, Condition> conditions = new TreeMap<>();
+        service.dependsOn()
+                .forEach(dependency -> conditions.put(dependency.service().value(), dependency.condition()));
+        return Optional.of(new Dependencies(conditions));
     }
 
     /** With {@code network_mode}, no ports are published: on the host network the container binds them itself. */
     private List<PortSpec> ports(Service service) {
-        boolean ofNode =
+        boolean hasNetworkMode =
                 reading != Reading.PEER && service.access().networkMode().isPresent();
-        return ofNode ? List.of() : PortConverter.convert(service.ports());
+        return hasNetworkMode ? List.of() : PortConverter.convert(service.ports());
     }
 
     private SortedMap<String, String> labels(Service service) {
@@ -126,14 +127,14 @@ final class ServiceConverter {
         };
     }
 
-    private static Resources.Limit limit(Optional<Deploy.Resources> given) {
-        return given.map(resources -> new Resources.Limit(
+    private static Resources.Limit limit(Optional<Deploy.Resources> declared) {
+        return declared.map(resources -> new Resources.Limit(
                         cpus(resources), memory(resources), resources.pids().orElse(0L)))
                 .orElse(Resources.NONE.limit());
     }
 
-    private static Resources.Reservation reservation(Optional<Deploy.Resources> given) {
-        return given.map(resources -> {
+    private static Resources.Reservation reservation(Optional<Deploy.Resources> declared) {
+        return declared.map(resources -> {
                     SortedMap<String, Long> generic = new TreeMap<>();
                     resources
                             .generic()
@@ -181,23 +182,23 @@ final class ServiceConverter {
     }
 
     /** Invalid schedules have already been rejected. */
-    private static Optional<Schedule> schedule(io.stackctl.compose.model.Schedule given) {
+    private static Optional<Schedule> schedule(io.stackctl.compose.model.Schedule declared) {
         return Optional.of(new Schedule(
-                given.cron().value().strip(),
-                given.timezone().map(Located::value).orElse(Schedule.DEFAULT_ZONE),
-                EnumKeywords.constant(List.of(Schedule.Overlap.values()), given.overlap(), Schedule.Overlap.SKIP),
-                given.keep().map(keep -> Integer.parseInt(keep.value())).orElse(Schedule.DEFAULT_KEEP)));
+                declared.cron().value().strip(),
+                declared.timezone().map(Located::value).orElse(Schedule.DEFAULT_ZONE),
+                EnumKeywords.constant(List.of(Schedule.Overlap.values()), declared.overlap(), Schedule.Overlap.SKIP),
+                declared.keep().map(keep -> Integer.parseInt(keep.value())).orElse(Schedule.DEFAULT_KEEP)));
     }
 
     /** A lease that is too short has already been rejected, except under {@link Reading#PEER}, where it is ignored. */
-    private static Optional<Lease> lease(Optional<Located<String>> given) {
-        return given.map(Located::value)
+    private static Optional<Lease> lease(Optional<Located<String>> declared) {
+        return declared.map(Located::value)
                 .flatMap(GoDurations::parse)
                 .filter(time -> time.compareTo(Lease.LEAST) >= 0)
                 .map(Lease::new);
     }
 
-    private static Duration duration(Optional<Located<String>> given, Duration standard) {
-        return given.map(Located::value).flatMap(GoDurations::parse).orElse(standard);
+    private static Duration duration(Optional<Located<String>> declared, Duration fallback) {
+        return declared.map(Located::value).flatMap(GoDurations::parse).orElse(fallback);
     }
 }

@@ -34,7 +34,7 @@ final class ServiceExport {
         ContainerExport.add(export.body, spec, names, text -> warnings.add("service " + export.key + ": " + text));
         export.networks();
         export.ports();
-        export.pace();
+        export.extensions();
         spec.dependencies().ifPresent(export::dependencies);
         export.pull();
         var deploy = DeployExport.of(spec, new Scope(names.stack()));
@@ -55,14 +55,14 @@ final class ServiceExport {
             warn("it has no network, but the exported file attaches it to `default`");
             return;
         }
-        var usual = spec.networks().size() == 1
+        var onlyDefaultNetwork = spec.networks().size() == 1
                 && spec.networks().getFirst().network().equals(names.stack() + "_" + Defaults.NETWORK)
                 && network(spec.networks().getFirst()).isEmpty();
-        if (usual) {
+        if (onlyDefaultNetwork) {
             return;
         }
-        var all = body.putObject("networks");
-        spec.networks().forEach(attachment -> all.set(names.of(attachment.network()), network(attachment)));
+        var section = body.putObject("networks");
+        spec.networks().forEach(attachment -> section.set(names.of(attachment.network()), network(attachment)));
     }
 
     /** Omits the alias for the service's own key, which is added automatically. */
@@ -96,27 +96,27 @@ final class ServiceExport {
                         + port.protocol().text());
                 continue;
             }
-            var one = ports.addObject();
-            one.put("target", port.target());
-            port.published().ifPresent(published -> one.put("published", published));
-            one.put("protocol", port.protocol().text());
-            one.put("mode", port.mode().name().toLowerCase(Locale.ROOT));
+            var entry = ports.addObject();
+            entry.put("target", port.target());
+            port.published().ifPresent(published -> entry.put("published", published));
+            entry.put("protocol", port.protocol().text());
+            entry.put("mode", port.mode().name().toLowerCase(Locale.ROOT));
             port.hostAddress().ifPresent(address -> {
-                one.put("host_ip", address);
+                entry.put("host_ip", address);
                 warn("docker stack rejects the key `host_ip` of port " + port.target());
             });
             port.park().ifPresent(time -> {
-                one.put("x-park", GoDurations.print(time));
+                entry.put("x-park", GoDurations.print(time));
                 warn("docker stack rejects the key `x-park` of port " + port.target());
             });
             if (port.proxyProtocol()) {
-                one.putObject("x-publish").put("proxy_protocol", "v2");
+                entry.putObject("x-publish").put("proxy_protocol", "v2");
                 warn("docker stack rejects the key `x-publish` of port " + port.target());
             }
         }
     }
 
-    private void pace() {
+    private void extensions() {
         if (!spec.pace().drain().equals(Defaults.DRAIN)) {
             body.put("x-drain", GoDurations.print(spec.pace().drain()));
         }
@@ -148,10 +148,10 @@ final class ServiceExport {
             return;
         }
         warn("docker stack rejects conditions in `depends_on`");
-        var all = body.putObject("depends_on");
+        var section = body.putObject("depends_on");
         dependencies
                 .on()
-                .forEach((service, condition) -> all.putObject(service)
+                .forEach((service, condition) -> section.putObject(service)
                         .put(
                                 "condition",
                                 switch (condition) {

@@ -58,22 +58,22 @@ final class ServiceRequest {
     };
 
     private final ServiceSpec spec;
-    private final Service written;
+    private final Service service;
     private final Deploy deploy;
 
-    private ServiceRequest(ServiceSpec spec, Service written) {
+    private ServiceRequest(ServiceSpec spec, Service service) {
         this.spec = spec;
-        this.written = written;
-        this.deploy = written.deploy();
+        this.service = service;
+        this.deploy = service.deploy();
     }
 
     /** @param configNames maps a config's key in the file to its name in the cluster */
-    static ObjectNode of(ServiceSpec spec, Service written, UnaryOperator<String> configNames, Reading reading) {
+    static ObjectNode of(ServiceSpec spec, Service service, UnaryOperator<String> configNames, Reading reading) {
         String json = Json.compact(SpecDetails.json(spec, PLACEHOLDERS, DefaultValues.SHOWN));
         ObjectNode body = (ObjectNode) JsonMapper.shared().readTree(json);
         ObjectNode container = body.withObject("/TaskTemplate/ContainerSpec");
-        ContainerRequestBody.adjust(container, spec.container(), written, configNames, reading);
-        new ServiceRequest(spec, written).adjust(body, reading);
+        ContainerRequestBody.adjust(container, spec.container(), service, configNames, reading);
+        new ServiceRequest(spec, service).adjust(body, reading);
         return body;
     }
 
@@ -108,9 +108,9 @@ final class ServiceRequest {
     private void resources(ObjectNode resources) {
         JsonFields.keepIf(resources, "Limits", deploy.limits().isPresent());
         JsonFields.keepIf(resources, "Reservations", deploy.reservations().isPresent());
-        deploy.reservations().filter(given -> !given.generic().isEmpty()).ifPresent(given -> {
+        deploy.reservations().filter(declared -> !declared.generic().isEmpty()).ifPresent(declared -> {
             ArrayNode generic = resources.withObjectProperty("Reservations").putArray("GenericResources");
-            given.generic()
+            declared.generic()
                     .forEach(resource -> generic.addObject()
                             .putObject("DiscreteResourceSpec")
                             .put("Kind", resource.kind())
@@ -130,7 +130,7 @@ final class ServiceRequest {
             policy.window().ifPresent(_ -> body.put("Window", restart.window().toNanos()));
             return;
         }
-        written.restart()
+        service.restart()
                 .flatMap(text -> LegacyRestart.parse(text.value()))
                 .flatMap(LegacyRestart::condition)
                 .ifPresent(condition -> {
@@ -152,22 +152,22 @@ final class ServiceRequest {
         });
     }
 
-    private static ObjectNode rollout(Rollout rollout, Deploy.Rollout given) {
+    private static ObjectNode rollout(Rollout rollout, Deploy.Rollout declared) {
         ObjectNode body = JsonNodeFactory.instance.objectNode();
         body.put("Parallelism", rollout.parallelism());
         JsonFields.number(body, "Delay", rollout.delay().toNanos());
-        given.failureAction().ifPresent(action -> JsonFields.text(body, "FailureAction", action.value()));
-        given.monitor()
+        declared.failureAction().ifPresent(action -> JsonFields.text(body, "FailureAction", action.value()));
+        declared.monitor()
                 .ifPresent(monitor ->
                         JsonFields.number(body, "Monitor", monitor.value().toNanos()));
         // The API uses single precision; a float prints 0.1 as 0.1.
         body.put(
                 "MaxFailureRatio",
-                given.maxFailureRatio()
+                declared.maxFailureRatio()
                         .map(Located::value)
                         .orElse(rollout.maxFailureRatio())
                         .floatValue());
-        body.put("Order", given.order().map(Located::value).orElse(""));
+        body.put("Order", declared.order().map(Located::value).orElse(""));
         return body;
     }
 
@@ -176,17 +176,17 @@ final class ServiceRequest {
         deploy.endpointMode()
                 .ifPresent(mode -> endpoint.put("Mode", mode.value().toLowerCase(Locale.ROOT)));
         List<Port> ports = GoSort.sorted(
-                written.ports(),
+                service.ports(),
                 Comparator.comparingLong(port -> port.published().orElse(0L)));
         if (!ports.isEmpty()) {
             ArrayNode array = endpoint.putArray("Ports");
             ports.forEach(port -> {
-                ObjectNode one = array.addObject();
-                port.protocol().ifPresent(protocol -> one.put("Protocol", protocol.value()));
-                JsonFields.number(one, "TargetPort", port.target().orElse(0L));
-                JsonFields.number(one, "PublishedPort", port.published().orElse(0L));
-                port.mode().ifPresent(mode -> one.put("PublishMode", mode.value()));
-                port.hostAddress().ifPresent(address -> one.put("HostIP", address));
+                ObjectNode entry = array.addObject();
+                port.protocol().ifPresent(protocol -> entry.put("Protocol", protocol.value()));
+                JsonFields.number(entry, "TargetPort", port.target().orElse(0L));
+                JsonFields.number(entry, "PublishedPort", port.published().orElse(0L));
+                port.mode().ifPresent(mode -> entry.put("PublishMode", mode.value()));
+                port.hostAddress().ifPresent(address -> entry.put("HostIP", address));
             });
         }
         return endpoint;

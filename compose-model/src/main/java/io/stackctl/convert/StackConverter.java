@@ -61,13 +61,13 @@ public final class StackConverter {
 
     private Converted convert() {
         NetworkConverter networks = new NetworkConverter(scope, file, reading);
-        file.name().filter(name -> !name.value().equals(scope.stack())).ifPresent(this::otherName);
+        file.name().filter(name -> !name.value().equals(scope.stack())).ifPresent(this::warnNameMismatch);
         if (reading != Reading.PEER) {
             ObjectNames names = new ObjectNames(scope, diagnostics);
-            file.services().values().forEach(names::service);
-            file.networks().values().forEach(names::network);
-            file.deployedSecrets().values().forEach(names::fileObject);
-            file.configs().values().forEach(names::fileObject);
+            file.services().values().forEach(names::checkService);
+            file.networks().values().forEach(names::checkNetwork);
+            file.deployedSecrets().values().forEach(names::checkFileObject);
+            file.configs().values().forEach(names::checkFileObject);
         }
         List<FileContent> secrets = contents(file.deployedSecrets());
         List<FileContent> configs = contents(file.configs());
@@ -78,8 +78,8 @@ public final class StackConverter {
                 scope.stack(),
                 services(networks),
                 networks.owned(),
-                own(file.deployedSecrets()).stream().map(this::secret).toList(),
-                own(file.configs()).stream().map(this::config).toList(),
+                owned(file.deployedSecrets()).stream().map(this::secret).toList(),
+                owned(file.configs()).stream().map(this::config).toList(),
                 networks.external(),
                 external(file.deployedSecrets()),
                 external(file.configs()));
@@ -92,7 +92,7 @@ public final class StackConverter {
         return new Converted(Optional.of(stack), secrets, configs, diagnostics.toDiagnostics());
     }
 
-    private void otherName(Located<String> name) {
+    private void warnNameMismatch(Located<String> name) {
         diagnostics.add(Diagnostic.at(
                         name.span(),
                         Code.OTHER_STACK_NAME,
@@ -125,7 +125,7 @@ public final class StackConverter {
     }
 
     private List<FileContent> contents(SortedMap<String, FileObject> objects) {
-        return own(objects).stream()
+        return owned(objects).stream()
                 .flatMap(object ->
                         bytes(object)
                                 .map(bytes -> new FileContent(scope.name(object.key(), object.name()), bytes))
@@ -149,7 +149,7 @@ public final class StackConverter {
     }
 
     /** Returns the non-external objects, sorted by their names in the cluster. */
-    private List<FileObject> own(SortedMap<String, FileObject> objects) {
+    private List<FileObject> owned(SortedMap<String, FileObject> objects) {
         return objects.values().stream()
                 .filter(object -> !object.external())
                 .sorted(Comparator.comparing(object -> scope.name(object.key(), object.name())))

@@ -99,17 +99,17 @@ public final class StackExport {
     }
 
     private void networks() {
-        var all = JsonNodeFactory.instance.objectNode();
-        stack.networks().forEach(network -> all.set(names.of(network.name()), network(network)));
-        stack.externalNetworks().forEach(name -> external(all, name, Optional.empty()));
+        var entries = JsonNodeFactory.instance.objectNode();
+        stack.networks().forEach(network -> entries.set(names.of(network.name()), network(network)));
+        stack.externalNetworks().forEach(name -> external(entries, name, Optional.empty()));
         // The engine's predefined networks belong to no stack but must still be declared.
         stack.services().stream()
                 .flatMap(service -> service.networks().stream())
                 .map(NetworkAttachment::network)
                 .filter(NetworkConverter.PREDEFINED::contains)
-                .forEach(name -> external(all, name, Optional.empty()));
-        if (!all.isEmpty()) {
-            root.set("networks", all);
+                .forEach(name -> external(entries, name, Optional.empty()));
+        if (!entries.isEmpty()) {
+            root.set("networks", entries);
         }
     }
 
@@ -122,7 +122,7 @@ public final class StackExport {
         JsonFields.pairs(body, "driver_opts", network.driverOptions());
         JsonFields.flag(body, "internal", network.internal());
         JsonFields.flag(body, "attachable", network.attachable());
-        JsonFields.pairs(body, "labels", scope.own(network.labels()));
+        JsonFields.pairs(body, "labels", scope.userLabels(network.labels()));
         JsonFields.flag(body, "enable_ipv6", network.ipv6().isPresent());
         var subnets = Stream.concat(
                         network.pools().stream().map(pool -> pool.subnet().toString()),
@@ -135,37 +135,37 @@ public final class StackExport {
         return body;
     }
 
-    private void external(ObjectNode all, String name, Optional<ContentVersion> version) {
-        var body = all.putObject(names.of(name));
+    private void external(ObjectNode entries, String name, Optional<ContentVersion> version) {
+        var body = entries.putObject(names.of(name));
         body.put("external", true);
         body.put("name", name);
         version.ifPresent(content -> body.put("x-version", content.value()));
     }
 
     private void contents(String section, SortedMap<String, Optional<ContentVersion>> contents) {
-        var all = JsonNodeFactory.instance.objectNode();
-        contents.forEach((name, version) -> external(all, name, version));
-        if (!all.isEmpty()) {
-            root.set(section, all);
+        var entries = JsonNodeFactory.instance.objectNode();
+        contents.forEach((name, version) -> external(entries, name, version));
+        if (!entries.isEmpty()) {
+            root.set(section, entries);
         }
     }
 
     private void volumes() {
-        var all = JsonNodeFactory.instance.objectNode();
+        var entries = JsonNodeFactory.instance.objectNode();
         stack.services().stream()
                 .map(ServiceSpec::container)
                 .flatMap(container -> container.mounts().stream())
                 .forEach(mount -> {
                     if (mount instanceof MountSpec.Volume volume
                             && volume.name().isPresent()) {
-                        all.set(
+                        entries.set(
                                 names.of(volume.name().get()),
                                 volume(volume, volume.name().get()));
                     }
                 });
-        if (!all.isEmpty()) {
-            BackupExport.moveToVolumes(stack, names, root.get("services"), all);
-            root.set("volumes", all);
+        if (!entries.isEmpty()) {
+            BackupExport.moveToVolumes(stack, names, root.get("services"), entries);
+            root.set("volumes", entries);
         }
     }
 
@@ -183,7 +183,7 @@ public final class StackExport {
             JsonFields.text(body, "driver", driver.name());
             JsonFields.pairs(body, "driver_opts", driver.options());
         });
-        JsonFields.pairs(body, "labels", scope.own(volume.labels()));
+        JsonFields.pairs(body, "labels", scope.userLabels(volume.labels()));
         return body;
     }
 

@@ -51,16 +51,16 @@ public record Diagnostic(
         return text.map(this::withLabel).orElse(this);
     }
 
-    public Diagnostic withRelated(Span place, String note) {
-        List<Related> longer = new ArrayList<>(related);
-        longer.add(new Related(place, note));
-        return new Diagnostic(code, message, span, label, longer, help);
+    public Diagnostic withRelated(Span location, String note) {
+        List<Related> extended = new ArrayList<>(related);
+        extended.add(new Related(location, note));
+        return new Diagnostic(code, message, span, label, extended, help);
     }
 
     public Diagnostic withHelp(String text) {
-        List<String> longer = new ArrayList<>(help);
-        longer.add(text);
-        return new Diagnostic(code, message, span, label, related, longer);
+        List<String> extended = new ArrayList<>(help);
+        extended.add(text);
+        return new Diagnostic(code, message, span, label, related, extended);
     }
 
     public boolean isError() {

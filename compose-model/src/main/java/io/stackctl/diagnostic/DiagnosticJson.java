@@ -22,7 +22,7 @@ public final class DiagnosticJson {
         node.put("severity", diagnostic.code().severity().word());
         node.put("code", diagnostic.code().slug());
         node.put("message", diagnostic.message());
-        diagnostic.span().ifPresent(span -> place(node, span));
+        diagnostic.span().ifPresent(span -> putPosition(node, span));
         diagnostic.label().ifPresent(label -> node.put("label", label));
         if (!diagnostic.help().isEmpty()) {
             ArrayNode help = node.putArray("help");
@@ -30,12 +30,14 @@ public final class DiagnosticJson {
         }
         if (!diagnostic.related().isEmpty()) {
             ArrayNode related = node.putArray("related");
-            diagnostic.related().forEach(other -> place(related.addObject().put("note", other.note()), other.span()));
+            diagnostic
+                    .related()
+                    .forEach(other -> putPosition(related.addObject().put("note", other.note()), other.span()));
         }
         return node;
     }
 
-    private static void place(ObjectNode node, Span span) {
+    private static void putPosition(ObjectNode node, Span span) {
         node.put("file", span.source().name())
                 .put("line", span.line())
                 .put("column", span.column())

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /** Formats diagnostics for display. */
 public final class DiagnosticPrinter {
     /** The maximum number of diagnostics shown; more would scroll out of view. */
-    private static final int MOST_SHOWN = 100;
+    private static final int MAX_SHOWN = 100;
 
     private final Palette palette;
 
@@ -46,13 +46,13 @@ public final class DiagnosticPrinter {
     }
 
     private static List<Diagnostic> shown(List<Diagnostic> all, int errors) {
-        if (all.size() <= MOST_SHOWN) {
+        if (all.size() <= MAX_SHOWN) {
             return all;
         }
-        int ofErrors = Math.min(errors, MOST_SHOWN);
+        int shownErrors = Math.min(errors, MAX_SHOWN);
         return Stream.concat(
-                        all.stream().filter(Diagnostic::isError).limit(ofErrors),
-                        all.stream().filter(diagnostic -> !diagnostic.isError()).limit(MOST_SHOWN - ofErrors))
+                        all.stream().filter(Diagnostic::isError).limit(shownErrors),
+                        all.stream().filter(diagnostic -> !diagnostic.isError()).limit(MAX_SHOWN - shownErrors))
                 .sorted()
                 .toList();
     }
@@ -87,9 +87,10 @@ public final class DiagnosticPrinter {
 
     /** {@code file:line:column: error[code]: message}, for tools that want one line. */
     public String printLine(Diagnostic diagnostic) {
-        String place = diagnostic.span().map(span -> Snippet.clean(span + ": ")).orElse("");
+        String location =
+                diagnostic.span().map(span -> Snippet.clean(span + ": ")).orElse("");
         String label = diagnostic.label().map(text -> " (" + text + ")").orElse("");
-        return place + diagnostic.code().severity().word() + "["
+        return location + diagnostic.code().severity().word() + "["
                 + diagnostic.code().slug() + "]: " + Snippet.clean(diagnostic.message() + label);
     }
 
@@ -107,11 +108,11 @@ public final class DiagnosticPrinter {
         Snippet snippet = Snippet.of(source.line(span.line()), span.column());
         line(out, gutter, span.line(), snippet);
         String marks = "^".repeat(snippet.width(span));
-        String under = " ".repeat(snippet.offset(span.column()))
+        String underline = " ".repeat(snippet.offset(span.column()))
                 + paint(
                         diagnostic,
                         marks + label.map(text -> " " + Snippet.clean(text)).orElse(""));
-        out.append(bar(gutter)).append(' ').append(under).append('\n');
+        out.append(bar(gutter)).append(' ').append(underline).append('\n');
     }
 
     private void line(StringBuilder out, int gutter, int number, Snippet snippet) {

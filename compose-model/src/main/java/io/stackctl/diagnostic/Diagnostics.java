@@ -13,11 +13,13 @@ import java.util.TreeSet;
 /** The diagnostics of one run, sorted by position. */
 public record Diagnostics(List<Diagnostic> all) {
     public Diagnostics {
-        all = inOrder(all) ? List.copyOf(all) : all.stream().distinct().sorted().toList();
+        all = isStrictlySorted(all)
+                ? List.copyOf(all)
+                : all.stream().distinct().sorted().toList();
     }
 
     /** Returns whether the list is strictly ascending, and so has no duplicates. */
-    private static boolean inOrder(List<Diagnostic> all) {
+    private static boolean isStrictlySorted(List<Diagnostic> all) {
         for (int i = 1; i < all.size(); i++) {
             if (all.get(i - 1).compareTo(all.get(i)) >= 0) {
                 return false;
@@ -63,9 +65,9 @@ public record Diagnostics(List<Diagnostic> all) {
         if (all.isEmpty() || others.all.isEmpty()) {
             return all.isEmpty() ? others : this;
         }
-        List<Diagnostic> both = new ArrayList<>(all);
-        both.addAll(others.all);
-        return new Diagnostics(both);
+        List<Diagnostic> combined = new ArrayList<>(all);
+        combined.addAll(others.all);
+        return new Diagnostics(combined);
     }
 
     /**
@@ -73,18 +75,18 @@ public record Diagnostics(List<Diagnostic> all) {
      * already contains an error, because it would be a follow-on error.
      */
     public static final class Collector {
-        private final Set<Diagnostic> found = new LinkedHashSet<>();
+        private final Set<Diagnostic> collected = new LinkedHashSet<>();
 
         /** Error positions, sorted for fast range queries in files with very many errors. */
         private final NavigableSet<Span> errors = new TreeSet<>();
 
-        private int suggested;
+        private int suggestionCount;
 
         public void add(Diagnostic diagnostic) {
-            boolean follows = diagnostic.isError()
+            boolean isFollowOn = diagnostic.isError()
                     && diagnostic.span().filter(this::hasErrorWithin).isPresent();
-            if (!follows) {
-                found.add(diagnostic);
+            if (!isFollowOn) {
+                collected.add(diagnostic);
                 diagnostic.span().filter(_ -> diagnostic.isError()).ifPresent(errors::add);
             }
         }
@@ -94,11 +96,11 @@ public record Diagnostics(List<Diagnostic> all) {
          * many candidates.
          */
         public Optional<String> didYouMean(String word, Collection<String> candidates) {
-            return suggested++ < Limits.SUGGESTIONS ? Suggestion.didYouMean(word, candidates) : Optional.empty();
+            return suggestionCount++ < Limits.SUGGESTIONS ? Suggestion.didYouMean(word, candidates) : Optional.empty();
         }
 
         public boolean hasErrors() {
-            return found.stream().anyMatch(Diagnostic::isError);
+            return collected.stream().anyMatch(Diagnostic::isError);
         }
 
         /** Whether an error was found in this part of a file. */
@@ -118,7 +120,7 @@ public record Diagnostics(List<Diagnostic> all) {
         }
 
         public Diagnostics toDiagnostics() {
-            return new Diagnostics(List.copyOf(found));
+            return new Diagnostics(List.copyOf(collected));
         }
     }
 }

@@ -6,10 +6,10 @@ public final class Limits {
     public static final int SUGGESTIONS = 1_000;
 
     /** The maximum length of a word that gets a suggestion. */
-    static final int SUGGESTION_LETTERS = 100;
+    static final int MAX_SUGGESTION_LENGTH = 100;
 
     /** The maximum number of candidates compared with an unknown word; a file may have thousands of both. */
-    static final int SUGGESTION_CANDIDATES = 250;
+    static final int MAX_SUGGESTION_CANDIDATES = 250;
 
     private Limits() {}
 }

@@ -10,20 +10,20 @@ import io.stackctl.yaml.Span;
  * @param skipped the number of code points cropped from the start
  */
 record Snippet(String text, int skipped) {
-    private static final int WIDEST = 160;
-    private static final int BEFORE_MARK = 60;
+    private static final int MAX_WIDTH = 160;
+    private static final int LEFT_CONTEXT = 60;
 
     static Snippet of(String line, int column) {
         int length = line.codePointCount(0, line.length());
-        int from = length <= WIDEST ? 0 : Math.max(0, Math.min(column - 1, length) - BEFORE_MARK);
-        int to = Math.min(length, from + WIDEST);
+        int from = length <= MAX_WIDTH ? 0 : Math.max(0, Math.min(column - 1, length) - LEFT_CONTEXT);
+        int to = Math.min(length, from + MAX_WIDTH);
         String part = line.substring(line.offsetByCodePoints(0, from), line.offsetByCodePoints(0, to));
         return new Snippet(clean(part).stripTrailing(), from);
     }
 
     /** Returns the offset of a source column in the shown text. */
     int offset(int column) {
-        return Math.max(0, Math.min(column - 1 - skipped, WIDEST));
+        return Math.max(0, Math.min(column - 1 - skipped, MAX_WIDTH));
     }
 
     /** Returns the number of code points to highlight: at least one, and not past the end of the line. */

@@ -13,24 +13,24 @@ public final class Suggestion {
 
     /** Returns the candidate with the smallest edit distance, if that is at most a third of the word's length. */
     public static Optional<String> nearest(String word, Collection<String> candidates) {
-        if (word.length() > Limits.SUGGESTION_LETTERS) {
+        if (word.length() > Limits.MAX_SUGGESTION_LENGTH) {
             return Optional.empty();
         }
         String lower = word.toLowerCase(Locale.ROOT);
-        int allowed = Math.max(1, word.length() / LETTERS_PER_TYPO);
+        int maxDistance = Math.max(1, word.length() / LETTERS_PER_TYPO);
         return candidates.stream()
-                .limit(Limits.SUGGESTION_CANDIDATES)
+                .limit(Limits.MAX_SUGGESTION_CANDIDATES)
                 .filter(candidate -> !candidate.equals(word))
-                .filter(candidate -> Math.abs(candidate.length() - word.length()) <= allowed)
+                .filter(candidate -> Math.abs(candidate.length() - word.length()) <= maxDistance)
                 .map(candidate -> new Scored(candidate, distance(lower, candidate.toLowerCase(Locale.ROOT))))
-                .filter(scored -> scored.distance() <= allowed)
+                .filter(scored -> scored.distance() <= maxDistance)
                 .min(Comparator.comparingInt(Scored::distance).thenComparing(Scored::word))
                 .map(Scored::word);
     }
 
     /** {@code did you mean `x`?}, if there is a near candidate. */
     public static Optional<String> didYouMean(String word, Collection<String> candidates) {
-        return nearest(word, candidates).map(near -> "did you mean `" + near + "`?");
+        return nearest(word, candidates).map(match -> "did you mean `" + match + "`?");
     }
 
     private record Scored(String word, int distance) {}

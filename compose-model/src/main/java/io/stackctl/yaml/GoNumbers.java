@@ -5,9 +5,9 @@ import java.math.BigDecimal;
 /** Prints floating point numbers as Go's {@code %v} does, because labels and variables carry that text. */
 final class GoNumbers {
     /** The exponent at which Go switches to scientific notation: {@code 1e+06}. */
-    private static final int LARGEST_PLAIN_EXPONENT = 6;
+    private static final int SCIENTIFIC_THRESHOLD = 6;
 
-    private static final int SMALLEST_PLAIN_EXPONENT = -4;
+    private static final int MIN_PLAIN_EXPONENT = -4;
 
     private GoNumbers() {}
 
@@ -23,7 +23,7 @@ final class GoNumbers {
         }
         BigDecimal shortest = new BigDecimal(Double.toString(value)).stripTrailingZeros();
         int exponent = shortest.precision() - shortest.scale() - 1;
-        if (exponent < SMALLEST_PLAIN_EXPONENT || exponent >= LARGEST_PLAIN_EXPONENT) {
+        if (exponent < MIN_PLAIN_EXPONENT || exponent >= SCIENTIFIC_THRESHOLD) {
             return scientific(shortest, exponent);
         }
         return shortest.toPlainString();

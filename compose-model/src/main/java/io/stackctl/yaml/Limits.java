@@ -3,16 +3,16 @@ package io.stackctl.yaml;
 /** Resource limits for parsing one YAML file. */
 final class Limits {
     /** Levels of nesting, as go-yaml allows. */
-    static final int DEPTH = 10_000;
+    static final int MAX_DEPTH = 10_000;
 
     /** The maximum number of code points per file. It is generous because Docker accepts 8 MB scalars. */
-    static final int CODE_POINTS = 64 << 20;
+    static final int MAX_CODE_POINTS = 64 << 20;
 
     /** The parser's buffer size in characters. Each refill copies the unread rest, so fewer refills are cheaper. */
-    static final int BUFFER = 4 << 20;
+    static final int BUFFER_SIZE = 4 << 20;
 
     /** The maximum number of keys and values per file, counting aliased nodes once. Such a tree fits in 512 MB. */
-    static final int NODES = 1_000_000;
+    static final int MAX_NODES = 1_000_000;
 
     /** The number of aliased nodes that is always allowed. */
     static final long FREE_ALIASED_NODES = 100;
@@ -22,8 +22,8 @@ final class Limits {
 
     private static final long SMALL_DOCUMENT = 400_000;
     private static final long LARGE_DOCUMENT = 4_000_000;
-    private static final double SMALL_SHARE = 0.99;
-    private static final double LARGE_SHARE = 0.10;
+    private static final double SMALL_ALIAS_RATIO = 0.99;
+    private static final double LARGE_ALIAS_RATIO = 0.10;
 
     private Limits() {}
 
@@ -32,17 +32,17 @@ final class Limits {
      * document grows. This is go-yaml's rule, so the same files are rejected.
      */
     static boolean allowsAliases(long aliased, long nodes) {
-        return aliased <= FREE_ALIASED_NODES || nodes <= FREE_NODES || (double) aliased / nodes <= share(nodes);
+        return aliased <= FREE_ALIASED_NODES || nodes <= FREE_NODES || (double) aliased / nodes <= maxAliasRatio(nodes);
     }
 
-    private static double share(long nodes) {
+    private static double maxAliasRatio(long nodes) {
         if (nodes <= SMALL_DOCUMENT) {
-            return SMALL_SHARE;
+            return SMALL_ALIAS_RATIO;
         }
         if (nodes >= LARGE_DOCUMENT) {
-            return LARGE_SHARE;
+            return LARGE_ALIAS_RATIO;
         }
         double progress = (double) (nodes - SMALL_DOCUMENT) / (LARGE_DOCUMENT - SMALL_DOCUMENT);
-        return SMALL_SHARE - (SMALL_SHARE - LARGE_SHARE) * progress;
+        return SMALL_ALIAS_RATIO - (SMALL_ALIAS_RATIO - LARGE_ALIAS_RATIO) * progress;
     }
 }

@@ -15,7 +15,7 @@ final class OpenMapping implements OpenCollection {
     private final Span start;
     private final Optional<String> anchor;
     private final SequencedMap<String, Yaml.Entry> entries = new LinkedHashMap<>();
-    private final List<Yaml> merged = new ArrayList<>();
+    private final List<Yaml> mergeSources = new ArrayList<>();
     private Optional<Pending> pending = Optional.empty();
     private Optional<Span> mergeKeySpan = Optional.empty();
     private long size = 1;
@@ -59,7 +59,7 @@ final class OpenMapping implements OpenCollection {
         }
         switch (pending.get()) {
             case Pending.Named(var key) -> entries.put(key.name(), new Yaml.Entry(key, node));
-            case Pending.Merge() -> merged.add(node);
+            case Pending.Merge() -> mergeSources.add(node);
             case Pending.Refused() -> {} // reported when the key was read
         }
         pending = Optional.empty();
@@ -67,9 +67,9 @@ final class OpenMapping implements OpenCollection {
 
     @Override
     public Yaml close(Span span, List<YamlProblem> problems) {
-        for (Yaml source : merged) {
-            for (Yaml one : source instanceof Yaml.Sequence list ? list.items() : List.of(source)) {
-                merge(one, problems);
+        for (Yaml source : mergeSources) {
+            for (Yaml item : source instanceof Yaml.Sequence list ? list.items() : List.of(source)) {
+                merge(item, problems);
             }
         }
         return new Yaml.Mapping(entries, span);

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class PlainScalars {
     private static final Pattern REAL = Pattern.compile("[-+]?(\\.[0-9]+|[0-9]+(\\.[0-9]*)?)([eE][-+]?[0-9]+)?");
     private static final Pattern INFINITY = Pattern.compile("[-+]?\\.(inf|Inf|INF)");
-    private static final int WIDEST = 64;
+    private static final int MAX_BITS = 64;
 
     private PlainScalars() {}
 
@@ -38,11 +38,11 @@ final class PlainScalars {
             return timestamp.get();
         }
         String digits = text.replace("_", "");
-        Optional<BigInteger> whole = whole(digits);
-        if (whole.isPresent()) {
-            return fits(whole.get())
-                    ? new ScalarValue.Int(whole.get())
-                    : new ScalarValue.Real(whole.get().doubleValue());
+        Optional<BigInteger> integer = parseInteger(digits);
+        if (integer.isPresent()) {
+            return fitsIn64Bits(integer.get())
+                    ? new ScalarValue.Int(integer.get())
+                    : new ScalarValue.Real(integer.get().doubleValue());
         }
         if (!REAL.matcher(digits).matches()) {
             return new ScalarValue.Text(text);
@@ -51,11 +51,11 @@ final class PlainScalars {
         return Double.isInfinite(real) ? new ScalarValue.Text(text) : new ScalarValue.Real(real);
     }
 
-    private static boolean fits(BigInteger value) {
-        return value.signum() < 0 ? value.bitLength() < WIDEST : value.bitLength() <= WIDEST;
+    private static boolean fitsIn64Bits(BigInteger value) {
+        return value.signum() < 0 ? value.bitLength() < MAX_BITS : value.bitLength() <= MAX_BITS;
     }
 
-    private static Optional<BigInteger> whole(String text) {
+    private static Optional<BigInteger> parseInteger(String text) {
         boolean signed = text.startsWith("-") || text.startsWith("+");
         String digits = signed ? text.substring(1) : text;
         Optional<BigInteger> value = unsigned(digits);

@@ -13,40 +13,40 @@ import java.util.function.Predicate;
  * call stack.
  */
 public final class ScalarMapper {
-    private final Predicate<Yaml.Scalar> concerned;
+    private final Predicate<Yaml.Scalar> selector;
     private final BiFunction<YamlPath, Yaml.Scalar, Yaml> function;
-    private final Deque<Open> open = new ArrayDeque<>();
+    private final Deque<Frame> stack = new ArrayDeque<>();
 
-    private ScalarMapper(Predicate<Yaml.Scalar> concerned, BiFunction<YamlPath, Yaml.Scalar, Yaml> function) {
-        this.concerned = concerned;
+    private ScalarMapper(Predicate<Yaml.Scalar> selector, BiFunction<YamlPath, Yaml.Scalar, Yaml> function) {
+        this.selector = selector;
         this.function = function;
     }
 
     /**
      * Returns the tree with the function applied to selected scalars.
      *
-     * @param concerned selects the scalars to map
+     * @param selector selects the scalars to map
      */
     public static Yaml map(
-            Yaml root, Predicate<Yaml.Scalar> concerned, BiFunction<YamlPath, Yaml.Scalar, Yaml> function) {
-        return new ScalarMapper(concerned, function).map(root);
+            Yaml root, Predicate<Yaml.Scalar> selector, BiFunction<YamlPath, Yaml.Scalar, Yaml> function) {
+        return new ScalarMapper(selector, function).map(root);
     }
 
     /** A collection being traversed. */
-    private static final class Open {
-        private final Yaml before;
+    private static final class Frame {
+        private final Yaml original;
         private final Iterator<Yaml.Entry> children;
-        private final List<Yaml> done = new ArrayList<>();
+        private final List<Yaml> mapped = new ArrayList<>();
         private String step = "";
         private boolean changed;
 
-        Open(Yaml.Mapping mapping) {
-            before = mapping;
+        Frame(Yaml.Mapping mapping) {
+            original = mapping;
             children = mapping.entries().values().iterator();
         }
 
-        Open(Yaml.Sequence sequence) {
-            before = sequence;
+        Frame(Yaml.Sequence sequence) {
+            original = sequence;
             children = sequence.items().stream()
                     .map(item -> new Yaml.Entry(new Yaml.Key("", item.span()), item))
                     .iterator();
@@ -54,35 +54,35 @@ public final class ScalarMapper {
 
         Yaml next() {
             Yaml.Entry child = children.next();
-            step = before instanceof Yaml.Sequence ? "" : child.key().name();
+            step = original instanceof Yaml.Sequence ? "" : child.key().name();
             return child.value();
         }
 
         /** Returns the path step to the current child. */
         String step() {
-            return before instanceof Yaml.Sequence ? Integer.toString(done.size()) : step;
+            return original instanceof Yaml.Sequence ? Integer.toString(mapped.size()) : step;
         }
 
         @SuppressWarnings("ReferenceEquality") // An identity check detects whether the child was replaced.
         void put(Yaml child, Yaml replaced) {
-            done.add(replaced);
+            mapped.add(replaced);
             changed |= child != replaced;
         }
 
         Yaml close() {
             if (!changed) {
-                return before;
+                return original;
             }
-            return switch (before) {
+            return switch (original) {
                 case Yaml.Mapping mapping -> {
                     List<Yaml.Entry> entries = new ArrayList<>();
-                    Iterator<Yaml> values = done.iterator();
+                    Iterator<Yaml> values = mapped.iterator();
                     mapping.entries()
                             .values()
                             .forEach(entry -> entries.add(new Yaml.Entry(entry.key(), values.next())));
                     yield Yaml.Mapping.of(entries, mapping.span());
                 }
-                case Yaml.Sequence sequence -> new Yaml.Sequence(done, sequence.span());
+                case Yaml.Sequence sequence -> new Yaml.Sequence(mapped, sequence.span());
                 case Yaml.Scalar scalar -> scalar;
             };
         }
@@ -94,7 +94,7 @@ public final class ScalarMapper {
         }
         enter(root);
         while (true) {
-            Open current = open.element();
+            Frame current = stack.element();
             if (current.children.hasNext()) {
                 Yaml child = current.next();
                 if (child instanceof Yaml.Scalar scalar) {
@@ -104,22 +104,22 @@ public final class ScalarMapper {
                 }
                 continue;
             }
-            open.pop();
+            stack.pop();
             Yaml finished = current.close();
-            if (open.isEmpty()) {
+            if (stack.isEmpty()) {
                 return finished;
             }
-            open.element().put(current.before, finished);
+            stack.element().put(current.original, finished);
         }
     }
 
     private Yaml scalar(Yaml.Scalar scalar) {
-        return concerned.test(scalar) ? function.apply(path(), scalar) : scalar;
+        return selector.test(scalar) ? function.apply(path(), scalar) : scalar;
     }
 
     private YamlPath path() {
         YamlPath path = YamlPath.ROOT;
-        for (Iterator<Open> outermostFirst = open.descendingIterator(); outermostFirst.hasNext(); ) {
+        for (Iterator<Frame> outermostFirst = stack.descendingIterator(); outermostFirst.hasNext(); ) {
             path = path.child(outermostFirst.next().step());
         }
         return path;
@@ -127,8 +127,8 @@ public final class ScalarMapper {
 
     private void enter(Yaml node) {
         switch (node) {
-            case Yaml.Mapping mapping -> open.push(new Open(mapping));
-            case Yaml.Sequence sequence -> open.push(new Open(sequence));
+            case Yaml.Mapping mapping -> stack.push(new Frame(mapping));
+            case Yaml.Sequence sequence -> stack.push(new Frame(sequence));
             case Yaml.Scalar _ -> {} // scalars are mapped by the caller
         }
     }

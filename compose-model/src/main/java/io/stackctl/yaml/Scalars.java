@@ -8,7 +8,7 @@ import org.snakeyaml.engine.v2.events.ScalarEvent;
 
 /** Resolves a scalar's type from its tag, its quoting or its content. */
 final class Scalars {
-    private static final String STANDARD = "tag:yaml.org,2002:";
+    private static final String STANDARD_TAG_PREFIX = "tag:yaml.org,2002:";
 
     private Scalars() {}
 
@@ -22,13 +22,13 @@ final class Scalars {
         if (value instanceof ScalarValue.Real(double real) && !Double.isFinite(real)) {
             problems.add(problem(YamlProblem.Kind.NUMBER, "`" + event.getValue() + "` is not a finite number", span));
         }
-        if (hasHalfOfPair(event.getValue())) {
+        if (hasUnpairedSurrogate(event.getValue())) {
             problems.add(problem(YamlProblem.Kind.SYNTAX, "an unpaired surrogate is not a valid character", span));
         }
         return new Yaml.Scalar(value, span, Optional.empty());
     }
 
-    private static boolean hasHalfOfPair(String text) {
+    private static boolean hasUnpairedSurrogate(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 boolean pair = i + 1 < text.length() && Character.isSurrogatePair(text.charAt(i), text.charAt(i + 1));
@@ -47,10 +47,10 @@ final class Scalars {
         if (tag.isEmpty()) {
             return event.isPlain() ? PlainScalars.resolve(text) : new ScalarValue.Text(text);
         }
-        if (!tag.get().startsWith(STANDARD)) {
+        if (!tag.get().startsWith(STANDARD_TAG_PREFIX)) {
             return new ScalarValue.Text(text);
         }
-        return switch (tag.get().substring(STANDARD.length())) {
+        return switch (tag.get().substring(STANDARD_TAG_PREFIX.length())) {
             case "binary" -> binary(text, span, problems);
             case "int" -> typed(text, "int", ScalarValue.Int.class, span, problems);
             case "bool" -> typed(text, "bool", ScalarValue.Bool.class, span, problems);
@@ -71,8 +71,8 @@ final class Scalars {
 
     private static ScalarValue real(String text, Span span, List<YamlProblem> problems) {
         ScalarValue value = PlainScalars.resolve(text);
-        return value instanceof ScalarValue.Int(var whole)
-                ? new ScalarValue.Real(whole.doubleValue())
+        return value instanceof ScalarValue.Int(var integer)
+                ? new ScalarValue.Real(integer.doubleValue())
                 : typed(text, "float", ScalarValue.Real.class, span, problems);
     }
 

@@ -17,21 +17,21 @@ import org.jspecify.annotations.Nullable;
  * an array needs a third of the memory of a hash table and is as fast at this size.
  */
 final class SmallEntryMap extends AbstractMap<String, Yaml.Entry> {
-    private static final int MOST = 12;
+    private static final int MAX_SIZE = 12;
     private static final SmallEntryMap NONE = new SmallEntryMap(new Yaml.Entry[0]);
 
-    private final Yaml.Entry[] all;
+    private final Yaml.Entry[] array;
 
-    private SmallEntryMap(Yaml.Entry[] all) {
-        this.all = all;
+    private SmallEntryMap(Yaml.Entry[] array) {
+        this.array = array;
     }
 
     /** Returns an immutable copy of a map of any size. */
     static Map<String, Yaml.Entry> copyOf(Map<String, Yaml.Entry> entries) {
-        if (entries instanceof SmallEntryMap few) {
-            return few;
+        if (entries instanceof SmallEntryMap small) {
+            return small;
         }
-        return entries.size() <= MOST
+        return entries.size() <= MAX_SIZE
                 ? new SmallEntryMap(entries.values().toArray(Yaml.Entry[]::new))
                 : Collections.unmodifiableMap(new LinkedHashMap<>(entries));
     }
@@ -41,10 +41,10 @@ final class SmallEntryMap extends AbstractMap<String, Yaml.Entry> {
         if (entries.isEmpty()) {
             return NONE;
         }
-        if (entries.size() <= MOST) {
-            Yaml.Entry[] all = entries.toArray(Yaml.Entry[]::new);
-            if (distinct(all)) {
-                return new SmallEntryMap(all);
+        if (entries.size() <= MAX_SIZE) {
+            Yaml.Entry[] array = entries.toArray(Yaml.Entry[]::new);
+            if (distinct(array)) {
+                return new SmallEntryMap(array);
             }
         }
         Map<String, Yaml.Entry> byName = LinkedHashMap.newLinkedHashMap(entries.size());
@@ -52,10 +52,10 @@ final class SmallEntryMap extends AbstractMap<String, Yaml.Entry> {
         return copyOf(byName);
     }
 
-    private static boolean distinct(Yaml.Entry[] all) {
-        for (int i = 1; i < all.length; i++) {
+    private static boolean distinct(Yaml.Entry[] array) {
+        for (int i = 1; i < array.length; i++) {
             for (int j = 0; j < i; j++) {
-                if (all[i].key().name().equals(all[j].key().name())) {
+                if (array[i].key().name().equals(array[j].key().name())) {
                     return false;
                 }
             }
@@ -65,12 +65,12 @@ final class SmallEntryMap extends AbstractMap<String, Yaml.Entry> {
 
     @Override
     public int size() {
-        return all.length;
+        return array.length;
     }
 
     @Override
     public Yaml.@Nullable Entry get(@Nullable Object name) {
-        for (Yaml.Entry entry : all) {
+        for (Yaml.Entry entry : array) {
             if (entry.key().name().equals(name)) {
                 return entry;
             }
@@ -85,14 +85,14 @@ final class SmallEntryMap extends AbstractMap<String, Yaml.Entry> {
 
     @Override
     public void forEach(BiConsumer<? super String, ? super Yaml.Entry> action) {
-        for (Yaml.Entry entry : all) {
+        for (Yaml.Entry entry : array) {
             action.accept(entry.key().name(), entry);
         }
     }
 
     @Override
     public Collection<Yaml.Entry> values() {
-        return Collections.unmodifiableList(Arrays.asList(all));
+        return Collections.unmodifiableList(Arrays.asList(array));
     }
 
     @Override
@@ -100,12 +100,12 @@ final class SmallEntryMap extends AbstractMap<String, Yaml.Entry> {
         return new AbstractSet<>() {
             @Override
             public int size() {
-                return all.length;
+                return array.length;
             }
 
             @Override
             public Iterator<Map.Entry<String, Yaml.Entry>> iterator() {
-                return Arrays.stream(all)
+                return Arrays.stream(array)
                         .map(entry -> Map.entry(entry.key().name(), entry))
                         .iterator();
             }

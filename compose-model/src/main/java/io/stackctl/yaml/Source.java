@@ -62,13 +62,13 @@ public final class Source {
     /** Converts a column in code points to a char index, clamped to the end of the line. */
     public int index(int line, int column) {
         String text = line(line);
-        int[] known = steps.get(line);
-        if (known == null) {
+        int[] checkpoints = steps.get(line);
+        if (checkpoints == null) {
             return Math.min(column - 1, text.length());
         }
-        int step = Math.min((column - 1) / STEP, known.length - 1);
-        int index = known[step];
-        for (int left = column - 1 - step * STEP; left > 0 && index < text.length(); left--) {
+        int step = Math.min((column - 1) / STEP, checkpoints.length - 1);
+        int index = checkpoints[step];
+        for (int remaining = column - 1 - step * STEP; remaining > 0 && index < text.length(); remaining--) {
             index += Character.charCount(text.codePointAt(index));
         }
         return index;

@@ -45,8 +45,8 @@ public final class TextDecoder {
         return decode(ordinal, name, bytes, 0, StandardCharsets.UTF_8);
     }
 
-    private static Result decode(int ordinal, String name, byte[] bytes, int skip, Charset charset) {
-        ByteBuffer input = ByteBuffer.wrap(bytes, skip, bytes.length - skip);
+    private static Result decode(int ordinal, String name, byte[] bytes, int bomLength, Charset charset) {
+        ByteBuffer input = ByteBuffer.wrap(bytes, bomLength, bytes.length - bomLength);
         try {
             CharBuffer text = charset.newDecoder()
                     .onMalformedInput(CodingErrorAction.REPORT)
@@ -54,16 +54,17 @@ public final class TextDecoder {
                     .decode(input);
             return new Decoded(Source.of(ordinal, name, text.toString()), text.toString());
         } catch (CharacterCodingException e) {
-            return undecodable(ordinal, name, bytes, skip, input.position(), charset);
+            return undecodable(ordinal, name, bytes, bomLength, input.position(), charset);
         }
     }
 
-    private static Result undecodable(int ordinal, String name, byte[] bytes, int skip, int stop, Charset charset) {
-        String readable = new String(Arrays.copyOfRange(bytes, skip, stop), charset);
-        Source source = Source.of(ordinal, name, new String(bytes, skip, bytes.length - skip, charset));
-        String message = String.format("byte 0x%02X is not valid %s", bytes[stop] & 0xFF, charset.name());
-        Span place = Spans.at(source, readable, readable.codePointCount(0, readable.length()));
-        return new Undecodable(source, new YamlProblem(YamlProblem.Kind.ENCODING, message, place, Optional.empty()));
+    private static Result undecodable(
+            int ordinal, String name, byte[] bytes, int bomLength, int errorOffset, Charset charset) {
+        String readable = new String(Arrays.copyOfRange(bytes, bomLength, errorOffset), charset);
+        Source source = Source.of(ordinal, name, new String(bytes, bomLength, bytes.length - bomLength, charset));
+        String message = String.format("byte 0x%02X is not valid %s", bytes[errorOffset] & 0xFF, charset.name());
+        Span span = Spans.at(source, readable, readable.codePointCount(0, readable.length()));
+        return new Undecodable(source, new YamlProblem(YamlProblem.Kind.ENCODING, message, span, Optional.empty()));
     }
 
     private static boolean startsWith(byte[] bytes, int... prefix) {

@@ -30,9 +30,9 @@ final class Timestamps {
         if (!date && !matcher.matches()) {
             return Optional.empty();
         }
-        boolean blank = !date && text.indexOf(' ') >= 0;
+        boolean hasSpace = !date && text.indexOf(' ') >= 0;
         Optional<String> zone = date ? Optional.empty() : Optional.ofNullable(matcher.group(8));
-        if (!date && blank == zone.isPresent()) {
+        if (!date && hasSpace == zone.isPresent()) {
             return Optional.empty(); // the form with T requires a zone, and the form with a space forbids it
         }
         try {
@@ -46,7 +46,7 @@ final class Timestamps {
     private static String print(String text, Optional<Matcher> time, Optional<String> zone) {
         String[] day =
                 text.substring(0, time.map(m -> m.end(3)).orElse(text.length())).split("-", -1);
-        LocalDateTime moment = LocalDateTime.of(
+        LocalDateTime dateTime = LocalDateTime.of(
                 Integer.parseInt(day[0]),
                 Integer.parseInt(day[1]),
                 Integer.parseInt(day[2]),
@@ -56,14 +56,14 @@ final class Timestamps {
         String fraction = time.flatMap(m -> Optional.ofNullable(m.group(7)))
                 .map(digits -> digits.replaceAll("\\.?0+$", ""))
                 .orElse("");
-        return SECONDS.format(moment) + fraction + " " + zone(zone.orElse("Z"));
+        return SECONDS.format(dateTime) + fraction + " " + zone(zone.orElse("Z"));
     }
 
-    private static String zone(String written) {
-        if (written.equals("Z") || ZoneOffset.of(written).getTotalSeconds() == 0) {
+    private static String zone(String text) {
+        if (text.equals("Z") || ZoneOffset.of(text).getTotalSeconds() == 0) {
             return "+0000 UTC";
         }
-        String offset = written.replace(":", "");
+        String offset = text.replace(":", "");
         return offset + " " + offset;
     }
 }

@@ -22,10 +22,10 @@ final class TreeBuilder {
     private final List<YamlProblem> problems;
     private final Deque<OpenCollection> open = new ArrayDeque<>();
     private final Map<String, Anchored> anchors = new HashMap<>();
-    private final Deque<Optional<MergeTag>> tagsOfOpen = new ArrayDeque<>();
+    private final Deque<Optional<MergeTag>> openTags = new ArrayDeque<>();
     private final Map<Span, MergeTag> tags = new HashMap<>();
     private Optional<Yaml> root = Optional.empty();
-    private int read;
+    private int parsedNodes;
     private long nodes;
     private long aliased;
 
@@ -36,11 +36,11 @@ final class TreeBuilder {
     }
 
     /** Aborts parsing when the input exceeds {@link Limits}. */
-    static final class Refused extends RuntimeException {
+    static final class LimitExceeded extends RuntimeException {
         private static final long serialVersionUID = 1;
         private final transient YamlProblem problem;
 
-        Refused(YamlProblem problem) {
+        LimitExceeded(YamlProblem problem) {
             super(problem.message());
             this.problem = problem;
         }
@@ -64,12 +64,12 @@ final class TreeBuilder {
 
     void scalar(ScalarEvent event) {
         Span span = Spans.of(source, event);
-        read(span);
+        countParsed(span);
         MergeTag.of(event.getTag()).ifPresent(tag -> tags.put(span, tag));
         Yaml.Scalar scalar = Scalars.resolve(event, span, problems);
         nodes++;
         anchor(event, new Anchored(Optional.of(scalar), 1));
-        deliver(scalar, 1, Scalars.isMergeKey(event));
+        addToParent(scalar, 1, Scalars.isMergeKey(event));
     }
 
     void alias(AliasEvent event) {
@@ -81,43 +81,43 @@ final class TreeBuilder {
         } else if (target.node().isEmpty()) {
             report(YamlProblem.Kind.ALIAS, "the value of anchor `&" + name + "` contains itself", span);
         } else {
-            count(target.size(), span);
-            deliver(target.node().get(), target.size() + 1, false);
+            countAliased(target.size(), span);
+            addToParent(target.node().get(), target.size() + 1, false);
             return;
         }
-        deliver(new Yaml.Scalar(new ScalarValue.Null(), span, Optional.empty()), 1, false);
+        addToParent(new Yaml.Scalar(new ScalarValue.Null(), span, Optional.empty()), 1, false);
     }
 
     void open(CollectionStartEvent event, boolean sequence) {
         Span span = Spans.of(source, event);
-        read(span);
-        if (open.size() >= Limits.DEPTH) {
-            throw new Refused(new YamlProblem(
+        countParsed(span);
+        if (open.size() >= Limits.MAX_DEPTH) {
+            throw new LimitExceeded(new YamlProblem(
                     YamlProblem.Kind.DEPTH,
-                    "more than " + Limits.DEPTH + " levels of nesting",
+                    "more than " + Limits.MAX_DEPTH + " levels of nesting",
                     span,
                     Optional.empty()));
         }
         nodes++;
         anchor(event, new Anchored(Optional.empty(), 0));
         Optional<String> name = event.getAnchor().map(Anchor::getValue);
-        tagsOfOpen.push(MergeTag.of(event.getTag()));
+        openTags.push(MergeTag.of(event.getTag()));
         open.push(sequence ? new OpenSequence(span, name, event.isFlow()) : new OpenMapping(span, name));
     }
 
     void close(CollectionEndEvent event) {
         OpenCollection finished = open.pop();
         Yaml node = finished.close(Spans.join(finished.start(), Spans.of(source, event)), problems);
-        tagsOfOpen.pop().ifPresent(tag -> tags.put(node.span(), tag));
+        openTags.pop().ifPresent(tag -> tags.put(node.span(), tag));
         finished.anchor().ifPresent(name -> anchors.put(name, new Anchored(Optional.of(node), finished.size())));
-        deliver(node, finished.size(), false);
+        addToParent(node, finished.size(), false);
     }
 
     private void anchor(NodeEvent event, Anchored value) {
         event.getAnchor().ifPresent(anchor -> anchors.put(anchor.getValue(), value));
     }
 
-    private void deliver(Yaml node, long size, boolean mergeKey) {
+    private void addToParent(Yaml node, long size, boolean mergeKey) {
         OpenCollection parent = open.peek();
         if (parent == null) {
             root = Optional.of(node);
@@ -126,21 +126,21 @@ final class TreeBuilder {
         }
     }
 
-    private void read(Span place) {
-        if (++read > Limits.NODES) {
-            throw new Refused(new YamlProblem(
+    private void countParsed(Span span) {
+        if (++parsedNodes > Limits.MAX_NODES) {
+            throw new LimitExceeded(new YamlProblem(
                     YamlProblem.Kind.EXPANSION,
-                    "more than " + Limits.NODES + " keys and values in one file",
-                    place,
+                    "more than " + Limits.MAX_NODES + " keys and values in one file",
+                    span,
                     Optional.empty()));
         }
     }
 
-    private void count(long size, Span alias) {
+    private void countAliased(long size, Span alias) {
         nodes = saturatedSum(nodes, size + 1);
         aliased = saturatedSum(aliased, size);
         if (!Limits.allowsAliases(aliased, nodes)) {
-            throw new Refused(new YamlProblem(
+            throw new LimitExceeded(new YamlProblem(
                     YamlProblem.Kind.EXPANSION,
                     "aliases expand to " + aliased + " values, too many for this file",
                     alias,

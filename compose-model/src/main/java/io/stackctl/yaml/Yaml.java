@@ -106,8 +106,8 @@ public sealed interface Yaml {
         /** Returns a copy with the key set. A new key gets the source position of its value. */
         public Mapping with(String key, Yaml value) {
             Map<String, Entry> changed = new LinkedHashMap<>(entries);
-            Key known = entry(key).map(Entry::key).orElseGet(() -> new Key(key, value.span()));
-            changed.put(key, new Entry(known, value));
+            Key entryKey = entry(key).map(Entry::key).orElseGet(() -> new Key(key, value.span()));
+            changed.put(key, new Entry(entryKey, value));
             return new Mapping(changed, span);
         }
 

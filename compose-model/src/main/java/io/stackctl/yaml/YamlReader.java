@@ -28,7 +28,7 @@ import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
  * scalars, merge keys and the alias limit follow go-yaml v3, which compose files are written for.
  */
 public final class YamlReader {
-    private static final int NEWEST_MINOR_VERSION = 2;
+    private static final int MAX_MINOR_VERSION = 2;
 
     private final Source source;
     private final List<YamlProblem> problems = new ArrayList<>();
@@ -75,7 +75,7 @@ public final class YamlReader {
             problems.add(SyntaxProblems.of(source, e));
         } catch (ReaderException e) {
             problems.add(SyntaxProblems.of(source, text, e));
-        } catch (TreeBuilder.Refused e) {
+        } catch (TreeBuilder.LimitExceeded e) {
             problems.add(e.problem());
         } catch (YamlEngineException e) {
             problems.add(problem(YamlProblem.Kind.SYNTAX, String.valueOf(e.getMessage()), source.start()));
@@ -92,8 +92,8 @@ public final class YamlReader {
     private Optional<Yaml> firstDocument(String text) {
         LoadSettings settings = LoadSettings.builder()
                 .setLabel(source.name())
-                .setCodePointLimit(Limits.CODE_POINTS)
-                .setBufferSize(Math.min(text.length(), Limits.BUFFER) + 1)
+                .setCodePointLimit(Limits.MAX_CODE_POINTS)
+                .setBufferSize(Math.min(text.length(), Limits.BUFFER_SIZE) + 1)
                 .build();
         Iterator<Event> events = new Parse(settings).parseString(text).iterator();
         TreeBuilder tree = new TreeBuilder(source, problems);
@@ -109,7 +109,7 @@ public final class YamlReader {
                 case SequenceEndEvent end -> tree.close(end);
                 case MappingEndEvent end -> tree.close(end);
                 case DocumentEndEvent _ -> {
-                    warnOfMore(events);
+                    warnOfExtraDocuments(events);
                     return tree.root();
                 }
                 default -> {} // start and end of the stream
@@ -120,7 +120,7 @@ public final class YamlReader {
 
     private void checkVersion(DocumentStartEvent start) {
         start.getSpecVersion()
-                .filter(version -> version.getMajor() != 1 || version.getMinor() > NEWEST_MINOR_VERSION)
+                .filter(version -> version.getMajor() != 1 || version.getMinor() > MAX_MINOR_VERSION)
                 .ifPresent(version -> problems.add(problem(
                         YamlProblem.Kind.SYNTAX,
                         "YAML " + version.getMajor() + "." + version.getMinor() + " is not supported; use 1.2",
@@ -128,7 +128,7 @@ public final class YamlReader {
     }
 
     /** Later documents are neither read nor validated, because Docker ignores them too. */
-    private void warnOfMore(Iterator<Event> events) {
+    private void warnOfExtraDocuments(Iterator<Event> events) {
         try {
             if (events.hasNext() && events.next() instanceof DocumentStartEvent start) {
                 problems.add(problem(

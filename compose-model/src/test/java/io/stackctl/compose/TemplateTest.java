@@ -39,7 +39,7 @@ class TemplateTest {
                 "5$ and ${FOO} | 5 and first",
             })
     void variablesAreReplaced(String text, String expected) {
-        assertThat(Template.replace(text, TemplateTest::variable, Reading.PEER))
+        assertThat(Template.interpolate(text, TemplateTest::variable, Reading.PEER))
                 .isInstanceOfSatisfying(
                         Template.Replaced.class,
                         replaced -> assertThat(replaced.text()).isEqualTo(expected));
@@ -49,7 +49,8 @@ class TemplateTest {
     @ValueSource(
             strings = {"${", "$}", "${}", "${ }", "${ foo}", "${foo }", "${foo!}", "$", "100$", "$1", "${X:1}", "$(x)"})
     void aDollarThatStartsNothingIsMalformed(String text) {
-        assertThat(Template.replace(text, TemplateTest::variable, Reading.PEER)).isInstanceOf(Template.Malformed.class);
+        assertThat(Template.interpolate(text, TemplateTest::variable, Reading.PEER))
+                .isInstanceOf(Template.Malformed.class);
     }
 
     @ParameterizedTest(name = "{0} misses {1}: {2}")
@@ -62,7 +63,7 @@ class TemplateTest {
                 "${X?} | X | ''"
             })
     void aRequiredVariableMustHaveAValue(String text, String name, String message) {
-        assertThat(Template.replace(text, TemplateTest::variable, Reading.PEER))
+        assertThat(Template.interpolate(text, TemplateTest::variable, Reading.PEER))
                 .isInstanceOfSatisfying(Template.Missing.class, missing -> {
                     assertThat(missing.name()).isEqualTo(name);
                     assertThat(missing.message()).isEqualTo(message);

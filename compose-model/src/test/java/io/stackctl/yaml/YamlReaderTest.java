@@ -139,11 +139,12 @@ class YamlReaderTest {
 
     @Test
     void moreKeysAndValuesThanMemoryAllowsAreRefusedWhereTheyBeginToBeTooMany() {
-        assertThat(read("[" + "a,".repeat(Limits.NODES - 1) + "]").problems()).isEmpty();
-        assertThat(read("[" + "a,".repeat(Limits.NODES) + "]").problems())
+        assertThat(read("[" + "a,".repeat(Limits.MAX_NODES - 1) + "]").problems())
+                .isEmpty();
+        assertThat(read("[" + "a,".repeat(Limits.MAX_NODES) + "]").problems())
                 .singleElement()
                 .satisfies(problem -> assertThat(problem.kind()).isEqualTo(YamlProblem.Kind.EXPANSION))
-                .satisfies(problem -> assertThat(problem.span().column()).isEqualTo(2 * Limits.NODES));
+                .satisfies(problem -> assertThat(problem.span().column()).isEqualTo(2 * Limits.MAX_NODES));
     }
 
     @Test

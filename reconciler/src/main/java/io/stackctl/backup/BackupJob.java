@@ -24,11 +24,11 @@ import java.util.stream.Stream;
  * @param policies all of them apply; empty if the source is saved there only on request
  */
 public record BackupJob(BackupSource source, String repository, List<BackupPolicy> policies) {
-    private static final BackupPolicy CLUSTER = BackupPolicy.parse(
+    private static final BackupPolicy CLUSTER_POLICY = BackupPolicy.parse(
             "schedule=@hourly; keep-last=10; keep-hourly=24; keep-daily=14; keep-weekly=8; keep-monthly=12");
 
     /** Between the full hours, at which most backups begin. */
-    private static final BackupPolicy PRUNE = BackupPolicy.parse("schedule=20 4 * * *");
+    private static final BackupPolicy PRUNE_POLICY = BackupPolicy.parse("schedule=20 4 * * *");
 
     public static List<BackupJob> all(ClusterState state) {
         var writable = state.backupRepositories()
@@ -57,12 +57,12 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
                                 .add(policy));
             }
             policies.forEach(
-                    (repository, applying) -> jobs.add(new BackupJob(source, repository, List.copyOf(applying))));
+                    (repository, applicable) -> jobs.add(new BackupJob(source, repository, List.copyOf(applicable))));
         }
         for (var repository : writable) {
-            jobs.add(onLeader(Kind.CLUSTER, repository, CLUSTER));
+            jobs.add(onLeader(Kind.CLUSTER, repository, CLUSTER_POLICY));
             if (repository.mode() == BackupRepository.Mode.READ_WRITE) {
-                jobs.add(onLeader(Kind.PRUNE, repository, PRUNE));
+                jobs.add(onLeader(Kind.PRUNE, repository, PRUNE_POLICY));
             }
         }
         return jobs;
@@ -93,17 +93,17 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
     }
 
     public Duration maxPause() {
-        return limits().stream()
+        return pausePolicies().stream()
                 .map(BackupPolicy::maxPause)
                 .min(Comparator.naturalOrder())
                 .orElse(BackupPolicy.DEFAULT_MAX_PAUSE);
     }
 
     public boolean liveFallback() {
-        return !limits().isEmpty() && limits().stream().allMatch(BackupPolicy::liveFallback);
+        return !pausePolicies().isEmpty() && pausePolicies().stream().allMatch(BackupPolicy::liveFallback);
     }
 
-    private List<BackupPolicy> limits() {
+    private List<BackupPolicy> pausePolicies() {
         return policies.isEmpty() ? source.policies() : policies;
     }
 

@@ -20,16 +20,16 @@ import java.util.stream.Collectors;
 
 /** Keeps the statuses in line with the jobs, and decides which jobs are due. Times are those of the wall clock. */
 public final class BackupSchedule {
-    private static final Duration FIRST_RETRY = Duration.ofMinutes(1);
+    private static final Duration FIRST_RETRY_DELAY = Duration.ofMinutes(1);
 
     /** Each attempt may pause a service, so failures are retried at most every 64 minutes in the end. */
     private static final int MAX_DOUBLINGS = 6;
 
     /** The shortest interval at which deploys cause backups of the cluster state. */
-    private static final Duration AFTER_DEPLOY = Duration.ofMinutes(5);
+    private static final Duration MIN_DEPLOY_BACKUP_INTERVAL = Duration.ofMinutes(5);
 
-    private static final int ERROR_LENGTH = 500;
-    private static final int CHANGES_PER_TRANSACTION = 500;
+    private static final int MAX_ERROR_LENGTH = 500;
+    private static final int MAX_CHANGES_PER_TRANSACTION = 500;
 
     private BackupSchedule() {}
 
@@ -52,22 +52,22 @@ public final class BackupSchedule {
                 .keys()
                 .filter(key -> !keys.contains(key))
                 .forEach(key -> changes.add(new Change.RemoveBackupStatus(key)));
-        return changes.stream().limit(CHANGES_PER_TRANSACTION).toList();
+        return changes.stream().limit(MAX_CHANGES_PER_TRANSACTION).toList();
     }
 
     private static BackupStatus status(ClusterState state, BackupJob job, Subject subject, Instant now) {
-        var known = state.backupStatuses().get(BackupStatus.key(job.repository(), subject));
-        var lastSuccess = known.flatMap(BackupStatus::lastSuccess);
-        var due = known.filter(status -> status.schedule().equals(job.schedule()))
+        var existing = state.backupStatuses().get(BackupStatus.key(job.repository(), subject));
+        var lastSuccess = existing.flatMap(BackupStatus::lastSuccess);
+        var due = existing.filter(status -> status.schedule().equals(job.schedule()))
                 .flatMap(BackupStatus::due)
                 .or(() -> subject.kind() == Kind.CLUSTER
                         ? Optional.of(now)
                         : job.next(lastSuccess.orElse(now)).map(at -> at.isBefore(now) ? now : at));
         // A missing repository is reported without an attempt, which the count of 0 marks.
         var missing = job.missingRepository(state);
-        var failure = known.flatMap(BackupStatus::failure)
+        var failure = existing.flatMap(BackupStatus::failure)
                 .filter(last -> due.isPresent() && (last.count() == 0) == missing.isPresent())
-                .or(() -> missing.map(why -> new BackupStatus.Failure(now, 0, why)));
+                .or(() -> missing.map(reason -> new BackupStatus.Failure(now, 0, reason)));
         var stack = state.volumes()
                 .get(subject.name())
                 .flatMap(LocalVolume::owner)
@@ -109,7 +109,7 @@ public final class BackupSchedule {
         if (status.failure().isPresent()) {
             var failure = status.failure().get();
             var retry = failure.at()
-                    .plus(FIRST_RETRY.multipliedBy(1L << Math.clamp(failure.count() - 1L, 0, MAX_DOUBLINGS)));
+                    .plus(FIRST_RETRY_DELAY.multipliedBy(1L << Math.clamp(failure.count() - 1L, 0, MAX_DOUBLINGS)));
             return Optional.of(job.next(failure.at()).filter(retry::isAfter).orElse(retry));
         }
         return status.lastSuccess()
@@ -118,13 +118,13 @@ public final class BackupSchedule {
                                 .values()
                                 .flatMap(stack -> stack.current().stream())
                                 .anyMatch(revision -> revision.at().isAfter(last)))
-                .map(last -> last.plus(AFTER_DEPLOY))
+                .map(last -> last.plus(MIN_DEPLOY_BACKUP_INTERVAL))
                 .or(status::due);
     }
 
     /** Records the result of an attempt. {@code error} is empty if it succeeded. */
     public static List<Change> finished(
-            ClusterState state, BackupJob job, Instant began, Instant now, Optional<String> error) {
+            ClusterState state, BackupJob job, Instant startedAt, Instant now, Optional<String> error) {
         return job.source().subjects().stream()
                 .map(subject -> status(state, job, subject, now))
                 .filter(status -> error.isEmpty() || status.due().isPresent())
@@ -134,7 +134,7 @@ public final class BackupSchedule {
                         status.stack(),
                         status.schedule(),
                         error.isEmpty() ? job.next(now) : status.due(),
-                        error.isEmpty() ? Optional.of(began) : status.lastSuccess(),
+                        error.isEmpty() ? Optional.of(startedAt) : status.lastSuccess(),
                         error.map(text -> new BackupStatus.Failure(
                                 now,
                                 status.failure()
@@ -149,7 +149,7 @@ public final class BackupSchedule {
     public static String summary(String error) {
         return TerminalText.singleLine(error.lines().findFirst().orElse(""))
                 .codePoints()
-                .limit(ERROR_LENGTH)
+                .limit(MAX_ERROR_LENGTH)
                 .mapToObj(Character::toString)
                 .collect(Collectors.joining());
     }

@@ -79,7 +79,7 @@ public final class BackupSources {
 
     List<BackupSource> volumes() {
         return Groups.of(copies().stream().filter(copy -> includes(copy.name())).toList(), this::writers).stream()
-                .map(this::files)
+                .map(this::volumeSource)
                 .toList();
     }
 
@@ -137,10 +137,10 @@ public final class BackupSources {
                 .filter(Mount::writes)
                 .map(mount -> mount.spec().name())
                 .flatMap(service -> {
-                    var own = claims.stream()
+                    var serviceClaims = claims.stream()
                             .filter(claim -> claim.service().equals(service))
                             .toList();
-                    return own.isEmpty() ? Stream.of(new Claim(service, 1)) : own.stream();
+                    return serviceClaims.isEmpty() ? Stream.of(new Claim(service, 1)) : serviceClaims.stream();
                 })
                 .map(claim -> copy.node() + " " + claim);
     }
@@ -155,7 +155,7 @@ public final class BackupSources {
         return mounts(name).filter(mount -> mount.owns() || !owned).flatMap(mount -> mount.label().stream());
     }
 
-    private BackupSource files(List<VolumeCopy> copies) {
+    private BackupSource volumeSource(List<VolumeCopy> copies) {
         var services = new TreeMap<String, ServiceSpec>();
         var obstacles = new ArrayList<String>();
         for (var copy : copies) {
@@ -192,14 +192,14 @@ public final class BackupSources {
         var task = state.tasks()
                 .of(service.id())
                 .values()
-                .filter(one -> one.staying()
-                        && one.phase() == Phase.RUNNING
-                        && !VolumeOperations.lost(state, one)
+                .filter(candidate -> candidate.staying()
+                        && candidate.phase() == Phase.RUNNING
+                        && !VolumeOperations.isLost(state, candidate)
                         && spec.submitted().scope().stream()
                                 .allMatch(scope ->
-                                        state.spec(one.spec()).container().equals(spec.container())
+                                        state.spec(candidate.spec()).container().equals(spec.container())
                                                 || new SpecPolicy(scope)
-                                                        .check(state, state.spec(one.spec()))
+                                                        .check(state, state.spec(candidate.spec()))
                                                         .isEmpty()))
                 .min(Comparator.comparing(Task::slot));
         if (task.isEmpty()) {
@@ -210,7 +210,7 @@ public final class BackupSources {
                 task.flatMap(Task::node),
                 List.of(spec),
                 List.of(policy),
-                task.flatMap(one -> one.status().container()).orElse(""),
+                task.flatMap(candidate -> candidate.status().container()).orElse(""),
                 obstacles.stream().findFirst());
     }
 

@@ -17,9 +17,9 @@ final class Groups {
         var firstWithKey = new TreeMap<String, Integer>();
         IntStream.range(0, items.size())
                 .forEach(index -> keys.apply(items.get(index)).forEach(key -> {
-                    int one = root(parents, firstWithKey.computeIfAbsent(key, _ -> index));
-                    int other = root(parents, index);
-                    parents[Math.max(one, other)] = Math.min(one, other);
+                    int firstRoot = root(parents, firstWithKey.computeIfAbsent(key, _ -> index));
+                    int itemRoot = root(parents, index);
+                    parents[Math.max(firstRoot, itemRoot)] = Math.min(firstRoot, itemRoot);
                 }));
         var groups = new TreeMap<Integer, List<T>>();
         for (int index = 0; index < items.size(); index++) {

@@ -34,21 +34,21 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
         var users = VolumeUsers.of(saved);
         var warnings = new ArrayList<String>();
         for (var match : new SnapshotMatcher(saved).newest(snapshots, Optional::of)) {
-            var one = match.planned();
-            var copy = new VolumeCopy(one.volume(), one.restore().from());
+            var planned = match.planned();
+            var copy = new VolumeCopy(planned.volume(), planned.restore().from());
             var snapshot = snapshots.stream()
-                    .filter(found -> found.id().equals(one.restore().snapshot()))
+                    .filter(found -> found.id().equals(planned.restore().snapshot()))
                     .findFirst()
                     .orElseThrow();
-            var known = VolumeCopy.volume(saved, copy.name()).copies();
+            var recordedCopies = VolumeCopy.volume(saved, copy.name()).copies();
             // The state may have been saved before the copy's first task started.
             boolean newer = !users.of(copy.name()).isEmpty()
                     && (match.replaces() || !users.isGlobal(copy.name()))
-                    && (known.isEmpty()
-                            || (!known.containsKey(copy.node())
+                    && (recordedCopies.isEmpty()
+                            || (!recordedCopies.containsKey(copy.node())
                                     && snapshot.time().isAfter(saved.at())));
             if (lost.test(copy.node()) && (newer || (match.replaces() && copies.contains(copy)))) {
-                restores.put(copy, one.restore());
+                restores.put(copy, planned.restore());
                 if (snapshot.live()) {
                     warnings.add("the backup of volume " + copy.name()
                             + " was taken without a pause, and may be inconsistent");
@@ -57,10 +57,10 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
         }
         // An unfinished restore keeps its snapshot, unless a backup shows that it has finished since.
         PlannedRestore.all(saved).stream()
-                .filter(one -> lost.test(one.restore().from()))
-                .forEach(one -> restores.merge(
-                        new VolumeCopy(one.volume(), one.restore().from()),
-                        one.restore(),
+                .filter(planned -> lost.test(planned.restore().from()))
+                .forEach(planned -> restores.merge(
+                        new VolumeCopy(planned.volume(), planned.restore().from()),
+                        planned.restore(),
                         (newest, unfinished) -> snapshots.stream()
                                         .anyMatch(snapshot -> snapshot.id().equals(newest.snapshot())
                                                 && snapshot.time().isAfter(saved.at()))

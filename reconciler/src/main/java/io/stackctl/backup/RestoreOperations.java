@@ -32,22 +32,23 @@ public final class RestoreOperations {
             return new Outcome.Refused(
                     "the cluster has too many volumes; remove unused ones with `stackctl volume rm`");
         }
-        for (var one : restores) {
-            var volume = VolumeCopy.volume(state, one.volume());
+        for (var requested : restores) {
+            var volume = VolumeCopy.volume(state, requested.volume());
             if (volume.transfer().isPresent()
                     || !volume.nodes()
-                            .equals(VolumeCopy.volume(planned, one.volume()).nodes())) {
+                            .equals(VolumeCopy.volume(planned, requested.volume())
+                                    .nodes())) {
                 return new Outcome.Refused(
-                        "the location of volume " + one.volume() + " is changing; run the command again");
+                        "the location of volume " + requested.volume() + " is changing; run the command again");
             }
-            var job = tasks(state, one)
+            var job = tasks(state, requested)
                     .filter(task -> task.wanted()
                             && VolumeMount.isOneOff(state.spec(task.spec()))
-                            && !VolumeOperations.lost(state, task))
+                            && !VolumeOperations.isLost(state, task))
                     .findFirst();
             if (job.isPresent()) {
                 return new Outcome.Refused("job " + state.spec(job.get().spec()).name() + " is using volume "
-                        + one.volume() + "; wait until it has finished, or stop it");
+                        + requested.volume() + "; wait until it has finished, or stop it");
             }
         }
         return new Outcome.Accepted(store(state, restores));
@@ -55,18 +56,18 @@ public final class RestoreOperations {
 
     /** Records the restores, in place of earlier ones of the same copies. */
     static List<Change> store(ClusterState state, List<PlannedRestore> restores) {
-        return change(state, restores, (volume, one) -> {
-            if (volume.restores().contains(one.restore())) {
+        return change(state, restores, (volume, planned) -> {
+            if (volume.restores().contains(planned.restore())) {
                 return volume;
             }
             var stored = volume.withRestores(
-                    Stream.concat(without(volume, one).restores().stream(), Stream.of(one.restore()))
+                    Stream.concat(without(volume, planned).restores().stream(), Stream.of(planned.restore()))
                             .toList());
             // If the restore is canceled, the data that it has left there must not be adopted.
-            return one.restore()
+            return planned.restore()
                     .to()
                     .filter(node -> !volume.copies().containsKey(node)
-                            && volume.isOn(one.restore().from()))
+                            && volume.isOn(planned.restore().from()))
                     .map(node -> stored.with(node, LocalVolume.Copy.RETIRED))
                     .orElse(stored);
         });
@@ -75,47 +76,47 @@ public final class RestoreOperations {
     /** The tasks that have yet to stop before the data may be swapped. Those on a lost node cannot report it. */
     public static List<Task> stopping(ClusterState state, List<PlannedRestore> restores) {
         return restores.stream()
-                .flatMap(one -> tasks(state, one))
-                .filter(task -> task.wanted() || !VolumeOperations.lost(state, task))
+                .flatMap(planned -> tasks(state, planned))
+                .filter(task -> task.wanted() || !VolumeOperations.isLost(state, task))
                 .distinct()
                 .toList();
     }
 
-    private static Stream<Task> tasks(ClusterState state, PlannedRestore one) {
+    private static Stream<Task> tasks(ClusterState state, PlannedRestore planned) {
         return VolumeOperations.tasks(
-                state, one.volume(), node -> node.equals(one.restore().from()) || node.equals(one.node()));
+                state, planned.volume(), node -> node.equals(planned.restore().from()) || node.equals(planned.node()));
     }
 
     /** Switches the locations of all volumes at once, and lets their tasks start. */
     public static Outcome commit(ClusterState state, List<PlannedRestore> restores) {
-        if (!restores.stream().allMatch(one -> one.isIn(state))) {
+        if (!restores.stream().allMatch(planned -> planned.isIn(state))) {
             return new Outcome.Refused("the restore was canceled");
         }
         if (!stopping(state, restores).isEmpty()) {
             return new Outcome.Refused("tasks that mount the volume have not stopped yet");
         }
         return new Outcome.Accepted(
-                change(state, restores, (volume, one) -> restored(state, without(volume, one), one)));
+                change(state, restores, (volume, planned) -> restored(state, without(volume, planned), planned)));
     }
 
-    private static LocalVolume restored(ClusterState state, LocalVolume volume, PlannedRestore one) {
-        var from = one.restore().from();
-        var replica = VolumeCopy.replica(one.restore().copy());
+    private static LocalVolume restored(ClusterState state, LocalVolume volume, PlannedRestore planned) {
+        var from = planned.restore().from();
+        var replica = VolumeCopy.replica(planned.restore().copy());
         if (replica.isEmpty()
-                && from.equals(one.node())
+                && from.equals(planned.node())
                 && !volume.copies().containsKey(from)
                 && VolumeUsers.of(state).isGlobal(volume.name())) {
             // A global service's copy needs no location.
             return volume;
         }
-        var after = volume.with(one.node(), LocalVolume.Copy.CURRENT);
+        var after = volume.with(planned.node(), LocalVolume.Copy.CURRENT);
         for (var claim : volume.isOn(from)
                 ? volume.claimsOn(from)
                 : replica.filter(claim -> !volume.claims().contains(claim)).stream()
                         .toList()) {
-            after = after.with(claim, one.node());
+            after = after.with(claim, planned.node());
         }
-        if (from.equals(one.node()) || !volume.isOn(from)) {
+        if (from.equals(planned.node()) || !volume.isOn(from)) {
             return after;
         }
         return state.nodes().contains(from) ? after.retiredOn(from) : after.without(from);
@@ -125,31 +126,31 @@ public final class RestoreOperations {
         return store(
                 state,
                 restores.stream()
-                        .filter(one -> one.isIn(state))
-                        .map(one -> new PlannedRestore(
-                                one.volume(), one.restore().withError(BackupSchedule.summary(error))))
+                        .filter(planned -> planned.isIn(state))
+                        .map(planned -> new PlannedRestore(
+                                planned.volume(), planned.restore().withError(BackupSchedule.summary(error))))
                         .toList());
     }
 
     /** Lets tasks use the recorded copies as they are. Restoring only some volumes of a service would mix two points in time, so the others are canceled too. */
     public static List<Change> cancel(ClusterState state, List<PlannedRestore> restores) {
-        var selected = restores.stream().filter(one -> one.isIn(state)).toList();
-        var saved = selected.stream()
-                .filter(one -> !one.restore().snapshot().isEmpty())
+        var selected = restores.stream().filter(planned -> planned.isIn(state)).toList();
+        var withSnapshot = selected.stream()
+                .filter(planned -> !planned.restore().snapshot().isEmpty())
                 .toList();
         var related = RestorePlacement.groups(state, PlannedRestore.all(state)).stream()
                 .filter(group -> group.stream()
-                        .anyMatch(one -> saved.stream()
-                                .anyMatch(other ->
-                                        other.volume().equals(one.volume()) && other.isOfSameCopy(one.restore()))))
+                        .anyMatch(planned -> withSnapshot.stream()
+                                .anyMatch(other -> other.volume().equals(planned.volume())
+                                        && other.isOfSameCopy(planned.restore()))))
                 .flatMap(List::stream)
-                .filter(one -> !one.restore().snapshot().isEmpty());
+                .filter(planned -> !planned.restore().snapshot().isEmpty());
         return change(state, Stream.concat(selected.stream(), related).toList(), RestoreOperations::without);
     }
 
-    private static LocalVolume without(LocalVolume volume, PlannedRestore one) {
+    private static LocalVolume without(LocalVolume volume, PlannedRestore planned) {
         return volume.withRestores(volume.restores().stream()
-                .filter(other -> !one.isOfSameCopy(other))
+                .filter(other -> !planned.isOfSameCopy(other))
                 .toList());
     }
 
@@ -158,9 +159,10 @@ public final class RestoreOperations {
             List<PlannedRestore> restores,
             BiFunction<LocalVolume, PlannedRestore, LocalVolume> edit) {
         var volumes = new TreeMap<String, LocalVolume>();
-        restores.forEach(one -> volumes.put(
-                one.volume(),
-                edit.apply(volumes.getOrDefault(one.volume(), VolumeCopy.volume(state, one.volume())), one)));
+        restores.forEach(planned -> volumes.put(
+                planned.volume(),
+                edit.apply(
+                        volumes.getOrDefault(planned.volume(), VolumeCopy.volume(state, planned.volume())), planned)));
         return volumes.values().stream()
                 .filter(volume -> !volume.equals(VolumeCopy.volume(state, volume.name())))
                 .<Change>map(volume -> volume.equals(LocalVolume.named(volume.name()))

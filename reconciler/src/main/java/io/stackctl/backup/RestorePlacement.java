@@ -38,7 +38,8 @@ public final class RestorePlacement {
         state.volumes().forEach(volume -> volume.nodes().forEach(node -> take(volume.name(), node)));
         PlannedRestore.all(state).stream()
                 .filter(other -> placing.stream()
-                        .noneMatch(one -> one.volume().equals(other.volume()) && one.isOfSameCopy(other.restore())))
+                        .noneMatch(planned ->
+                                planned.volume().equals(other.volume()) && planned.isOfSameCopy(other.restore())))
                 .forEach(other -> other.restore().to().ifPresent(node -> take(other.volume(), node)));
     }
 
@@ -50,49 +51,52 @@ public final class RestorePlacement {
 
     /** Splits restores into those that need the same node. Without a location, all that were on one node stay together. */
     public static List<List<PlannedRestore>> groups(ClusterState state, List<PlannedRestore> restores) {
-        return Groups.of(restores, one -> {
-            var together =
-                    VolumeOperations.group(state, one.volume(), one.restore().from());
+        return Groups.of(restores, planned -> {
+            var colocated = VolumeOperations.group(
+                    state, planned.volume(), planned.restore().from());
             return Stream.concat(
-                            Stream.of(one.restore().snapshot()),
-                            together.isEmpty()
-                                            && VolumeCopy.volume(state, one.volume())
+                            Stream.of(planned.restore().snapshot()),
+                            colocated.isEmpty()
+                                            && VolumeCopy.volume(state, planned.volume())
                                                     .restores()
                                                     .isEmpty()
                                     ? Stream.of("")
-                                    : together.stream().map(LocalVolume::name))
-                    .map(key -> one.restore().from() + " " + key);
+                                    : colocated.stream().map(LocalVolume::name))
+                    .map(key -> planned.restore().from() + " " + key);
         });
     }
 
     /** Gives a node, or the reason why there is none, to the unfinished restores that have no node. */
-    public static List<Change> ofUnfinished(ClusterState state) {
-        var open = PlannedRestore.all(state).stream()
-                .filter(one -> !one.restore().snapshot().isEmpty()
-                        && one.restore().to().filter(state.nodes()::contains).isEmpty())
+    public static List<Change> placeUnfinished(ClusterState state) {
+        var unplaced = PlannedRestore.all(state).stream()
+                .filter(planned -> !planned.restore().snapshot().isEmpty()
+                        && planned.restore()
+                                .to()
+                                .filter(state.nodes()::contains)
+                                .isEmpty())
                 .toList();
-        if (open.isEmpty()) {
+        if (unplaced.isEmpty()) {
             return List.of();
         }
-        var placement = new RestorePlacement(state, open);
+        var placement = new RestorePlacement(state, unplaced);
         // A node that has the former host name gets its own data, before another copy can take it.
-        var groups = groups(state, open).stream()
+        var groups = groups(state, unplaced).stream()
                 .sorted(Comparator.comparing(
-                        group -> state.nodes().values().noneMatch(node -> isNamesake(group, node))))
+                        group -> state.nodes().values().noneMatch(node -> hasOriginalHostname(group, node))))
                 .toList();
         var updated = new ArrayList<PlannedRestore>();
         for (var group : groups) {
             try {
-                updated.addAll(placement.on(group, placement.choose(group)));
+                updated.addAll(placement.assign(group, placement.choose(group)));
             } catch (RestoreRefusal refusal) {
-                group.forEach(one -> updated.add(new PlannedRestore(
-                        one.volume(), one.restore().withError(String.valueOf(refusal.getMessage())))));
+                group.forEach(planned -> updated.add(new PlannedRestore(
+                        planned.volume(), planned.restore().withError(String.valueOf(refusal.getMessage())))));
             }
         }
         return RestoreOperations.store(state, updated);
     }
 
-    private static boolean isNamesake(List<PlannedRestore> group, Node node) {
+    private static boolean hasOriginalHostname(List<PlannedRestore> group, Node node) {
         return node.description().hostname().equals(group.getFirst().restore().hostname());
     }
 
@@ -112,13 +116,13 @@ public final class RestorePlacement {
                 .flatMap(spec -> VolumeMount.of(spec).stream())
                 .filter(VolumeMount::pins)
                 .map(VolumeMount::name)
-                .filter(name -> group.stream().noneMatch(one -> areOfOneMount(one.volume(), name)))
+                .filter(name -> group.stream().noneMatch(planned -> shareMount(planned.volume(), name)))
                 .toList();
         return allowed.stream()
-                .filter(node -> occupied(group, node.id()).isEmpty())
+                .filter(node -> conflictingVolume(group, node.id()).isEmpty())
                 .min(Comparator.comparing((Node node) ->
                                 related.stream().noneMatch(name -> taken.contains(new VolumeCopy(name, node.id()))))
-                        .thenComparing(node -> !isNamesake(group, node))
+                        .thenComparing(node -> !hasOriginalHostname(group, node))
                         .thenComparing(node -> counts.getOrDefault(node.id(), 0)))
                 .map(Node::id)
                 .orElseThrow(() -> new RestoreRefusal(
@@ -130,15 +134,15 @@ public final class RestorePlacement {
     }
 
     /** True for the volumes that a placeholder gives to different replicas. */
-    private boolean areOfOneMount(String one, String other) {
-        return users.of(one).stream()
+    private boolean shareMount(String name, String other) {
+        return users.of(name).stream()
                 .anyMatch(user -> AnonymousVolumes.mounts(user.spec()).stream()
                         .anyMatch(mount -> mount instanceof MountSpec.Volume volume
-                                && VolumeNames.of(user.spec(), volume).containsAll(List.of(one, other))));
+                                && VolumeNames.of(user.spec(), volume).containsAll(List.of(name, other))));
     }
 
     /** A volume of the group of which the node has, or will get, a copy. */
-    Optional<String> occupied(List<PlannedRestore> group, NodeId node) {
+    Optional<String> conflictingVolume(List<PlannedRestore> group, NodeId node) {
         return group.stream()
                 .map(PlannedRestore::volume)
                 .filter(name -> taken.contains(new VolumeCopy(name, node)))
@@ -154,29 +158,29 @@ public final class RestorePlacement {
     }
 
     private Stream<ServiceSpec> services(List<PlannedRestore> group) {
-        return group.stream().flatMap(one -> {
-            var volume = VolumeCopy.volume(state, one.volume());
-            var here = volume.claimsOn(one.restore().from()).stream()
+        return group.stream().flatMap(planned -> {
+            var volume = VolumeCopy.volume(state, planned.volume());
+            var localServices = volume.claimsOn(planned.restore().from()).stream()
                     .map(Claim::service)
                     .toList();
             // A service that has only other copies is not affected.
-            return users.of(one.volume()).stream()
-                    .filter(user ->
-                            !user.derived() && (here.isEmpty() || user.mount().pins()))
+            return users.of(planned.volume()).stream()
+                    .filter(user -> !user.derived()
+                            && (localServices.isEmpty() || user.mount().pins()))
                     .map(VolumeUsers.User::spec)
-                    .filter(spec -> here.isEmpty()
-                            || here.contains(spec.name())
+                    .filter(spec -> localServices.isEmpty()
+                            || localServices.contains(spec.name())
                             || volume.claims()
                                     .keys()
                                     .noneMatch(claim -> claim.service().equals(spec.name())));
         });
     }
 
-    List<PlannedRestore> on(List<PlannedRestore> group, NodeId node) {
-        group.forEach(one -> take(one.volume(), node));
+    List<PlannedRestore> assign(List<PlannedRestore> group, NodeId node) {
+        group.forEach(planned -> take(planned.volume(), node));
         return group.stream()
-                .map(one ->
-                        new PlannedRestore(one.volume(), one.restore().on(node).withError("")))
+                .map(planned -> new PlannedRestore(
+                        planned.volume(), planned.restore().on(node).withError("")))
                 .toList();
     }
 }

@@ -53,25 +53,25 @@ public final class RestorePlanner {
     }
 
     private Plan plan(List<BackupSnapshot> snapshots) throws RestoreRefusal {
-        var ofTarget = snapshots.stream()
+        var targetSnapshots = snapshots.stream()
                 .filter(snapshot -> snapshot.kind() == Kind.VOLUME && snapshot.matches(options.target()))
                 .sorted(BackupSnapshot.OLDEST_FIRST)
                 .toList();
-        if (ofTarget.isEmpty()) {
+        if (targetSnapshots.isEmpty()) {
             throw new RestoreRefusal("no matching backup has a volume of " + options.target()
                     + "; see `stackctl backup ls`, and read a dump with `stackctl backup export`");
         }
-        var rename = renaming(ofTarget.getLast());
+        var rename = renaming(targetSnapshots.getLast());
         var available = new SnapshotMatcher(state).newest(snapshots, rename);
-        var names = names(ofTarget, rename, available);
+        var names = names(targetSnapshots, rename, available);
         var matches = available.stream()
-                .filter(match -> names.contains(match.planned().volume()) && hasPlace(match))
+                .filter(match -> names.contains(match.planned().volume()) && hasDestination(match))
                 .toList();
         if (matches.isEmpty()) {
             throw new RestoreRefusal("nothing can be restored: " + String.join("; ", warnings));
         }
         var restores = place(matches);
-        warnAboutRest(restores, options.asStack().orElse(options.target()));
+        warnAboutGaps(restores, options.asStack().orElse(options.target()));
         return new Plan(restores, List.copyOf(warnings));
     }
 
@@ -92,17 +92,18 @@ public final class RestorePlanner {
 
     /** The target's volumes, those that must show the same instant, and those that are lost with them. */
     private SortedSet<String> names(
-            List<BackupSnapshot> ofTarget, Function<String, Optional<String>> rename, List<Match> available) {
+            List<BackupSnapshot> targetSnapshots, Function<String, Optional<String>> rename, List<Match> available) {
         var saved = new TreeSet<String>();
-        ofTarget.forEach(snapshot -> snapshot.subjects().forEach(subject -> saved.add(subject.name())));
-        if (saved.contains(options.target()) && !ofTarget.getLast().stacks().contains(options.target())) {
+        targetSnapshots.forEach(snapshot -> snapshot.subjects().forEach(subject -> saved.add(subject.name())));
+        if (saved.contains(options.target())
+                && !targetSnapshots.getLast().stacks().contains(options.target())) {
             saved.retainAll(
                     rename.apply(options.target())
                                     .filter(name -> sources.stream()
                                             .anyMatch(source -> source.names().contains(name)))
                                     .isPresent()
                             ? List.of(options.target())
-                            : ofTarget.getLast().subjects().stream()
+                            : targetSnapshots.getLast().subjects().stream()
                                     .map(Subject::name)
                                     .toList());
         }
@@ -117,11 +118,13 @@ public final class RestorePlanner {
                     !mounted.includes(name) && !rename.apply(options.target()).equals(Optional.of(name)));
         }
         for (var match : available) {
-            var one = match.planned();
-            if (names.contains(one.volume())
+            var planned = match.planned();
+            if (names.contains(planned.volume())
                     && match.replaces()
-                    && isLost(one.restore().from())) {
-                VolumeOperations.group(state, one.volume(), one.restore().from()).stream()
+                    && isLost(planned.restore().from())) {
+                VolumeOperations.group(
+                                state, planned.volume(), planned.restore().from())
+                        .stream()
                         .filter(volume -> volume.nodes().size() == 1)
                         .forEach(volume -> names.add(volume.name()));
             }
@@ -141,7 +144,7 @@ public final class RestorePlanner {
     }
 
     /** A copy that no replica or node corresponds to is restored only on request. */
-    private boolean hasPlace(Match match) {
+    private boolean hasDestination(Match match) {
         var name = match.planned().volume();
         var restore = match.planned().restore();
         boolean perNode =
@@ -174,15 +177,15 @@ public final class RestorePlanner {
             if (!exists || !node.equals(from)) {
                 checkRelocation(placement, group, node, exists);
             }
-            var targets = placement.on(group, node);
+            var targets = placement.assign(group, node);
             for (int index = 0; index < group.size(); index++) {
-                var one = targets.get(index);
-                var restore = one.restore();
+                var planned = targets.get(index);
+                var restore = planned.restore();
                 // A new copy replaces nothing on the node that it came from.
                 placed.add(
                         added.contains(group.get(index))
                                 ? new PlannedRestore(
-                                        one.volume(),
+                                        planned.volume(),
                                         new Restore(
                                                 restore.repository(),
                                                 restore.snapshot(),
@@ -193,11 +196,11 @@ public final class RestorePlanner {
                                                 restore.to(),
                                                 0,
                                                 ""))
-                                : one);
+                                : planned);
             }
         }
         if (placed.stream()
-                        .map(one -> new VolumeCopy(one.volume(), one.node()))
+                        .map(planned -> new VolumeCopy(planned.volume(), planned.node()))
                         .distinct()
                         .count()
                 < placed.size()) {
@@ -215,7 +218,7 @@ public final class RestorePlanner {
                 .filter(Node::takesNewTasks)
                 .orElseThrow(() -> new RestoreRefusal("node " + hostname + " is not ready and active"));
         var obstacle = placement
-                .occupied(group, id)
+                .conflictingVolume(group, id)
                 .map(name -> "node " + hostname + " has another copy of volume " + name
                         + "; choose another node, or select one copy with --from NODE");
         if (obstacle.isPresent()) {
@@ -225,15 +228,15 @@ public final class RestorePlanner {
                 .excludedBy(group, node)
                 .ifPresent(service -> warnings.add("the placement constraints of service " + service + " exclude node "
                         + hostname + "; its tasks wait until you change them"));
-        for (var one : group) {
-            for (var other :
-                    VolumeOperations.group(state, one.volume(), one.restore().from())) {
+        for (var planned : group) {
+            for (var other : VolumeOperations.group(
+                    state, planned.volume(), planned.restore().from())) {
                 if (group.stream().noneMatch(restored -> restored.volume().equals(other.name()))) {
-                    var problem = "volume " + other.name() + " must be on the same node as " + one.volume()
+                    var problem = "volume " + other.name() + " must be on the same node as " + planned.volume()
                             + ", but is not restored; ";
                     if (exists) {
                         throw new RestoreRefusal(
-                                problem + "restore without --node, and then " + VolumeReasons.move(one.volume()));
+                                problem + "restore without --node, and then " + VolumeReasons.move(planned.volume()));
                     }
                     warnings.add(problem + "its tasks wait until you " + VolumeReasons.lost(other.name()));
                 }
@@ -241,19 +244,24 @@ public final class RestorePlanner {
         }
     }
 
-    private void warnAboutRest(List<PlannedRestore> restores, String stack) {
+    private void warnAboutGaps(List<PlannedRestore> restores, String stack) {
         for (var source : sources) {
-            var own = restores.stream()
-                    .filter(one -> source.names().contains(one.volume())
-                            && source.node().equals(Optional.of(one.restore().from())))
+            var sourceRestores = restores.stream()
+                    .filter(planned -> source.names().contains(planned.volume())
+                            && source.node()
+                                    .equals(Optional.of(planned.restore().from())))
                     .toList();
-            if (own.stream().map(one -> one.restore().snapshot()).distinct().count() > 1) {
+            if (sourceRestores.stream()
+                            .map(planned -> planned.restore().snapshot())
+                            .distinct()
+                            .count()
+                    > 1) {
                 warnings.add("volumes " + String.join(", ", source.names()) + " come from backups of different times");
             }
-            if (!own.isEmpty() || (source.stacks().contains(stack) && stack.equals(options.target()))) {
+            if (!sourceRestores.isEmpty() || (source.stacks().contains(stack) && stack.equals(options.target()))) {
                 source.names().stream()
-                        .filter(name ->
-                                own.stream().noneMatch(one -> one.volume().equals(name)))
+                        .filter(name -> sourceRestores.stream()
+                                .noneMatch(planned -> planned.volume().equals(name)))
                         .forEach(name -> warnings.add("volume " + name + " on node "
                                 + VolumeReasons.name(state, source.node().orElseThrow())
                                 + " has no matching backup, and stays as it is"));

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 /** Decides which snapshots of one repository to delete. The periods have the meaning of restic's {@code --keep-*}. */
 public final class Retention {
     /** How long a requested backup is kept at least. Otherwise, the next scheduled one would displace that of a deploy. */
-    private static final Duration MANUAL = Duration.ofDays(30);
+    private static final Duration MIN_MANUAL_RETENTION = Duration.ofDays(30);
 
     private Retention() {}
 
@@ -30,21 +30,22 @@ public final class Retention {
             }
         }
         // Snapshots from a clock that ran ahead must not displace the real ones.
-        var own = snapshots.stream()
+        var candidates = snapshots.stream()
                 .filter(snapshot -> snapshot.isFrom(state) && !snapshot.time().isAfter(now))
                 .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
                 .toList();
         var series = new TreeMap<String, List<BackupSnapshot>>();
-        own.forEach(snapshot -> snapshot.subjects()
+        candidates.forEach(snapshot -> snapshot.subjects()
                 .forEach(subject -> series.computeIfAbsent(subject.key(), _ -> new ArrayList<>())
                         .add(snapshot)));
         var kept = new TreeSet<String>();
         series.forEach((subject, newestFirst) -> kept(newestFirst, policies.getOrDefault(subject, List.of()))
                 .forEach(snapshot -> kept.add(snapshot.id())));
         state.volumes().forEach(volume -> volume.restores().forEach(restore -> kept.add(restore.snapshot())));
-        return own.stream()
+        return candidates.stream()
                 .filter(snapshot -> !kept.contains(snapshot.id())
-                        && !(snapshot.manual() && snapshot.time().plus(MANUAL).isAfter(now)))
+                        && !(snapshot.manual()
+                                && snapshot.time().plus(MIN_MANUAL_RETENTION).isAfter(now)))
                 .toList();
     }
 

@@ -31,7 +31,8 @@ final class SnapshotMatcher {
     List<Match> newest(List<BackupSnapshot> snapshots, Function<String, Optional<String>> rename) {
         var matches = new TreeMap<String, Match>();
         for (var snapshot : snapshots.stream()
-                .filter(one -> one.kind() == Kind.VOLUME && one.nodeId().matches("[\\w-]{1,64}"))
+                .filter(candidate ->
+                        candidate.kind() == Kind.VOLUME && candidate.nodeId().matches("[\\w-]{1,64}"))
                 .sorted(BackupSnapshot.OLDEST_FIRST)
                 .toList()) {
             for (var subject : snapshot.subjects()) {
@@ -92,7 +93,7 @@ final class SnapshotMatcher {
             return state.nodes()
                     .get(origin)
                     .map(Node::id)
-                    .or(() -> only(state.nodes()
+                    .or(() -> single(state.nodes()
                             .values()
                             .filter(node -> node.description().hostname().equals(snapshot.node()))
                             .map(Node::id)))
@@ -103,7 +104,7 @@ final class SnapshotMatcher {
                                             || volume.copies().isEmpty()));
         }
         int slot = replica.map(Claim::slot).orElse(1);
-        var ofSlot = volume.nodes().stream()
+        var slotNodes = volume.nodes().stream()
                 .filter(node -> new VolumeCopy(volume.name(), node)
                                 .firstReplica(state)
                                 .map(Claim::slot)
@@ -112,16 +113,16 @@ final class SnapshotMatcher {
                 .toList();
         var claimed = replica.flatMap(volume.claims()::get);
         if (claimed.isPresent()) {
-            return claimed.filter(ofSlot::contains);
+            return claimed.filter(slotNodes::contains);
         }
         // A service that still mounts the volume had a copy of its own, which has been given up.
-        return only(ofSlot.stream())
+        return single(slotNodes.stream())
                 .filter(node -> volume.claimsOn(node).isEmpty()
                         || replica.filter(claim -> users.names(volume.name()).contains(claim.service()))
                                 .isEmpty());
     }
 
-    private static Optional<NodeId> only(Stream<NodeId> nodes) {
+    private static Optional<NodeId> single(Stream<NodeId> nodes) {
         var found = nodes.limit(2).toList();
         return found.size() == 1 ? Optional.of(found.getFirst()) : Optional.empty();
     }

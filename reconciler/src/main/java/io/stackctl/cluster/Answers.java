@@ -56,29 +56,29 @@ public final class Answers {
         if (requests.isEmpty()) {
             return this;
         }
-        var all = byRequest;
+        var updated = byRequest;
         for (var request : requests) {
-            all = all.with(request, result);
+            updated = updated.with(request, result);
         }
-        if (all.size() < size() + requests.size()) {
-            return withoutAny(requests).with(List.copyOf(new LinkedHashSet<>(requests)), result);
+        if (updated.size() < size() + requests.size()) {
+            return withoutAll(requests).with(List.copyOf(new LinkedHashSet<>(requests)), result);
         }
-        var together = new ArrayList<>(byRevision.get(result.revision()).orElse(List.of()));
-        together.addAll(requests);
-        return new Answers(all, byRevision.with(result.revision(), List.copyOf(together)));
+        var atRevision = new ArrayList<>(byRevision.get(result.revision()).orElse(List.of()));
+        atRevision.addAll(requests);
+        return new Answers(updated, byRevision.with(result.revision(), List.copyOf(atRevision)));
     }
 
-    private Answers withoutAny(List<RequestId> requests) {
-        var left = this;
+    private Answers withoutAll(List<RequestId> requests) {
+        var remaining = this;
         for (var request : requests) {
-            left = left.without(request);
+            remaining = remaining.without(request);
         }
-        return left;
+        return remaining;
     }
 
     /** Returns a copy without the requests executed up to and including the given revision. */
     public Answers after(Revision through) {
-        var left = byRequest;
+        var remaining = byRequest;
         var revisions = byRevision;
         for (var requests : byRevision) {
             var revision = byRequest.get(requests.getFirst()).orElseThrow().revision();
@@ -86,11 +86,11 @@ public final class Answers {
                 break;
             }
             for (var request : requests) {
-                left = left.without(request);
+                remaining = remaining.without(request);
             }
             revisions = revisions.without(revision);
         }
-        return left.size() == size() ? this : new Answers(left, revisions);
+        return remaining.size() == size() ? this : new Answers(remaining, revisions);
     }
 
     private Answers without(RequestId request) {
@@ -99,12 +99,12 @@ public final class Answers {
             return this;
         }
         var revision = result.get().revision();
-        var rest = byRevision.get(revision).orElseThrow().stream()
+        var remaining = byRevision.get(revision).orElseThrow().stream()
                 .filter(other -> !other.equals(request))
                 .toList();
         return new Answers(
                 byRequest.without(request),
-                rest.isEmpty() ? byRevision.without(revision) : byRevision.with(revision, rest));
+                remaining.isEmpty() ? byRevision.without(revision) : byRevision.with(revision, remaining));
     }
 
     @Override

@@ -75,7 +75,7 @@ public record ClusterSettings(
     private static final int DISK_LIMITS_FORMAT = 8;
 
     /** The maximum number of removed nodes to remember. Bounded because every change rewrites the settings in full. */
-    static final int REMOVED_MOST = 500;
+    static final int MAX_REMOVED_NODES = 500;
 
     public static final ClusterSettings INITIAL = new ClusterSettings(
             Optional.empty(),
@@ -307,8 +307,8 @@ public record ClusterSettings(
         return copy(copy -> copy.dataPathRange = range);
     }
 
-    public ClusterSettings afterSubnet(Subnet given) {
-        return copy(copy -> copy.lastSubnet = Optional.of(given));
+    public ClusterSettings afterSubnet(Subnet subnet) {
+        return copy(copy -> copy.lastSubnet = Optional.of(subnet));
     }
 
     /** Ignores the position of the subnet allocator, which every new network advances. */
@@ -316,20 +316,20 @@ public record ClusterSettings(
         return equals(other) || copy(copy -> copy.lastSubnet = other.lastSubnet).equals(other);
     }
 
-    public ClusterSettings withFormat(int written) {
-        return copy(copy -> copy.format = written);
+    public ClusterSettings withFormat(int newFormat) {
+        return copy(copy -> copy.format = newFormat);
     }
 
     public ClusterSettings withTaskHistory(int tasks) {
         return copy(copy -> copy.taskHistory = tasks);
     }
 
-    public ClusterSettings withNodeDownAfter(Duration silence) {
-        return copy(copy -> copy.nodeDownAfter = silence);
+    public ClusterSettings withNodeDownAfter(Duration timeout) {
+        return copy(copy -> copy.nodeDownAfter = timeout);
     }
 
     /** The number of managers that were dropped when another manager recovered from a loss of quorum. */
-    long managersGivenUp() {
+    long droppedManagers() {
         return removedNodes.values().stream().filter(Instant.MAX::equals).count();
     }
 
@@ -338,13 +338,13 @@ public record ClusterSettings(
      * remain, those closest to expiry.
      */
     public ClusterSettings withRemovedNode(NodeId node, Instant until, Instant now) {
-        var left = new TreeMap<>(removedNodes);
-        left.values().removeIf(end -> !now.isBefore(end));
-        left.put(node, until);
-        while (left.size() > REMOVED_MOST) {
-            left.values().remove(Collections.min(left.values()));
+        var remaining = new TreeMap<>(removedNodes);
+        remaining.values().removeIf(expiry -> !now.isBefore(expiry));
+        remaining.put(node, until);
+        while (remaining.size() > MAX_REMOVED_NODES) {
+            remaining.values().remove(Collections.min(remaining.values()));
         }
-        return copy(copy -> copy.removedNodes = left);
+        return copy(copy -> copy.removedNodes = remaining);
     }
 
     private ClusterSettings copy(Consumer<Copy> change) {

@@ -146,7 +146,7 @@ public record ClusterState(
      * Exceeds the number of revisions that dropped managers can produce while they still lead some nodes, and is less
      * than the jump made by a restore.
      */
-    private static final long REVISIONS_OF_RECOVERY = 10_000_000;
+    private static final long RECOVERY_REVISION_GAP = 10_000_000;
 
     /** Applies a transaction. Deterministic and total: every replica gets the same result for any transaction. */
     public Applied apply(Transaction transaction) {
@@ -156,7 +156,7 @@ public record ClusterState(
         var next = revision.next();
         var state = with(transaction.changes());
         var results = state.requests.with(transaction.answers(), new Answered(next, transaction.at()));
-        return new Applied.Ok(state.at(next, transaction.at(), results));
+        return new Applied.Ok(state.withRevision(next, transaction.at(), results));
     }
 
     /** Returns this state with the changes applied, at the same revision. Used for drafts and snapshots. */
@@ -189,10 +189,11 @@ public record ClusterState(
             case Change.RemoveSecret(var id) -> contents(secrets.without(id), configs);
             case Change.PutConfig(var config) -> contents(secrets, configs.with(config.id(), config));
             case Change.RemoveConfig(var id) -> contents(secrets, configs.without(id));
-            case Change.PutLogins(var given) -> logins(logins.with(given.service(), given));
+            case Change.PutLogins(var credentials) -> logins(logins.with(credentials.service(), credentials));
             case Change.RemoveLogins(var id) -> logins(logins.without(id));
-            case Change.PutAnswer(var request, var result) -> at(revision, at, requests.with(List.of(request), result));
-            case Change.RemoveAnswers(var through) -> at(revision, at, requests.after(through));
+            case Change.PutAnswer(var request, var result) ->
+                withRevision(revision, at, requests.with(List.of(request), result));
+            case Change.RemoveAnswers(var through) -> withRevision(revision, at, requests.after(through));
             case Change.PutQuarantine(var quarantine) ->
                 quarantines(quarantines.with(quarantine.workload(), quarantine));
             case Change.RemoveQuarantine(var workload) -> quarantines(quarantines.without(workload));
@@ -247,7 +248,7 @@ public record ClusterState(
      * dropped may return and produce more.
      */
     public long precedence() {
-        return revision.value() + REVISIONS_OF_RECOVERY * settings.managersGivenUp();
+        return revision.value() + RECOVERY_REVISION_GAP * settings.droppedManagers();
     }
 
     /** Returns the spec with the given key. Every spec that a service, task or retained revision refers to exists. */
@@ -262,12 +263,12 @@ public record ClusterState(
 
     /** Returns the same content with the given revision and time. Used to rebuild a state from a snapshot's changes. */
     public ClusterState restoredAs(Revision restored, Instant time) {
-        return at(restored, time, requests);
+        return withRevision(restored, time, requests);
     }
 
-    private ClusterState at(Revision revised, Instant time, Answers results) {
+    private ClusterState withRevision(Revision newRevision, Instant time, Answers results) {
         return copy(copy -> {
-            copy.revision = revised;
+            copy.revision = newRevision;
             copy.at = time;
             copy.requests = results;
         });

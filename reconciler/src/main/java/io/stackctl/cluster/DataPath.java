@@ -29,8 +29,8 @@ public record DataPath(
         this(address, mtu, "", "");
     }
 
-    public DataPath with(String nowPorts, String nowFilter) {
-        return new DataPath(address, mtu, nowPorts, nowFilter, wireguardKey, ipv6, ipv6Obstacle);
+    public DataPath with(String newPorts, String newFilter) {
+        return new DataPath(address, mtu, newPorts, newFilter, wireguardKey, ipv6, ipv6Obstacle);
     }
 
     public DataPath withWireguardKey(String key) {

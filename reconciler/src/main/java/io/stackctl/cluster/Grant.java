@@ -18,8 +18,8 @@ public record Grant(Role role, List<String> stacks, List<String> allowances) {
     /** The first log format that stores grants and callers. Older managers treat every client as an admin. */
     public static final int FORMAT = 7;
 
-    private static final int ENTRIES = 100;
-    private static final int ALLOWANCE_LENGTH = 512;
+    private static final int MAX_ENTRIES = 100;
+    private static final int MAX_ALLOWANCE_LENGTH = 512;
     private static final Pattern STACK = Pattern.compile("[a-zA-Z0-9_.*-]{1,128}");
 
     /** Each role includes the roles before it. */
@@ -82,11 +82,11 @@ public record Grant(Role role, List<String> stacks, List<String> allowances) {
         if (role != Role.DEPLOY && !allowances.isEmpty()) {
             return Optional.of("--allow applies only to --role deploy");
         }
-        if (stacks.size() > ENTRIES || allowances.size() > ENTRIES) {
-            return Optional.of("--stack and --allow can each be given at most " + ENTRIES + " times");
+        if (stacks.size() > MAX_ENTRIES || allowances.size() > MAX_ENTRIES) {
+            return Optional.of("--stack and --allow can each be given at most " + MAX_ENTRIES + " times");
         }
-        if (allowances.stream().anyMatch(allowance -> allowance.length() > ALLOWANCE_LENGTH)) {
-            return Optional.of("a value of --allow can have at most " + ALLOWANCE_LENGTH + " characters");
+        if (allowances.stream().anyMatch(allowance -> allowance.length() > MAX_ALLOWANCE_LENGTH)) {
+            return Optional.of("a value of --allow can have at most " + MAX_ALLOWANCE_LENGTH + " characters");
         }
         return stacks.stream()
                 .filter(pattern -> !STACK.matcher(pattern).matches())

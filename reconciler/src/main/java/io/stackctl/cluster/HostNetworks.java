@@ -23,7 +23,7 @@ public record HostNetworks(List<Ipv4Address> addresses, List<Subnet> routes) {
      * A route with this prefix length or shorter is part of a default route. VPNs split the default route into two or
      * more parts.
      */
-    private static final int WORLD = 7;
+    private static final int MAX_DEFAULT_ROUTE_PREFIX = 7;
 
     public HostNetworks {
         addresses = List.copyOf(addresses);
@@ -42,7 +42,7 @@ public record HostNetworks(List<Ipv4Address> addresses, List<Subnet> routes) {
                         .limit(Limits.HOST_ADDRESSES)
                         .toList(),
                 routes.stream()
-                        .filter(route -> route.prefix() > WORLD)
+                        .filter(route -> route.prefix() > MAX_DEFAULT_ROUTE_PREFIX)
                         .distinct()
                         .sorted(Comparator.comparingInt(Subnet::prefix).thenComparing(Comparator.naturalOrder()))
                         .limit(Limits.HOST_ROUTES)
@@ -50,8 +50,8 @@ public record HostNetworks(List<Ipv4Address> addresses, List<Subnet> routes) {
     }
 
     /** Returns a copy with additional routes. */
-    public HostNetworks withRoutes(Collection<Subnet> more) {
-        return of(addresses, Stream.concat(routes.stream(), more.stream()).toList());
+    public HostNetworks withRoutes(Collection<Subnet> additional) {
+        return of(addresses, Stream.concat(routes.stream(), additional.stream()).toList());
     }
 
     /** Returns an address of the host within the subnet, if any. */

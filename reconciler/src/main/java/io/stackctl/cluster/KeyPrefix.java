@@ -6,7 +6,7 @@ package io.stackctl.cluster;
  */
 /** Abbreviates keys of one type to numbers in the same order. Keys with equal numbers must be compared in full. */
 final class KeyPrefix {
-    private static final int LARGEST = 0x7f;
+    private static final int MAX_ASCII = 0x7f;
 
     private KeyPrefix() {}
 
@@ -32,9 +32,9 @@ final class KeyPrefix {
         long prefix = 0;
         int length = Math.min(text.length(), Long.BYTES);
         for (int index = 0; index < length; index++) {
-            long character = Math.min(text.charAt(index), LARGEST);
+            long character = Math.min(text.charAt(index), MAX_ASCII);
             prefix |= character << (Byte.SIZE * (Long.BYTES - 1 - index));
-            if (character == LARGEST) {
+            if (character == MAX_ASCII) {
                 break;
             }
         }

@@ -11,16 +11,16 @@ public final class Matches {
     private Matches() {}
 
     public static <T> List<T> of(
-            String word, Supplier<Stream<T>> all, Function<T, String> id, Function<T, String> name) {
-        var byId = fitting(all, item -> id.apply(item).equals(word));
+            String reference, Supplier<Stream<T>> all, Function<T, String> id, Function<T, String> name) {
+        var byId = matching(all, item -> id.apply(item).equals(reference));
         if (!byId.isEmpty()) {
             return byId;
         }
-        var byName = fitting(all, item -> name.apply(item).equals(word));
-        return byName.isEmpty() ? fitting(all, item -> id.apply(item).startsWith(word)) : byName;
+        var byName = matching(all, item -> name.apply(item).equals(reference));
+        return byName.isEmpty() ? matching(all, item -> id.apply(item).startsWith(reference)) : byName;
     }
 
-    private static <T> List<T> fitting(Supplier<Stream<T>> all, Predicate<T> fits) {
-        return all.get().filter(fits).toList();
+    private static <T> List<T> matching(Supplier<Stream<T>> all, Predicate<T> predicate) {
+        return all.get().filter(predicate).toList();
     }
 }

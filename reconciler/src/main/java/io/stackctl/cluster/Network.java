@@ -90,13 +90,13 @@ public record Network(
         return new Network(id, stack, other, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);
     }
 
-    public Network with(Subnet given) {
+    public Network with(Subnet allocated) {
         return new Network(
-                id, stack, spec, Optional.of(given), gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);
+                id, stack, spec, Optional.of(allocated), gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);
     }
 
-    public Network with(SortedMap<NodeId, Ipv4Address> given, Optional<Ipv4Address> last) {
-        return new Network(id, stack, spec, subnet, given, last, createdAt, removing, vxlan, ranges, ipv6);
+    public Network with(SortedMap<NodeId, Ipv4Address> allocated, Optional<Ipv4Address> last) {
+        return new Network(id, stack, spec, subnet, allocated, last, createdAt, removing, vxlan, ranges, ipv6);
     }
 
     /** Returns a copy owned by the given stack. */
@@ -109,17 +109,37 @@ public record Network(
         return new Network(id, stack, spec, subnet, gateways, lastGiven, createdAt, true, vxlan, ranges, ipv6);
     }
 
-    public Network with(Vxlan given) {
+    public Network with(Vxlan allocated) {
         return new Network(
-                id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, Optional.of(given), ranges, ipv6);
+                id,
+                stack,
+                spec,
+                subnet,
+                gateways,
+                lastGiven,
+                createdAt,
+                removing,
+                Optional.of(allocated),
+                ranges,
+                ipv6);
     }
 
-    public Network withRanges(SortedMap<NodeId, Subnet> given) {
-        return new Network(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, given, ipv6);
+    public Network withRanges(SortedMap<NodeId, Subnet> newRanges) {
+        return new Network(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, newRanges, ipv6);
     }
 
-    public Network with(Ipv6Subnet given) {
+    public Network with(Ipv6Subnet allocated) {
         return new Network(
-                id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, Optional.of(given));
+                id,
+                stack,
+                spec,
+                subnet,
+                gateways,
+                lastGiven,
+                createdAt,
+                removing,
+                vxlan,
+                ranges,
+                Optional.of(allocated));
     }
 }

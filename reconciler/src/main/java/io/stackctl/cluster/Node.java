@@ -77,7 +77,7 @@ public record Node(
         this(id, incarnation, role, availability, labels, description, status, createdAt, updatedAt, Optional.empty());
     }
 
-    public Node with(Ipv4Address given) {
+    public Node with(Ipv4Address transitAddress) {
         return new Node(
                 id,
                 incarnation,
@@ -88,7 +88,7 @@ public record Node(
                 status,
                 createdAt,
                 updatedAt,
-                Optional.of(given),
+                Optional.of(transitAddress),
                 conditions);
     }
 
@@ -300,24 +300,24 @@ public record Node(
             return copy(heapBytes, path, serviceAddresses, networks, attached, syncError);
         }
 
-        public Description withServiceAddresses(boolean served) {
-            return copy(heapBytes, dataPath, served, networks, attached, syncError);
+        public Description withServiceAddresses(boolean supported) {
+            return copy(heapBytes, dataPath, supported, networks, attached, syncError);
         }
 
-        public Description with(HostNetworks found) {
-            return copy(heapBytes, dataPath, serviceAddresses, found, attached, syncError);
+        public Description with(HostNetworks hostNetworks) {
+            return copy(heapBytes, dataPath, serviceAddresses, hostNetworks, attached, syncError);
         }
 
         /** Returns a copy with the standalone containers that are currently attached to cluster networks. */
-        public Description withAttached(List<AttachedContainer> now) {
-            return copy(heapBytes, dataPath, serviceAddresses, networks, now, syncError);
+        public Description withAttached(List<AttachedContainer> containers) {
+            return copy(heapBytes, dataPath, serviceAddresses, networks, containers, syncError);
         }
 
         public Description withSyncError(String cause) {
             return copy(heapBytes, dataPath, serviceAddresses, networks, attached, cause);
         }
 
-        public Description withVersion(String running) {
+        public Description withVersion(String daemonVersion) {
             return new Description(
                     hostname,
                     platform,
@@ -332,15 +332,15 @@ public record Node(
                     networks,
                     attached,
                     syncError,
-                    running);
+                    daemonVersion);
         }
 
         private Description copy(
                 long heap,
                 Optional<DataPath> path,
-                boolean served,
-                HostNetworks found,
-                List<AttachedContainer> joined,
+                boolean supported,
+                HostNetworks hostNetworks,
+                List<AttachedContainer> containers,
                 String error) {
             return new Description(
                     hostname,
@@ -352,9 +352,9 @@ public record Node(
                     engine,
                     heap,
                     path,
-                    served,
-                    found,
-                    joined,
+                    supported,
+                    hostNetworks,
+                    containers,
                     error,
                     version);
         }

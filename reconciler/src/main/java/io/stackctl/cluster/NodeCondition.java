@@ -14,7 +14,7 @@ public record NodeCondition(Kind kind, String message, Instant since) {
     public static final int FORMAT = 8;
 
     /** The maximum characters of a message. */
-    public static final int MESSAGE_LENGTH = 500;
+    public static final int MAX_MESSAGE_LENGTH = 500;
 
     /** What the agent checked. */
     public enum Kind {

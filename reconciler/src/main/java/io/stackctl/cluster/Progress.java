@@ -21,8 +21,8 @@ public sealed interface Progress {
          * Continues this rollout after a change that replaces no task, such as scaling. The tasks that it already
          * created are still monitored, still occupy the update window, and still count if they fail.
          */
-        public Rolling goingOn(int all) {
-            return new Rolling(Direction.FORWARD, startedAt, born, all, Optional.empty());
+        public Rolling goingOn(int slotCount) {
+            return new Rolling(Direction.FORWARD, startedAt, born, slotCount, Optional.empty());
         }
     }
 

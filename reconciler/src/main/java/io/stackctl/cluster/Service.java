@@ -128,22 +128,22 @@ public record Service(
         return copy(copy -> copy.stack = Optional.of(owner));
     }
 
-    public Service withPorts(List<PortSpec> given) {
-        return copy(copy -> copy.ports = given);
+    public Service withPorts(List<PortSpec> newPorts) {
+        return copy(copy -> copy.ports = newPorts);
     }
 
-    public Service withAddresses(SortedMap<NetworkId, Ipv4Address> given) {
-        return copy(copy -> copy.addresses = given);
+    public Service withAddresses(SortedMap<NetworkId, Ipv4Address> newAddresses) {
+        return copy(copy -> copy.addresses = newAddresses);
     }
 
-    public Service withTransit(List<TransitPort> given) {
-        return copy(copy -> copy.transit = given);
+    public Service withTransit(List<TransitPort> transitPorts) {
+        return copy(copy -> copy.transit = transitPorts);
     }
 
     public Service withoutAddress(NetworkId network) {
-        var left = new TreeMap<>(addresses);
-        left.remove(network);
-        return withAddresses(left);
+        var remaining = new TreeMap<>(addresses);
+        remaining.remove(network);
+        return withAddresses(remaining);
     }
 
     /**
@@ -151,16 +151,16 @@ public record Service(
      * spec that was never fully rolled out becomes the rollback target only if no other spec is available.
      */
     public Service moved(SpecVersion next, Progress rollout, Instant at) {
-        var reached = Optional.of(version);
-        var before = switch (progress) {
-            case Progress.Settled _, Progress.RolledBack _ -> reached;
-            case Progress.Rolling rolling when rolling.direction() == Progress.Direction.BACK -> reached;
-            case Progress.Paused paused when paused.direction() == Progress.Direction.BACK -> reached;
-            case Progress.Rolling _, Progress.Paused _ -> previous.or(() -> reached);
+        var current = Optional.of(version);
+        var rollbackTarget = switch (progress) {
+            case Progress.Settled _, Progress.RolledBack _ -> current;
+            case Progress.Rolling rolling when rolling.direction() == Progress.Direction.BACK -> current;
+            case Progress.Paused paused when paused.direction() == Progress.Direction.BACK -> current;
+            case Progress.Rolling _, Progress.Paused _ -> previous.or(() -> current);
         };
         return copy(copy -> {
             copy.version = next;
-            copy.previous = before;
+            copy.previous = rollbackTarget;
             copy.progress = rollout;
             copy.updatedAt = at;
             copy.canary = Optional.empty();
@@ -168,9 +168,9 @@ public record Service(
     }
 
     /** Returns the service to its previous spec, leaving no further version to roll back to. */
-    public Service back(SpecVersion before, Progress rollback, Instant at) {
+    public Service back(SpecVersion rollbackTarget, Progress rollback, Instant at) {
         return copy(copy -> {
-            copy.version = before;
+            copy.version = rollbackTarget;
             copy.previous = Optional.empty();
             copy.progress = rollback;
             copy.updatedAt = at;
@@ -184,18 +184,18 @@ public record Service(
     }
 
     /** Stops the service: it has no tasks until it is started again. */
-    public Service stopped(Progress then, Instant at) {
+    public Service stopped(Progress newProgress, Instant at) {
         return copy(copy -> {
-            copy.progress = then;
+            copy.progress = newProgress;
             copy.updatedAt = at;
             copy.stopped = true;
         });
     }
 
     /** Starts the service again if it was stopped. */
-    public Service started(Progress then, Instant at) {
+    public Service started(Progress newProgress, Instant at) {
         return copy(copy -> {
-            copy.progress = then;
+            copy.progress = newProgress;
             copy.updatedAt = at;
             copy.stopped = false;
         });

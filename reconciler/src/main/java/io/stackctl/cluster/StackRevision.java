@@ -191,12 +191,13 @@ public record StackRevision(
     }
 
     /** Creates the next revision, which restores an older revision for those of its services that still exist. */
-    public StackRevision restoring(StackRevision older, Instant when, String why, SortedMap<String, SpecKey> restored) {
+    public StackRevision restoring(
+            StackRevision older, Instant when, String reason, SortedMap<String, SpecKey> restored) {
         return new StackRevision(
                 number + 1,
                 when,
                 author,
-                why,
+                reason,
                 older.gitRevision,
                 Optional.of(older.number),
                 restored,

@@ -125,7 +125,7 @@ public record Status(
     }
 
     /** Merges a later report. The report takes precedence, but does not clear the container ID or the start time. */
-    Status then(Status report) {
+    Status merge(Status report) {
         var since = runningSince.or(() -> report.phase == Phase.RUNNING ? Optional.of(report.at) : report.runningSince);
         return new Status(
                 report.phase,
@@ -141,7 +141,7 @@ public record Status(
                 report.anonymousVolumes.isEmpty() ? anonymousVolumes : report.anonymousVolumes);
     }
 
-    Status at(Instant when) {
+    Status withTime(Instant when) {
         return new Status(
                 phase,
                 when,

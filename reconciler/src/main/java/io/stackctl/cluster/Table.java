@@ -158,16 +158,16 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
      * are skipped, so the cost is roughly proportional to the number of changes.
      */
     public void forEachChange(Table<K, V> after, BiConsumer<K, V> put, Consumer<K> removed) {
-        var old = new Walk<>(root);
-        var now = new Walk<>(after.root);
-        while (!old.isEmpty() && !now.isEmpty()) {
-            if (old.shares(now)) {
+        var old = new Cursor<>(root);
+        var updated = new Cursor<>(after.root);
+        while (!old.isEmpty() && !updated.isEmpty()) {
+            if (old.shares(updated)) {
                 old.pop();
-                now.pop();
-            } else if (!old.open(now.height()) && !now.open(0)) {
-                int order = old.row().key.compareTo(now.row().key);
-                if (order > 0 || (order == 0 && !old.row().value.equals(now.row().value))) {
-                    put.accept(now.row().key, now.row().value);
+                updated.pop();
+            } else if (!old.expand(updated.height()) && !updated.expand(0)) {
+                int order = old.row().key.compareTo(updated.row().key);
+                if (order > 0 || (order == 0 && !old.row().value.equals(updated.row().value))) {
+                    put.accept(updated.row().key, updated.row().value);
                 } else if (order < 0) {
                     removed.accept(old.row().key);
                 }
@@ -175,21 +175,21 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
                     old.pop();
                 }
                 if (order >= 0) {
-                    now.pop();
+                    updated.pop();
                 }
             }
         }
-        old.rest((key, _) -> removed.accept(key));
-        now.rest(put);
+        old.forEachRemaining((key, _) -> removed.accept(key));
+        updated.forEachRemaining(put);
     }
 
     /** The unvisited part of a table, lowest key first, as unexpanded subtrees and single rows. */
-    private static final class Walk<K, V> {
+    private static final class Cursor<K, V> {
         private record Part<K, V>(Row<K, V> row, boolean tree) {}
 
         private final List<Part<K, V>> parts = new ArrayList<>();
 
-        Walk(@Nullable Row<K, V> root) {
+        Cursor(@Nullable Row<K, V> root) {
             push(root);
         }
 
@@ -216,12 +216,12 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         }
 
         @SuppressWarnings("ReferenceEquality") // Two trees that share a row share its whole subtree.
-        boolean shares(Walk<K, V> other) {
+        boolean shares(Cursor<K, V> other) {
             return parts.getLast().tree && other.parts.getLast().tree && row() == other.row();
         }
 
         /** Expands the next part if it is a subtree of at least the given height. */
-        boolean open(int height) {
+        boolean expand(int height) {
             var next = parts.getLast();
             if (!next.tree || next.row.height < height) {
                 return false;
@@ -233,7 +233,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
             return true;
         }
 
-        void rest(BiConsumer<K, V> action) {
+        void forEachRemaining(BiConsumer<K, V> action) {
             while (!isEmpty()) {
                 var next = parts.removeLast();
                 if (next.tree) {
@@ -296,23 +296,23 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
     }
 
     private static <K, V> Row<K, V> first(Row<K, V> row) {
-        var at = row;
-        while (at.left != null) {
-            at = at.left;
+        var current = row;
+        while (current.left != null) {
+            current = current.left;
         }
-        return at;
+        return current;
     }
 
     private static <K, V> Row<K, V> balanced(Row<K, V> entry, @Nullable Row<K, V> left, @Nullable Row<K, V> right) {
-        int lean = height(left) - height(right);
-        if (lean > 1 && left != null) {
+        int balance = height(left) - height(right);
+        if (balance > 1 && left != null) {
             if (height(left.left) >= height(left.right) || left.right == null) {
                 return row(left, left.left, row(entry, left.right, right));
             }
             var top = left.right;
             return row(top, row(left, left.left, top.left), row(entry, top.right, right));
         }
-        if (lean < -1 && right != null) {
+        if (balance < -1 && right != null) {
             if (height(right.right) >= height(right.left) || right.left == null) {
                 return row(right, row(entry, left, right.left), right.right);
             }
@@ -377,21 +377,23 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         if (this == other) {
             return true;
         }
-        return other instanceof Table<?, ?> that && same(root, that.root);
+        return other instanceof Table<?, ?> that && treesEqual(root, that.root);
     }
 
     /** Equal trees with the same root key have the same keys on each side, so shared subtrees can be skipped. */
     @SuppressWarnings("ReferenceEquality")
-    private static boolean same(@Nullable Row<?, ?> one, @Nullable Row<?, ?> other) {
-        if (one == other) {
+    private static boolean treesEqual(@Nullable Row<?, ?> tree, @Nullable Row<?, ?> other) {
+        if (tree == other) {
             return true;
         }
-        if (one == null || other == null || one.size != other.size) {
+        if (tree == null || other == null || tree.size != other.size) {
             return false;
         }
-        return one.key.equals(other.key)
-                ? one.value.equals(other.value) && same(one.left, other.left) && same(one.right, other.right)
-                : rows(one).equals(rows(other));
+        return tree.key.equals(other.key)
+                ? tree.value.equals(other.value)
+                        && treesEqual(tree.left, other.left)
+                        && treesEqual(tree.right, other.right)
+                : rows(tree).equals(rows(other));
     }
 
     private static <K, V> List<Map.Entry<K, V>> rows(@Nullable Row<K, V> from) {

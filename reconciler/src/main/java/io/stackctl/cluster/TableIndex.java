@@ -56,8 +56,8 @@ final class TableIndex<K extends Comparable<K>, V> {
     TableIndex<K, V> without(K key, V row) {
         var next = byName;
         for (var name : definition.names.apply(row)) {
-            var rest = named(name).without(key);
-            next = rest.isEmpty() ? next.without(name) : next.with(name, rest);
+            var remaining = named(name).without(key);
+            next = remaining.isEmpty() ? next.without(name) : next.with(name, remaining);
         }
         return new TableIndex<>(definition, next, totalSize - definition.size.applyAsLong(row));
     }

@@ -159,20 +159,20 @@ public record Task(
     /** Returns why the task is not scheduled or cannot start, including a volume that its agent does not find. */
     public Optional<String> obstacle() {
         return status.error()
-                .filter(why -> alive() && why.startsWith(VOLUME_WAIT))
+                .filter(reason -> alive() && reason.startsWith(VOLUME_WAIT))
                 .or(() -> waiting);
     }
 
     /** Returns the error of a task that has not ended because its container cannot be stopped. */
     public Optional<String> stopFailure() {
-        return status.error().filter(why -> alive() && why.startsWith(STOP_FAILURE));
+        return status.error().filter(reason -> alive() && reason.startsWith(STOP_FAILURE));
     }
 
     /** Returns why a node-local volume holds the task back; empty if none does. */
     public Optional<String> volumeWait() {
         return obstacle()
-                .filter(why -> staying() && why.startsWith(VOLUME_WAIT))
-                .map(why -> why.substring(VOLUME_WAIT.length()));
+                .filter(reason -> staying() && reason.startsWith(VOLUME_WAIT))
+                .map(reason -> reason.substring(VOLUME_WAIT.length()));
     }
 
     public Task wanting(Desired other) {
@@ -180,17 +180,17 @@ public record Task(
     }
 
     /** Assigns the task to a node and clears its waiting reason. */
-    public Task on(NodeId chosen, Instant at) {
-        return on(chosen, at, Revision.ZERO);
+    public Task on(NodeId nodeId, Instant at) {
+        return on(nodeId, at, Revision.ZERO);
     }
 
     /**
      * Assigns the task to a node at the given revision. Other nodes must apply that revision before they can reach the
      * task.
      */
-    public Task on(NodeId chosen, Instant at, Revision revision) {
+    public Task on(NodeId nodeId, Instant at, Revision revision) {
         return copy(copy -> {
-            copy.node = Optional.of(chosen);
+            copy.node = Optional.of(nodeId);
             copy.status = status.moved(Phase.ASSIGNED, at, "assigned");
             copy.waiting = Optional.empty();
             copy.placed = revision;
@@ -214,8 +214,8 @@ public record Task(
         if (!alive() || report.phase().compareTo(status.phase()) < 0) {
             return Optional.empty();
         }
-        var reported = status.then(report);
-        return reported.equals(status.at(reported.at())) ? Optional.empty() : Optional.of(reporting(reported));
+        var reported = status.merge(report);
+        return reported.equals(status.withTime(reported.at())) ? Optional.empty() : Optional.of(reporting(reported));
     }
 
     /** Returns a copy that may start only after the given predecessor has ended. */
@@ -232,12 +232,12 @@ public record Task(
         return copy(copy -> copy.serving = other);
     }
 
-    public Task addressed(List<TaskAddress> given) {
-        return copy(copy -> copy.addresses = given);
+    public Task addressed(List<TaskAddress> allocated) {
+        return copy(copy -> copy.addresses = allocated);
     }
 
-    public Task waitingFor(Optional<String> why) {
-        return copy(copy -> copy.waiting = why);
+    public Task waitingFor(Optional<String> reason) {
+        return copy(copy -> copy.waiting = reason);
     }
 
     /** Marks the task to be replaced on another node. */

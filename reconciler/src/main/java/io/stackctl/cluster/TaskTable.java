@@ -34,7 +34,8 @@ public record TaskTable(Table<ServiceId, Table<TaskId, Task>> byService) {
     }
 
     public TaskTable without(TaskKey key) {
-        var rest = of(key.service()).without(key.task());
-        return new TaskTable(rest.isEmpty() ? byService.without(key.service()) : byService.with(key.service(), rest));
+        var remaining = of(key.service()).without(key.task());
+        return new TaskTable(
+                remaining.isEmpty() ? byService.without(key.service()) : byService.with(key.service(), remaining));
     }
 }

@@ -151,9 +151,18 @@ public record Trust(
         };
     }
 
-    public Trust withCertificateLife(Duration life) {
+    public Trust withCertificateLife(Duration validity) {
         return new Trust(
-                root, rootKey, life, workerSecret, managerSecret, rotation, externals, unlockKey, clients, federation);
+                root,
+                rootKey,
+                validity,
+                workerSecret,
+                managerSecret,
+                rotation,
+                externals,
+                unlockKey,
+                clients,
+                federation);
     }
 
     public Trust withExternals(List<External> others) {
@@ -238,16 +247,16 @@ public record Trust(
      *
      * @param digest the hex digest of the new root
      */
-    public Trust rotated(Rotation done, String digest, Bytes newWorkerSecret, Bytes newManagerSecret) {
+    public Trust rotated(Rotation completed, String digest, Bytes newWorkerSecret, Bytes newManagerSecret) {
         return new Trust(
-                done.root,
-                done.rootKey,
+                completed.root,
+                completed.rootKey,
                 certificateLife,
                 newWorkerSecret,
                 newManagerSecret,
                 Optional.empty(),
                 externals.stream()
-                        .filter(external -> external.root.equals(done.root))
+                        .filter(external -> external.root.equals(completed.root))
                         .toList(),
                 unlockKey,
                 clients.stream().filter(client -> client.root.equals(digest)).toList(),

@@ -32,10 +32,10 @@ public record TrustRule(
     public static final int TRIGGER_FORMAT = 8;
 
     public static final Duration LIFE = Duration.ofHours(1);
-    private static final Duration LIFE_LEAST = Duration.ofMinutes(5);
-    private static final Duration LIFE_MOST = Duration.ofHours(12);
-    private static final int TEXT_LENGTH = 255;
-    private static final int EVENTS = 20;
+    private static final Duration MIN_VALIDITY = Duration.ofMinutes(5);
+    private static final Duration MAX_VALIDITY = Duration.ofHours(12);
+    private static final int MAX_TEXT_LENGTH = 255;
+    private static final int MAX_EVENTS = 20;
     /** Leaves room for a run ID in the name of a certificate. */
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]{0,39}";
 
@@ -117,7 +117,7 @@ public record TrustRule(
         if (!name.matches(NAME)) {
             return Optional.of("invalid rule name \"" + name + "\": use up to 40 letters, digits, _, . and -");
         }
-        if (issuer.length() > TEXT_LENGTH
+        if (issuer.length() > MAX_TEXT_LENGTH
                 || !isSecure(issuer)
                 || issuer.endsWith("/")
                 || issuer.contains("?")
@@ -130,32 +130,32 @@ public record TrustRule(
             return Optional.of("invalid --repository-id " + repositoryId
                     + ": expected the numeric ID of the repository or project");
         }
-        if (ref.filter(pattern -> pattern.length() > TEXT_LENGTH || !pattern.matches("refs/[^*\\s]*\\*?"))
+        if (ref.filter(pattern -> pattern.length() > MAX_TEXT_LENGTH || !pattern.matches("refs/[^*\\s]*\\*?"))
                 .isPresent()) {
             return Optional.of(
                     "invalid --ref: expected a full ref such as refs/heads/main, or a prefix such as 'refs/tags/v*'");
         }
         if (environment
-                .filter(text -> text.isEmpty() || text.length() > TEXT_LENGTH)
+                .filter(text -> text.isEmpty() || text.length() > MAX_TEXT_LENGTH)
                 .isPresent()) {
-            return Optional.of("invalid --environment: expected a name of 1 to " + TEXT_LENGTH + " characters");
+            return Optional.of("invalid --environment: expected a name of 1 to " + MAX_TEXT_LENGTH + " characters");
         }
-        if (life.compareTo(LIFE_LEAST) < 0 || life.compareTo(LIFE_MOST) > 0) {
-            return Optional.of("invalid --valid: expected between " + LIFE_LEAST.toMinutes() + " minutes and "
-                    + LIFE_MOST.toHours() + " hours");
+        if (life.compareTo(MIN_VALIDITY) < 0 || life.compareTo(MAX_VALIDITY) > 0) {
+            return Optional.of("invalid --valid: expected between " + MIN_VALIDITY.toMinutes() + " minutes and "
+                    + MAX_VALIDITY.toHours() + " hours");
         }
         return triggerProblem().or(grant::problem);
     }
 
     private Optional<String> triggerProblem() {
-        if (events.size() > EVENTS || events.stream().anyMatch(event -> !event.matches("[a-z_]{1,64}"))) {
-            return Optional.of("invalid --event: expected up to " + EVENTS + " names of events, such as push");
+        if (events.size() > MAX_EVENTS || events.stream().anyMatch(event -> !event.matches("[a-z_]{1,64}"))) {
+            return Optional.of("invalid --event: expected up to " + MAX_EVENTS + " names of events, such as push");
         }
         var pattern = switch (provider) {
             case GITHUB -> "\\.github/workflows/[^/@*\\p{Cc}]+\\.ya?ml";
             case GITLAB -> "(?!\\.{0,2}/)[^@*\\p{Cc}]+";
         };
-        return workflow.filter(path -> path.length() > TEXT_LENGTH || !path.matches(pattern))
+        return workflow.filter(path -> path.length() > MAX_TEXT_LENGTH || !path.matches(pattern))
                 .map(_ -> "invalid --workflow: expected the file's path in the repository, without a ref, such as "
                         + provider.exampleWorkflow());
     }

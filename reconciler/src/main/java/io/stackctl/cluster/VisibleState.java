@@ -15,58 +15,58 @@ public final class VisibleState {
         if (grant.isAdmin()) {
             return state;
         }
-        var shown = new ArrayList<Change>();
-        shown.add(new Change.PutSettings(state.settings()));
-        state.nodes().values().map(Change.PutNode::new).forEach(shown::add);
+        var visible = new ArrayList<Change>();
+        visible.add(new Change.PutSettings(state.settings()));
+        state.nodes().values().map(Change.PutNode::new).forEach(visible::add);
         state.stacks()
                 .values()
                 .filter(stack -> grant.covers(stack.name()))
                 .map(Change.PutStack::new)
-                .forEach(shown::add);
+                .forEach(visible::add);
         var services = new TreeSet<ServiceId>();
         var attached = new TreeSet<String>();
         for (var service : state.services()) {
             if (grant.covers(OwningStack.of(state, service))) {
                 services.add(service.id());
-                shown.add(new Change.PutService(service));
-                state.tasks().of(service.id()).values().map(Change.PutTask::new).forEach(shown::add);
+                visible.add(new Change.PutService(service));
+                state.tasks().of(service.id()).values().map(Change.PutTask::new).forEach(visible::add);
                 state.quarantines()
                         .get(Workload.of(service))
                         .map(Change.PutQuarantine::new)
-                        .ifPresent(shown::add);
+                        .ifPresent(visible::add);
                 state.spec(service).networks().forEach(attachment -> attached.add(attachment.network()));
             }
         }
         state.specs().forEach((key, spec) -> {
             if (services.contains(key.service())) {
-                shown.add(new Change.PutSpec(key, spec));
+                visible.add(new Change.PutSpec(key, spec));
             }
         });
         state.networks()
                 .values()
                 .filter(network -> attached.contains(network.name()) || grant.covers(OwningStack.of(state, network)))
                 .map(Change.PutNetwork::new)
-                .forEach(shown::add);
+                .forEach(visible::add);
         state.secrets()
                 .values()
                 .filter(secret -> grant.covers(OwningStack.of(state, secret)))
                 .map(Change.PutSecret::new)
-                .forEach(shown::add);
+                .forEach(visible::add);
         state.configs()
                 .values()
                 .filter(config -> grant.covers(OwningStack.of(state, config)))
                 .map(Change.PutConfig::new)
-                .forEach(shown::add);
+                .forEach(visible::add);
         state.images()
                 .values()
                 .filter(image -> image.stack().isEmpty() || grant.covers(image.stack()))
                 .map(Change.PutImage::new)
-                .forEach(shown::add);
+                .forEach(visible::add);
         state.backupStatuses()
                 .values()
                 .filter(status -> !status.subject().name().isEmpty() && grant.covers(status.stack()))
                 .map(Change.PutBackupStatus::new)
-                .forEach(shown::add);
-        return ClusterState.EMPTY.with(shown).restoredAs(state.revision(), state.at());
+                .forEach(visible::add);
+        return ClusterState.EMPTY.with(visible).restoredAs(state.revision(), state.at());
     }
 }

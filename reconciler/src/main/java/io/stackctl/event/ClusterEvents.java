@@ -24,7 +24,7 @@ public final class ClusterEvents {
     private final ClusterState before;
     private final ClusterState after;
     private final Instant at;
-    private final TreeSet<String> compared = new TreeSet<>();
+    private final TreeSet<String> visited = new TreeSet<>();
     private final List<ClusterEvent> events = new ArrayList<>();
 
     /** Who requested the change that is being examined. */
@@ -61,7 +61,7 @@ public final class ClusterEvents {
             case Change.PutService(var service) -> service(service.id());
             case Change.RemoveService(var id) -> service(id);
             case Change.PutTask(var task) -> {
-                if (first("task", task.id().value())) {
+                if (isFirstVisit("task", task.id().value())) {
                     TaskEvents.detect(this, task.key());
                 }
             }
@@ -75,7 +75,8 @@ public final class ClusterEvents {
             case Change.RemoveNetwork(var id) ->
                 before.networks()
                         .get(id)
-                        .ifPresent(it -> removed(Kind.NETWORK, id.value(), it.name(), OwningStack.of(before, it)));
+                        .ifPresent(removed ->
+                                removed(Kind.NETWORK, id.value(), removed.name(), OwningStack.of(before, removed)));
             case Change.PutSecret(var secret) ->
                 created(
                         Kind.SECRET,
@@ -86,7 +87,8 @@ public final class ClusterEvents {
             case Change.RemoveSecret(var id) ->
                 before.secrets()
                         .get(id)
-                        .ifPresent(it -> removed(Kind.SECRET, id.value(), it.name(), OwningStack.of(before, it)));
+                        .ifPresent(removed ->
+                                removed(Kind.SECRET, id.value(), removed.name(), OwningStack.of(before, removed)));
             case Change.PutConfig(var config) ->
                 created(
                         Kind.CONFIG,
@@ -97,10 +99,11 @@ public final class ClusterEvents {
             case Change.RemoveConfig(var id) ->
                 before.configs()
                         .get(id)
-                        .ifPresent(it -> removed(Kind.CONFIG, id.value(), it.name(), OwningStack.of(before, it)));
+                        .ifPresent(removed ->
+                                removed(Kind.CONFIG, id.value(), removed.name(), OwningStack.of(before, removed)));
             case Change.PutQuarantine(var quarantine) -> quarantine(quarantine.workload());
             case Change.RemoveQuarantine(var workload) -> quarantine(workload);
-            case Change.NoteUse(var task, var use, var user) -> TaskEvents.used(this, task, use, user);
+            case Change.NoteUse(var task, var use, var user) -> TaskEvents.recordAccess(this, task, use, user);
             case Change.PutSettings _,
                     Change.PutTrust _,
                     Change.PutSpec _,
@@ -126,8 +129,8 @@ public final class ClusterEvents {
     }
 
     /** Whether the object has not been examined yet. A transaction may write the same object several times. */
-    private boolean first(String type, String id) {
-        return compared.add(type + " " + id);
+    private boolean isFirstVisit(String type, String id) {
+        return visited.add(type + " " + id);
     }
 
     ClusterState before() {
@@ -138,7 +141,7 @@ public final class ClusterEvents {
         return after;
     }
 
-    void add(Kind type, String action, String id, String name, Place place, String message) {
+    void add(Kind type, String action, String id, String name, Scope scope, String message) {
         events.add(new ClusterEvent(
                 after.revision(),
                 events.size(),
@@ -147,33 +150,33 @@ public final class ClusterEvents {
                 action,
                 id,
                 name,
-                place.stack(),
-                place.service(),
-                place.node(),
+                scope.stack(),
+                scope.service(),
+                scope.node(),
                 message,
                 caller));
     }
 
     /** The stack, service and node that an event relates to. Each is an empty string if it does not apply. */
-    record Place(String stack, String service, String node) {}
+    record Scope(String stack, String service, String node) {}
 
-    private void created(Kind type, String id, String name, String stack, boolean was) {
-        if (!was && first(type.name(), id)) {
-            add(type, "create", id, name, new Place(stack, "", ""), "");
+    private void created(Kind type, String id, String name, String stack, boolean existed) {
+        if (!existed && isFirstVisit(type.name(), id)) {
+            add(type, "create", id, name, new Scope(stack, "", ""), "");
         }
     }
 
     private void removed(Kind type, String id, String name, String stack) {
-        add(type, "remove", id, name, new Place(stack, "", ""), "");
+        add(type, "remove", id, name, new Scope(stack, "", ""), "");
     }
 
     private void quarantine(Workload workload) {
-        var was = before.quarantines().get(workload);
-        var is = after.quarantines().get(workload);
-        if (!was.equals(is) && first("quarantine " + workload.kind(), workload.key())) {
-            is.ifPresentOrElse(
+        var previous = before.quarantines().get(workload);
+        var current = after.quarantines().get(workload);
+        if (!previous.equals(current) && isFirstVisit("quarantine " + workload.kind(), workload.key())) {
+            current.ifPresentOrElse(
                     started -> emit(started, "quarantine", started.reason()),
-                    () -> was.ifPresent(lifted -> emit(lifted, "unquarantine", "")));
+                    () -> previous.ifPresent(lifted -> emit(lifted, "unquarantine", "")));
         }
     }
 
@@ -181,40 +184,40 @@ public final class ClusterEvents {
         var name = quarantine.name();
         switch (quarantine.workload()) {
             case Workload.OfStack(var id) ->
-                add(Kind.STACK, action, id.value(), name, new Place(name, "", ""), message);
+                add(Kind.STACK, action, id.value(), name, new Scope(name, "", ""), message);
             case Workload.OfService(var id) ->
-                add(Kind.SERVICE, action, id.value(), name, new Place("", name, ""), message);
+                add(Kind.SERVICE, action, id.value(), name, new Scope("", name, ""), message);
         }
     }
 
     private void stack(StackId id) {
-        if (first("stack", id.value())) {
+        if (isFirstVisit("stack", id.value())) {
             StackEvents.detect(this, id);
         }
     }
 
     private void service(ServiceId id) {
-        if (first("service", id.value())) {
+        if (isFirstVisit("service", id.value())) {
             ServiceEvents.detect(this, id);
         }
     }
 
     private void node(NodeId id) {
-        if (!first("node", id.value())) {
+        if (!isFirstVisit("node", id.value())) {
             return;
         }
-        var was = before.nodes().get(id);
-        var is = after.nodes().get(id);
-        if (is.isEmpty()) {
-            was.ifPresent(gone -> emit(gone, "remove", ""));
+        var previous = before.nodes().get(id);
+        var current = after.nodes().get(id);
+        if (current.isEmpty()) {
+            previous.ifPresent(removed -> emit(removed, "remove", ""));
             return;
         }
-        var node = is.get();
-        if (was.isEmpty()) {
+        var node = current.get();
+        if (previous.isEmpty()) {
             emit(node, "join", "as " + lowerCase(node.role()));
             return;
         }
-        var old = was.get();
+        var old = previous.get();
         if (old.status().state() != node.status().state()) {
             emit(node, lowerCase(node.status().state()), Lag.statusMessage(node));
         } else if (Lag.of(old) != Lag.of(node)) {
@@ -243,7 +246,7 @@ public final class ClusterEvents {
 
     private void emit(Node node, String action, String message) {
         var name = node.description().hostname();
-        add(Kind.NODE, action, node.id().value(), name, new Place("", "", name), message);
+        add(Kind.NODE, action, node.id().value(), name, new Scope("", "", name), message);
     }
 
     static String lowerCase(Enum<?> constant) {

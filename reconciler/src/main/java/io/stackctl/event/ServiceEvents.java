@@ -6,7 +6,7 @@ import io.stackctl.cluster.Progress;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.event.ClusterEvent.Kind;
-import io.stackctl.event.ClusterEvents.Place;
+import io.stackctl.event.ClusterEvents.Scope;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
@@ -16,19 +16,19 @@ final class ServiceEvents {
     private ServiceEvents() {}
 
     static void detect(ClusterEvents events, ServiceId id) {
-        var was = events.before().services().get(id);
-        var is = events.after().services().get(id);
-        if (is.isEmpty()) {
-            was.ifPresent(gone -> emit(events, events.before(), gone, "remove", ""));
+        var previous = events.before().services().get(id);
+        var current = events.after().services().get(id);
+        if (current.isEmpty()) {
+            previous.ifPresent(removed -> emit(events, events.before(), removed, "remove", ""));
             return;
         }
-        var service = is.get();
+        var service = current.get();
         var spec = events.after().spec(service);
-        if (was.isEmpty()) {
+        if (previous.isEmpty()) {
             emit(events, events.after(), service, "create", spec.container().image());
             return;
         }
-        var old = was.get();
+        var old = previous.get();
         if (service.removing() && !old.removing()) {
             emit(events, events.after(), service, "removing", "");
         }
@@ -51,9 +51,10 @@ final class ServiceEvents {
     private static void rollout(ClusterEvents events, Service service) {
         switch (service.progress()) {
             case Progress.Paused paused -> emit(events, events.after(), service, "paused", paused.why());
-            case Progress.RolledBack back -> emit(events, events.after(), service, "rolled-back", back.why());
+            case Progress.RolledBack rolledBack ->
+                emit(events, events.after(), service, "rolled-back", rolledBack.why());
             case Progress.Rolling rolling ->
-                rolling.why().ifPresent(why -> emit(events, events.after(), service, "rollback", why));
+                rolling.why().ifPresent(reason -> emit(events, events.after(), service, "rollback", reason));
             case Progress.Settled _ -> emit(events, events.after(), service, "settled", "");
         }
     }
@@ -74,7 +75,7 @@ final class ServiceEvents {
     }
 
     private static void emit(ClusterEvents events, ClusterState state, Service service, String action, String message) {
-        var place = new Place(OwningStack.of(state, service), service.name(), "");
-        events.add(Kind.SERVICE, action, service.id().value(), service.name(), place, message);
+        var scope = new Scope(OwningStack.of(state, service), service.name(), "");
+        events.add(Kind.SERVICE, action, service.id().value(), service.name(), scope, message);
     }
 }

@@ -4,41 +4,41 @@ import io.stackctl.cluster.Stack;
 import io.stackctl.cluster.StackId;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.event.ClusterEvent.Kind;
-import io.stackctl.event.ClusterEvents.Place;
+import io.stackctl.event.ClusterEvents.Scope;
 
 /** Derives the events of a stack: deploys and their outcomes. */
 final class StackEvents {
     private StackEvents() {}
 
     static void detect(ClusterEvents events, StackId id) {
-        var was = events.before().stacks().get(id);
-        var is = events.after().stacks().get(id);
-        if (is.isEmpty()) {
-            was.ifPresent(gone -> emit(events, gone, "remove", "including all of its resources"));
+        var previous = events.before().stacks().get(id);
+        var current = events.after().stacks().get(id);
+        if (current.isEmpty()) {
+            previous.ifPresent(removed -> emit(events, removed, "remove", "including all of its resources"));
             return;
         }
-        var stack = is.get();
-        if (stack.removing() && !was.map(Stack::removing).orElse(false)) {
+        var stack = current.get();
+        if (stack.removing() && !previous.map(Stack::removing).orElse(false)) {
             emit(events, stack, "removing", "");
         }
         if (stack.current().isEmpty()) {
             return;
         }
         var revision = stack.current().get();
-        var old = was.flatMap(Stack::current).filter(before -> before.number() == revision.number());
+        var old = previous.flatMap(Stack::current).filter(before -> before.number() == revision.number());
         if (old.isEmpty()) {
             // A failure and the revision that rolls it back arrive in one transaction.
-            was.flatMap(Stack::current)
+            previous.flatMap(Stack::current)
                     .filter(before -> before.result() != StackRevision.Result.FAILED)
                     .filter(before -> stack.revisions().stream()
-                            .anyMatch(now ->
-                                    now.number() == before.number() && now.result() == StackRevision.Result.FAILED))
+                            .anyMatch(updated -> updated.number() == before.number()
+                                    && updated.result() == StackRevision.Result.FAILED))
                     .ifPresent(failed -> emit(
                             events,
                             stack,
                             ClusterEvents.lowerCase(StackRevision.Result.FAILED),
                             "revision " + failed.number()));
-            emit(events, stack, "deploy", deployed(revision));
+            emit(events, stack, "deploy", deployMessage(revision));
         }
         boolean ended = old.isEmpty() || old.get().result() != revision.result();
         if (ended && revision.result() != StackRevision.Result.ROLLING) {
@@ -46,7 +46,7 @@ final class StackEvents {
         }
     }
 
-    private static String deployed(StackRevision revision) {
+    private static String deployMessage(StackRevision revision) {
         return "revision " + revision.number()
                 + revision.restores().map(older -> ", rollback to " + older).orElse("")
                 + (revision.author().isEmpty() ? "" : ", by " + revision.author())
@@ -55,6 +55,6 @@ final class StackEvents {
     }
 
     private static void emit(ClusterEvents events, Stack stack, String action, String message) {
-        events.add(Kind.STACK, action, stack.id().value(), stack.name(), new Place(stack.name(), "", ""), message);
+        events.add(Kind.STACK, action, stack.id().value(), stack.name(), new Scope(stack.name(), "", ""), message);
     }
 }

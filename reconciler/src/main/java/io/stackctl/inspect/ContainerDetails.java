@@ -81,8 +81,8 @@ public final class ContainerDetails {
             .text("Target", MountSpec::target)
             .flag("ReadOnly", MountSpec::readOnly)
             .optionalObject("BindOptions", BIND, ContainerDetails::bindOptions)
-            .optionalObject("VolumeOptions", VOLUME, JsonType.is(Volume.class))
-            .optionalObject("TmpfsOptions", TMPFS, JsonType.is(Tmpfs.class))
+            .optionalObject("VolumeOptions", VOLUME, JsonType.ofType(Volume.class))
+            .optionalObject("TmpfsOptions", TMPFS, JsonType.ofType(Tmpfs.class))
             .unwritten(EMPTY.texts("Consistency").with(EMPTY.texts("Subpath"), "ImageOptions"));
 
     private static final JsonType<FileReference> FILE = new JsonType<FileReference>()
@@ -119,7 +119,7 @@ public final class ContainerDetails {
             .inline(COMMAND, view -> view.container().command())
             .inline(NAMING, view -> view.container().naming())
             .optionalText("StopSignal", view -> view.container().stopSignal())
-            .time("StopGracePeriod", view -> view.shown(view.container().stopGrace(), Defaults.STOP_GRACE))
+            .time("StopGracePeriod", view -> view.unlessDefault(view.container().stopGrace(), Defaults.STOP_GRACE))
             .optionalObject("Healthcheck", HEALTHCHECK, view -> view.container().healthcheck())
             .objects("Mounts", MOUNT, view -> view.container().mounts())
             .objects("Secrets", file("Secret"), view -> files(view.container().secrets(), view.known()::secret))

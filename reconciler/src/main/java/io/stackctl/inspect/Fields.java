@@ -33,7 +33,7 @@ public final class Fields {
     }
 
     public Fields time(String name, Optional<Duration> time) {
-        time.ifPresent(given -> put(name, Value.of(given.toNanos())));
+        time.ifPresent(duration -> put(name, Value.of(duration.toNanos())));
         return this;
     }
 

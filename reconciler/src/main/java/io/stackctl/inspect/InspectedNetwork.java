@@ -81,7 +81,7 @@ public record InspectedNetwork(
                 .put("Configs", pools("Range"));
         // The cluster allocates the VXLAN ID, so it is not part of the spec.
         var requested = new TreeMap<>(options);
-        requested.remove(NetworkDetails.NUMBERS);
+        requested.remove(NetworkDetails.VXLAN_IDS_OPTION);
         return new Fields()
                 .text("ID", id)
                 .object("Version", new Fields().put("Index", Value.of(1)))
@@ -103,14 +103,14 @@ public record InspectedNetwork(
                 .object("IPAMOptions", pools);
     }
 
-    private Fields driver(SortedMap<String, String> itsOptions) {
-        return new Fields().text("Name", driver).pairs("Options", itsOptions);
+    private Fields driver(SortedMap<String, String> driverOptions) {
+        return new Fields().text("Name", driver).pairs("Options", driverOptions);
     }
 
     /** {@code rangeName} is the name of the range field, which differs between the two formats. */
     private Value pools(String rangeName) {
         return new Value.Items(Stream.concat(addresses.stream(), ipv6.stream())
-                .map(given -> (Value) given.fields(rangeName).value())
+                .map(pool -> (Value) pool.fields(rangeName).value())
                 .toList());
     }
 }

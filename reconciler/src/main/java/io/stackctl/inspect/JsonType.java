@@ -40,60 +40,64 @@ final class JsonType<T> {
     }
 
     /** A field that is written whenever it is present, even if it is zero. */
-    JsonType<T> value(String name, Shape type, Function<T, Optional<Value>> get) {
-        return add(shape.with(type, name), (one, fields) -> get.apply(one).ifPresent(value -> fields.put(name, value)));
+    JsonType<T> value(String name, Shape type, Function<T, Optional<Value>> getter) {
+        return add(
+                shape.with(type, name),
+                (source, fields) -> getter.apply(source).ifPresent(value -> fields.put(name, value)));
     }
 
-    JsonType<T> text(String name, Function<T, String> get) {
-        return add(shape.texts(name), (one, fields) -> fields.text(name, get.apply(one)));
+    JsonType<T> text(String name, Function<T, String> getter) {
+        return add(shape.texts(name), (source, fields) -> fields.text(name, getter.apply(source)));
     }
 
-    JsonType<T> optionalText(String name, Function<T, Optional<String>> get) {
-        return text(name, one -> get.apply(one).orElse(""));
+    JsonType<T> optionalText(String name, Function<T, Optional<String>> getter) {
+        return text(name, source -> getter.apply(source).orElse(""));
     }
 
-    JsonType<T> number(String name, ToLongFunction<T> get) {
-        return add(shape.wholes(name), (one, fields) -> fields.number(name, get.applyAsLong(one)));
+    JsonType<T> number(String name, ToLongFunction<T> getter) {
+        return add(shape.wholes(name), (source, fields) -> fields.number(name, getter.applyAsLong(source)));
     }
 
-    JsonType<T> numberOrZero(String name, ToLongFunction<T> get) {
-        return add(shape.wholes(name), (one, fields) -> fields.put(name, Value.of(get.applyAsLong(one))));
+    JsonType<T> numberOrZero(String name, ToLongFunction<T> getter) {
+        return add(shape.wholes(name), (source, fields) -> fields.put(name, Value.of(getter.applyAsLong(source))));
     }
 
-    JsonType<T> time(String name, Function<T, Optional<Duration>> get) {
-        return add(shape.wholes(name), (one, fields) -> fields.time(name, get.apply(one)));
+    JsonType<T> time(String name, Function<T, Optional<Duration>> getter) {
+        return add(shape.wholes(name), (source, fields) -> fields.time(name, getter.apply(source)));
     }
 
-    JsonType<T> flag(String name, Predicate<T> get) {
-        return add(shape.flags(name), (one, fields) -> fields.flag(name, get.test(one)));
+    JsonType<T> flag(String name, Predicate<T> getter) {
+        return add(shape.flags(name), (source, fields) -> fields.flag(name, getter.test(source)));
     }
 
-    JsonType<T> texts(String name, Function<T, List<String>> get) {
-        return add(shape.lists(name), (one, fields) -> fields.texts(name, get.apply(one)));
+    JsonType<T> texts(String name, Function<T, List<String>> getter) {
+        return add(shape.lists(name), (source, fields) -> fields.texts(name, getter.apply(source)));
     }
 
-    JsonType<T> pairs(String name, Function<T, Map<String, String>> get) {
-        return add(shape.dictionaries(name), (one, fields) -> fields.pairs(name, get.apply(one)));
+    JsonType<T> pairs(String name, Function<T, Map<String, String>> getter) {
+        return add(shape.dictionaries(name), (source, fields) -> fields.pairs(name, getter.apply(source)));
     }
 
-    <P> JsonType<T> object(String name, JsonType<P> type, Function<T, P> get) {
-        return optionalObject(name, type, one -> Optional.of(get.apply(one)));
+    <P> JsonType<T> object(String name, JsonType<P> type, Function<T, P> getter) {
+        return optionalObject(name, type, source -> Optional.of(getter.apply(source)));
     }
 
-    <P> JsonType<T> optionalObject(String name, JsonType<P> type, Function<T, Optional<P>> get) {
+    <P> JsonType<T> optionalObject(String name, JsonType<P> type, Function<T, Optional<P>> getter) {
         return value(
                 name,
                 type.shape,
-                one -> get.apply(one).map(part -> type.write(part).value()));
+                source -> getter.apply(source).map(part -> type.write(part).value()));
     }
 
-    <P> JsonType<T> objects(String name, JsonType<P> type, Function<T, List<P>> get) {
-        return add(shape.several(name, type.shape), (one, fields) -> fields.objects(name, get.apply(one), type::write));
+    <P> JsonType<T> objects(String name, JsonType<P> type, Function<T, List<P>> getter) {
+        return add(
+                shape.several(name, type.shape),
+                (source, fields) -> fields.objects(name, getter.apply(source), type::write));
     }
 
     /** Adds the fields of another type to this object. */
-    <P> JsonType<T> inline(JsonType<P> type, Function<T, P> get) {
-        writers.add((one, fields) -> type.write(get.apply(one), fields));
+    <P> JsonType<T> inline(JsonType<P> type, Function<T, P> getter) {
+        writers.add((source, fields) -> type.write(getter.apply(source), fields));
         return unwritten(type.shape);
     }
 
@@ -104,7 +108,7 @@ final class JsonType<T> {
     }
 
     /** Selects one case of a sealed interface. */
-    static <T, C extends T> Function<T, Optional<C>> is(Class<C> type) {
-        return one -> Optional.of(one).filter(type::isInstance).map(type::cast);
+    static <T, C extends T> Function<T, Optional<C>> ofType(Class<C> type) {
+        return source -> Optional.of(source).filter(type::isInstance).map(type::cast);
     }
 }

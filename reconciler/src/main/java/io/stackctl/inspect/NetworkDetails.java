@@ -11,7 +11,7 @@ import java.util.TreeMap;
 
 /** Renders a network in Engine API format, as a top-level object or embedded in a task. */
 public final class NetworkDetails {
-    static final String NUMBERS = "com.docker.network.driver.overlay.vxlanid_list";
+    static final String VXLAN_IDS_OPTION = "com.docker.network.driver.overlay.vxlanid_list";
 
     private NetworkDetails() {}
 
@@ -29,10 +29,12 @@ public final class NetworkDetails {
         return inspected(network, Optional.empty()).attached();
     }
 
-    private static InspectedNetwork inspected(Network network, Optional<Ipv4Address> local) {
+    private static InspectedNetwork inspected(Network network, Optional<Ipv4Address> nodeGateway) {
         var spec = network.spec();
         var options = new TreeMap<>(spec.driverOptions());
-        network.vxlan().map(Vxlan::id).ifPresent(number -> options.putIfAbsent(NUMBERS, Integer.toString(number)));
+        network.vxlan()
+                .map(Vxlan::id)
+                .ifPresent(number -> options.putIfAbsent(VXLAN_IDS_OPTION, Integer.toString(number)));
         return new InspectedNetwork(
                 network.id().value(),
                 spec.name(),
@@ -43,28 +45,31 @@ public final class NetworkDetails {
                 spec.internal(),
                 spec.attachable(),
                 network.name().equals(NetworkSpec.INGRESS),
-                network.subnet().map(subnet -> addresses(subnet, spec, local)),
+                network.subnet().map(subnet -> addresses(subnet, spec, nodeGateway)),
                 network.ipv6()
-                        .flatMap(own -> network.subnet()
+                        .flatMap(ipv6Subnet -> network.subnet()
                                 .map(subnet -> new InspectedNetwork.Addresses(
-                                        own.toString(),
+                                        ipv6Subnet.toString(),
                                         "",
-                                        own.beside(gateway(subnet, spec, local)).toString()))));
+                                        ipv6Subnet
+                                                .beside(gateway(subnet, spec, nodeGateway))
+                                                .toString()))));
     }
 
-    private static InspectedNetwork.Addresses addresses(Subnet subnet, NetworkSpec spec, Optional<Ipv4Address> local) {
+    private static InspectedNetwork.Addresses addresses(
+            Subnet subnet, NetworkSpec spec, Optional<Ipv4Address> nodeGateway) {
         var requested = spec.pools().stream().findFirst();
         return new InspectedNetwork.Addresses(
                 subnet.toString(),
                 requested.flatMap(NetworkSpec.Pool::range).map(Subnet::toString).orElse(""),
-                gateway(subnet, spec, local).toString());
+                gateway(subnet, spec, nodeGateway).toString());
     }
 
-    private static Ipv4Address gateway(Subnet subnet, NetworkSpec spec, Optional<Ipv4Address> local) {
+    private static Ipv4Address gateway(Subnet subnet, NetworkSpec spec, Optional<Ipv4Address> nodeGateway) {
         return spec.pools().stream()
                 .findFirst()
                 .flatMap(NetworkSpec.Pool::gateway)
-                .or(() -> local)
+                .or(() -> nodeGateway)
                 .orElseGet(subnet::first);
     }
 }

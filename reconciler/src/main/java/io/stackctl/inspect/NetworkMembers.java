@@ -55,12 +55,12 @@ public final class NetworkMembers {
                 .values()
                 .filter(Task::alive)
                 .flatMap(task -> task.addresses().stream()
-                        .filter(given -> given.network().equals(network.id()))
-                        .map(given -> task(
+                        .filter(address -> address.network().equals(network.id()))
+                        .map(address -> task(
                                 service.name() + "." + task.slot().suffix() + "."
                                         + task.id().value(),
                                 task.id().value(),
-                                given.address().toString(),
+                                address.address().toString(),
                                 task.node()
                                         .flatMap(state.nodes()::get)
                                         .map(NetworkMembers::host)

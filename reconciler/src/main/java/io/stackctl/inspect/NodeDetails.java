@@ -38,11 +38,11 @@ public final class NodeDetails {
                                 .text("State", lower(node.status().state()))
                                 .text("Message", Lag.statusMessage(node))
                                 .put("Addr", Value.of(host(node.status().address()))));
-        manager.ifPresent(seen -> fields.object(
+        manager.ifPresent(status -> fields.object(
                 "ManagerStatus",
                 new Fields()
-                        .put("Leader", Value.of(seen.leader()))
-                        .text("Reachability", seen.reachable() ? "reachable" : "unreachable")
+                        .put("Leader", Value.of(status.leader()))
+                        .text("Reachability", status.reachable() ? "reachable" : "unreachable")
                         .put("Addr", Value.of(node.status().address()))));
         if (trust.isEmpty()) {
             // Only for the CLI's output: Docker's tools do not know this field.
@@ -61,14 +61,14 @@ public final class NodeDetails {
         var engine = new Fields();
         description
                 .engine()
-                .filter(running -> trust.isEmpty() || !running.labels().isEmpty())
-                .ifPresent(running -> engine.put("Labels", Value.of(running.labels())));
+                .filter(details -> trust.isEmpty() || !details.labels().isEmpty())
+                .ifPresent(details -> engine.put("Labels", Value.of(details.labels())));
         description
                 .engine()
-                .ifPresent(running -> engine.put("EngineVersion", Value.of(running.version()))
+                .ifPresent(details -> engine.put("EngineVersion", Value.of(details.version()))
                         .put(
                                 "Plugins",
-                                new Value.Items(running.plugins().stream()
+                                new Value.Items(details.plugins().stream()
                                         .map(NodeDetails::plugin)
                                         .toList())));
         var fields = new Fields()
@@ -94,11 +94,11 @@ public final class NodeDetails {
         return fields;
     }
 
-    private static Value plugin(String named) {
-        int slash = named.indexOf('/');
+    private static Value plugin(String typeAndName) {
+        int slash = typeAndName.indexOf('/');
         return new Fields()
-                .put("Type", Value.of(slash < 0 ? "" : named.substring(0, slash)))
-                .put("Name", Value.of(named.substring(slash + 1)))
+                .put("Type", Value.of(slash < 0 ? "" : typeAndName.substring(0, slash)))
+                .put("Name", Value.of(typeAndName.substring(slash + 1)))
                 .value();
     }
 

@@ -47,7 +47,7 @@ public final class ServiceDetails {
             KnownObjects known,
             SortedMap<String, String> addresses,
             DefaultValues defaults) {
-        return of(service, spec, previous, addresses, one -> SpecDetails.json(one, known, defaults));
+        return of(service, spec, previous, addresses, version -> SpecDetails.json(version, known, defaults));
     }
 
     /** {@code json} renders the current and the previous spec. */
@@ -64,7 +64,7 @@ public final class ServiceDetails {
                         new Fields().number("Index", service.version().value()))
                 .text("CreatedAt", service.createdAt().toString())
                 .text("UpdatedAt", service.updatedAt().toString())
-                .put("Spec", json.apply(shown(service, spec)))
+                .put("Spec", json.apply(displayedSpec(service, spec)))
                 .object("Endpoint", endpoint(service, spec, addresses));
         previous.ifPresent(before -> fields.put("PreviousSpec", json.apply(before)));
         status(service).ifPresent(status -> fields.object("UpdateStatus", status));
@@ -75,7 +75,7 @@ public final class ServiceDetails {
      * Shows a stopped service with zero replicas. Docker's tools have no notion of a stopped service and would wait for
      * its replicas.
      */
-    private static ServiceSpec shown(Service service, ServiceSpec spec) {
+    private static ServiceSpec displayedSpec(Service service, ServiceSpec spec) {
         return service.stopped() && spec.mode() instanceof Mode.Replicated
                 ? spec.withMode(new Mode.Replicated(0))
                 : spec;
@@ -88,7 +88,7 @@ public final class ServiceDetails {
                 .objects(
                         "VirtualIPs",
                         List.copyOf(addresses.entrySet()),
-                        own -> new Fields().text("NetworkID", own.getKey()).text("Addr", own.getValue()));
+                        entry -> new Fields().text("NetworkID", entry.getKey()).text("Addr", entry.getValue()));
     }
 
     /**
@@ -112,18 +112,18 @@ public final class ServiceDetails {
                                 .text("StartedAt", rolling.startedAt().toString())
                                 .text("Message", rolling.why().orElse("update in progress")))
                         : Optional.empty();
-            case Progress.Paused(var _, var why, var at, var _) ->
+            case Progress.Paused(var _, var reason, var at, var _) ->
                 Optional.of(new Fields()
                         .text("State", state(progress))
                         .text("StartedAt", service.updatedAt().toString())
                         .text("CompletedAt", at.toString())
-                        .text("Message", why));
-            case Progress.RolledBack(var why, var at) ->
+                        .text("Message", reason));
+            case Progress.RolledBack(var reason, var at) ->
                 Optional.of(new Fields()
                         .text("State", state(progress))
                         .text("StartedAt", service.updatedAt().toString())
                         .text("CompletedAt", at.toString())
-                        .text("Message", why));
+                        .text("Message", reason));
         };
     }
 

@@ -44,7 +44,7 @@ public final class SpecDetails {
             .objects(
                     "GenericResources",
                     GENERIC,
-                    all -> List.copyOf(all.generic().entrySet()));
+                    spec -> List.copyOf(spec.generic().entrySet()));
 
     private static final JsonType<Resources> RESOURCES = new JsonType<Resources>()
             .object("Limits", LIMIT, Resources::limit)
@@ -60,10 +60,13 @@ public final class SpecDetails {
     private static final JsonType<Placement> PLACEMENT = new JsonType<Placement>()
             .texts(
                     "Constraints",
-                    all -> all.constraints().stream().map(Object::toString).toList())
+                    spec -> spec.constraints().stream().map(Object::toString).toList())
             .objects("Preferences", PREFERENCE, Placement::preferences)
             .number("MaxReplicas", Placement::maxReplicasPerNode)
-            .objects("Platforms", PLATFORM, all -> all.platforms().isEmpty() ? all.imagePlatforms() : all.platforms());
+            .objects(
+                    "Platforms",
+                    PLATFORM,
+                    spec -> spec.platforms().isEmpty() ? spec.imagePlatforms() : spec.platforms());
 
     private static final JsonType<Attachment> ATTACHMENT = new JsonType<Attachment>()
             .text("Target", Attachment::target)
@@ -85,7 +88,9 @@ public final class SpecDetails {
             .object("Placement", PLACEMENT, view -> view.spec().placement())
             .objects("Networks", ATTACHMENT, View::attachments)
             .optionalObject(
-                    "RestartPolicy", RESTART, view -> view.shown(view.spec().restart(), Defaults.RESTART))
+                    "RestartPolicy",
+                    RESTART,
+                    view -> view.unlessDefault(view.spec().restart(), Defaults.RESTART))
             .optionalObject("LogDriver", LOG_DRIVER, view -> view.container().logDriver())
             .numberOrZero("ForceUpdate", view -> view.spec().forceUpdate())
             .text("Runtime", _ -> "container");
@@ -98,10 +103,10 @@ public final class SpecDetails {
             .numberOrZero("TotalCompletions", Mode.ReplicatedJob::completions);
 
     private static final JsonType<Mode> MODE = new JsonType<Mode>()
-            .optionalObject("Replicated", REPLICATED, JsonType.is(Mode.Replicated.class))
-            .optionalObject("Global", new JsonType<>(), JsonType.is(Mode.Global.class))
-            .optionalObject("ReplicatedJob", JOB, JsonType.is(Mode.ReplicatedJob.class))
-            .optionalObject("GlobalJob", new JsonType<>(), JsonType.is(Mode.GlobalJob.class));
+            .optionalObject("Replicated", REPLICATED, JsonType.ofType(Mode.Replicated.class))
+            .optionalObject("Global", new JsonType<>(), JsonType.ofType(Mode.Global.class))
+            .optionalObject("ReplicatedJob", JOB, JsonType.ofType(Mode.ReplicatedJob.class))
+            .optionalObject("GlobalJob", new JsonType<>(), JsonType.ofType(Mode.GlobalJob.class));
 
     private static final JsonType<Rollout> ROLLOUT = new JsonType<Rollout>()
             .numberOrZero("Parallelism", Rollout::parallelism)
@@ -136,9 +141,13 @@ public final class SpecDetails {
             .object("Mode", MODE, view -> view.spec().mode())
             .object("EndpointSpec", ENDPOINT, View::spec)
             .optionalObject(
-                    "UpdateConfig", ROLLOUT, view -> view.shown(view.spec().update(), Defaults.ROLLOUT))
+                    "UpdateConfig",
+                    ROLLOUT,
+                    view -> view.unlessDefault(view.spec().update(), Defaults.ROLLOUT))
             .optionalObject(
-                    "RollbackConfig", ROLLOUT, view -> view.shown(view.spec().rollback(), Defaults.ROLLOUT))
+                    "RollbackConfig",
+                    ROLLOUT,
+                    view -> view.unlessDefault(view.spec().rollback(), Defaults.ROLLOUT))
             .unwritten(EMPTY.several("Networks", ATTACHMENT.shape()));
 
     /** All fields that a service spec can have. */
@@ -150,13 +159,15 @@ public final class SpecDetails {
             return spec.container();
         }
 
-        <T> Optional<T> shown(T value, T usual) {
-            return defaults == DefaultValues.LEFT_OUT && value.equals(usual) ? Optional.empty() : Optional.of(value);
+        <T> Optional<T> unlessDefault(T value, T defaultValue) {
+            return defaults == DefaultValues.LEFT_OUT && value.equals(defaultValue)
+                    ? Optional.empty()
+                    : Optional.of(value);
         }
 
         private List<Attachment> attachments() {
             return networks(spec).stream()
-                    .map(one -> new Attachment(one, known))
+                    .map(network -> new Attachment(network, known))
                     .toList();
         }
     }

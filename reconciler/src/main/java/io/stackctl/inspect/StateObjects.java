@@ -37,8 +37,8 @@ public final class StateObjects implements KnownObjects {
         return name + "/" + version;
     }
 
-    private static Optional<String> id(SortedMap<String, String> all, FileReference file) {
-        return file.version().flatMap(version -> Optional.ofNullable(all.get(key(file.name(), version.value()))));
+    private static Optional<String> id(SortedMap<String, String> ids, FileReference file) {
+        return file.version().flatMap(version -> Optional.ofNullable(ids.get(key(file.name(), version.value()))));
     }
 
     @Override

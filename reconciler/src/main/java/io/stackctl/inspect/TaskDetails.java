@@ -47,8 +47,8 @@ public final class TaskDetails {
         return fields;
     }
 
-    private static Fields attachment(TaskAddress given, KnownObjects known) {
-        var network = known.network(given.network());
+    private static Fields attachment(TaskAddress address, KnownObjects known) {
+        var network = known.network(address.network());
         // An ended task can outlive its network. Docker 29 clients reject the whole response if an address has no
         // prefix.
         int prefix = network.flatMap(Network::subnet).map(Subnet::prefix).orElse(Integer.SIZE);
@@ -56,9 +56,9 @@ public final class TaskDetails {
                 .object(
                         "Network",
                         network.map(NetworkDetails::attached)
-                                .orElseGet(() ->
-                                        new Fields().text("ID", given.network().value())))
-                .texts("Addresses", List.of(given.address() + "/" + prefix));
+                                .orElseGet(() -> new Fields()
+                                        .text("ID", address.network().value())))
+                .texts("Addresses", List.of(address.address() + "/" + prefix));
     }
 
     private static Fields status(Task task) {

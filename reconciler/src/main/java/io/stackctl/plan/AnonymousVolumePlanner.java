@@ -18,16 +18,16 @@ final class AnonymousVolumePlanner {
         if (AnonymousVolumes.generation(wanted) == 0) {
             return wanted;
         }
-        var recorded = recorded(draft, wanted);
-        int latest = latest(recorded);
+        var recorded = recordedNames(draft, wanted);
+        int latest = latestGeneration(recorded);
         if (latest == 0 || draft.options().renewAnonymousVolumes()) {
-            return AnonymousVolumes.kept(wanted, latest + 1, List.of());
+            return AnonymousVolumes.withGeneration(wanted, latest + 1, List.of());
         }
         var paths = recorded.stream()
                 .filter(name -> name.generation() == latest)
                 .flatMap(name -> name.path().stream())
                 .toList();
-        return AnonymousVolumes.kept(wanted, latest, AnonymousVolumes.uncovered(wanted, paths));
+        return AnonymousVolumes.withGeneration(wanted, latest, AnonymousVolumes.uncovered(wanted, paths));
     }
 
     /** Volumes that are kept stay so, even if a request omits the label, as one from an older client does. */
@@ -37,17 +37,17 @@ final class AnonymousVolumePlanner {
             return wanted;
         }
         var paths = new ArrayList<>(AnonymousVolumes.imagePaths(running));
-        if (generation <= AnonymousVolumes.FIRST) {
+        if (generation <= AnonymousVolumes.FIRST_GENERATION) {
             withEngineVolumes(draft, live)
                     .forEach(task -> paths.addAll(AnonymousVolumes.uncovered(
                             draft.state().spec(task.spec()),
                             task.status().anonymousVolumes().keySet())));
         }
-        var kept =
-                AnonymousVolumes.kept(wanted, generation > 0 ? generation : latest(recorded(draft, wanted)) + 1, paths);
+        var kept = AnonymousVolumes.withGeneration(
+                wanted, generation > 0 ? generation : latestGeneration(recordedNames(draft, wanted)) + 1, paths);
         var mounted = AnonymousVolumes.paths(kept);
         if (draft.options().renewAnonymousVolumes() && !mounted.isEmpty()) {
-            return AnonymousVolumes.kept(wanted, unused(draft, live, kept), List.of());
+            return AnonymousVolumes.withGeneration(wanted, nextGeneration(draft, live, kept), List.of());
         }
         // The engine's volumes get their names when their tasks are replaced.
         boolean adopts = generation == 0
@@ -67,7 +67,7 @@ final class AnonymousVolumePlanner {
     }
 
     /** After a rollback, later generations than the current one have data. */
-    private static int unused(PlanDraft draft, Service live, ServiceSpec spec) {
+    private static int nextGeneration(PlanDraft draft, Service live, ServiceSpec spec) {
         int stored = draft.state()
                 .specs()
                 .keys()
@@ -75,10 +75,13 @@ final class AnonymousVolumePlanner {
                 .mapToInt(key -> AnonymousVolumes.generation(draft.state().spec(key)))
                 .max()
                 .orElse(0);
-        return Math.max(Math.max(stored, AnonymousVolumes.generation(spec)), latest(recorded(draft, spec))) + 1;
+        return Math.max(
+                        Math.max(stored, AnonymousVolumes.generation(spec)),
+                        latestGeneration(recordedNames(draft, spec)))
+                + 1;
     }
 
-    private static List<AnonymousVolumeName> recorded(PlanDraft draft, ServiceSpec spec) {
+    private static List<AnonymousVolumeName> recordedNames(PlanDraft draft, ServiceSpec spec) {
         return draft.state()
                 .volumes()
                 .keys()
@@ -86,7 +89,7 @@ final class AnonymousVolumePlanner {
                 .toList();
     }
 
-    private static int latest(List<AnonymousVolumeName> names) {
+    private static int latestGeneration(List<AnonymousVolumeName> names) {
         return names.stream().mapToInt(AnonymousVolumeName::generation).max().orElse(0);
     }
 }

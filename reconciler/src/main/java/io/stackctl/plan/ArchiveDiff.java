@@ -14,35 +14,35 @@ import java.util.TreeSet;
 /** Names the files that differ between two archives. Contents may hold passwords, so it shows only sizes and modes. */
 final class ArchiveDiff {
     /** The number of files that a plan names for one archive. */
-    private static final int NAMED = 100;
+    private static final int MAX_LISTED_FILES = 100;
 
     private ArchiveDiff() {}
 
     /** {@code source} is the bound path, which the names start with. */
     static List<FieldChange> between(String source, Bytes before, Bytes after) {
-        var old = entries(before);
-        var now = entries(after);
-        var paths = new TreeSet<>(old.keySet());
-        paths.addAll(now.keySet());
+        var oldEntries = entries(before);
+        var newEntries = entries(after);
+        var paths = new TreeSet<>(oldEntries.keySet());
+        paths.addAll(newEntries.keySet());
         var changes = new ArrayList<FieldChange>();
-        int more = 0;
+        int omitted = 0;
         for (var path : paths) {
-            var was = Optional.ofNullable(old.get(path));
-            var is = Optional.ofNullable(now.get(path));
-            if (was.equals(is)) {
+            var oldEntry = Optional.ofNullable(oldEntries.get(path));
+            var newEntry = Optional.ofNullable(newEntries.get(path));
+            if (oldEntry.equals(newEntry)) {
                 continue;
             }
-            if (changes.size() == NAMED) {
-                more++;
+            if (changes.size() == MAX_LISTED_FILES) {
+                omitted++;
                 continue;
             }
-            var from = was.map(ArchiveDiff::describe);
-            var to = is.map(ArchiveDiff::describe);
+            var from = oldEntry.map(ArchiveDiff::describe);
+            var to = newEntry.map(ArchiveDiff::describe);
             var name = source + path.substring(ArchiveEntry.ROOT.length());
             changes.add(new FieldChange(name, from, from.equals(to) ? Optional.of("new content") : to, false, true));
         }
-        if (more > 0) {
-            changes.add(new FieldChange("...", Optional.empty(), Optional.of(more + " more changes"), false, true));
+        if (omitted > 0) {
+            changes.add(new FieldChange("...", Optional.empty(), Optional.of(omitted + " more changes"), false, true));
         }
         return changes;
     }

@@ -17,7 +17,7 @@ final class ColocationCheck {
     /** {@code planned}: the state with the plan's changes. */
     static void check(PlanDraft draft, ClusterState planned) {
         var changed = draft.planned.stream()
-                .filter(PlannedService::moves)
+                .filter(PlannedService::changesVersion)
                 .map(PlannedService::spec)
                 .toList();
         var joiners = Owners.services(planned)
@@ -39,7 +39,7 @@ final class ColocationCheck {
                         .flatMap(name -> scheduler.service(name).stream())
                         .map(after::spec)
                         .filter(owner -> SharedNamespaces.joins(spec, owner))
-                        .flatMap(owner -> unfit(spec, owner).stream())
+                        .flatMap(owner -> modeConflict(spec, owner).stream())
                         .findFirst()
                         .or(() -> scheduler.whyNamespacesCannotShareNode(after, spec))
                         .ifPresent(reason -> draft.refusals.add(new Unplaceable(
@@ -48,7 +48,7 @@ final class ColocationCheck {
         }
     }
 
-    private static Optional<String> unfit(ServiceSpec spec, ServiceSpec owner) {
+    private static Optional<String> modeConflict(ServiceSpec spec, ServiceSpec owner) {
         var joins = "it joins the namespaces of " + owner.name() + ", which ";
         return switch (owner.mode()) {
             case Mode.Global _ -> Optional.empty();
@@ -65,7 +65,7 @@ final class ColocationCheck {
     static List<String> warnings(PlanDraft draft, ClusterState planned) {
         var grouped = draft.planned.stream()
                 .map(PlannedService::spec)
-                .filter(Colocation::any)
+                .filter(Colocation::hasPeers)
                 .toList();
         if (grouped.isEmpty()) {
             return List.of();

@@ -43,12 +43,13 @@ final class ColocationPlanner {
                         .anyMatch(inFile -> inFile.name().equals(planned.spec().name())))
                 .filter(planned -> TaskCounts.live(after, planned.after())
                         .anyMatch(task -> dependsOnReplaced(draft, planned)
-                                || (Colocation.any(planned.spec()) && scheduler.isSeparatedFromGroup(after, task))))
+                                || (Colocation.hasPeers(planned.spec())
+                                        && scheduler.isSeparatedFromGroup(after, task))))
                 .findFirst();
     }
 
     private static boolean mayDependOnOthers(PlannedService planned) {
-        return Colocation.any(planned.spec())
+        return Colocation.hasPeers(planned.spec())
                 || planned.spec().labels().containsKey(ProjectLifecycle.RESTART_WITH_LABEL);
     }
 

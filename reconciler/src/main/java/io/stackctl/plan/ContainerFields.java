@@ -131,8 +131,10 @@ final class ContainerFields {
         };
     }
 
-    private static String optional(String before, Optional<String> text) {
-        return text.filter(it -> !it.isEmpty()).map(it -> before + it).orElse("");
+    private static String optional(String prefix, Optional<String> text) {
+        return text.filter(value -> !value.isEmpty())
+                .map(value -> prefix + value)
+                .orElse("");
     }
 
     private static void healthcheck(Fields fields, Healthcheck check) {

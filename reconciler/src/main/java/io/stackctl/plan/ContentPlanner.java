@@ -21,7 +21,7 @@ import java.util.TreeMap;
  * old version, and the services that reference the name are pinned to it.
  */
 final class ContentPlanner {
-    private record Wanted(String name, SortedMap<String, String> labels, Optional<ContentVersion> version) {}
+    private record Declaration(String name, SortedMap<String, String> labels, Optional<ContentVersion> version) {}
 
     private final PlanDraft draft;
     private final ObjectKind kind;
@@ -34,56 +34,57 @@ final class ContentPlanner {
 
     /** Adds the plan steps, and returns the version that each of the stack's names refers to. */
     static SortedMap<String, ContentVersion> secrets(PlanDraft draft) {
-        var wanted = draft.spec().secrets().stream()
-                .map(spec -> new Wanted(spec.name(), spec.labels(), spec.version()))
+        var declared = draft.spec().secrets().stream()
+                .map(spec -> new Declaration(spec.name(), spec.labels(), spec.version()))
                 .toList();
-        return new ContentPlanner(draft, ObjectKind.SECRET).plan(wanted);
+        return new ContentPlanner(draft, ObjectKind.SECRET).plan(declared);
     }
 
     static SortedMap<String, ContentVersion> configs(PlanDraft draft) {
-        var wanted = draft.spec().configs().stream()
-                .map(spec -> new Wanted(spec.name(), spec.labels(), spec.version()))
+        var declared = draft.spec().configs().stream()
+                .map(spec -> new Declaration(spec.name(), spec.labels(), spec.version()))
                 .toList();
-        return new ContentPlanner(draft, ObjectKind.CONFIG).plan(wanted);
+        return new ContentPlanner(draft, ObjectKind.CONFIG).plan(declared);
     }
 
-    private SortedMap<String, ContentVersion> plan(List<Wanted> all) {
-        all.forEach(this::plan);
+    private SortedMap<String, ContentVersion> plan(List<Declaration> declarations) {
+        declarations.forEach(this::plan);
         for (var row : inRevision()) {
-            if (all.stream().noneMatch(wanted -> wanted.name().equals(row.name()))) {
-                leftFile(row);
+            if (declarations.stream().noneMatch(declared -> declared.name().equals(row.name()))) {
+                keepOrPrune(row);
             }
         }
         return versions;
     }
 
-    private void plan(Wanted wanted) {
-        var subject = new Subject(kind, wanted.name());
-        var rows = ContentRow.named(draft.state(), kind, wanted.name());
+    private void plan(Declaration declared) {
+        var subject = new Subject(kind, declared.name());
+        var rows = ContentRow.named(draft.state(), kind, declared.name());
         var foreign = rows.stream().filter(row -> !draft.owns(row.stack())).findFirst();
         if (foreign.isPresent()) {
             draft.refuseName(subject, foreign.get().stack());
             return;
         }
-        if (wanted.version().isEmpty()) {
+        if (declared.version().isEmpty()) {
             draft.refusals.add(new Refusal.ContentMissing(subject));
             return;
         }
-        var version = wanted.version().get();
-        versions.put(wanted.name(), version);
+        var version = declared.version().get();
+        versions.put(declared.name(), version);
         var current = inRevision().stream()
-                .filter(row -> row.name().equals(wanted.name()))
+                .filter(row -> row.name().equals(declared.name()))
                 .findFirst();
-        var same = rows.stream().filter(row -> row.version().equals(version)).findFirst();
-        if (same.isPresent()) {
-            reuse(wanted, same.get());
-        } else if (!create(wanted, version)) {
+        var sameVersion =
+                rows.stream().filter(row -> row.version().equals(version)).findFirst();
+        if (sameVersion.isPresent()) {
+            reuse(declared, sameVersion.get());
+        } else if (!create(declared, version)) {
             return;
         }
-        draft.steps.add(step(subject, wanted, version, current));
+        draft.steps.add(step(subject, declared, version, current));
     }
 
-    private PlanStep step(Subject subject, Wanted wanted, ContentVersion version, Optional<ContentRow> current) {
+    private PlanStep step(Subject subject, Declaration declared, ContentVersion version, Optional<ContentRow> current) {
         if (current.isEmpty()) {
             return new PlanStep.Create(subject, 0);
         }
@@ -92,22 +93,23 @@ final class ContentPlanner {
                     subject,
                     ContainerFields.shortened(current.get().version().value()),
                     ContainerFields.shortened(version.value()),
-                    usedBy(wanted.name()),
+                    usedBy(declared.name()),
                     ArchiveConfigs.isArchive(version)
-                            ? changedFiles(wanted, current.get().version(), version)
+                            ? changedFiles(declared, current.get().version(), version)
                             : List.of());
         }
-        if (!current.get().labels().equals(wanted.labels())) {
+        if (!current.get().labels().equals(declared.labels())) {
             return new PlanStep.Change(
-                    subject, SpecDiff.betweenLabels(current.get().labels(), wanted.labels()), Effect.IN_PLACE);
+                    subject, SpecDiff.betweenLabels(current.get().labels(), declared.labels()), Effect.IN_PLACE);
         }
         return new PlanStep.Keep(subject, PlanStep.Keep.Reason.UNCHANGED);
     }
 
-    private List<FieldChange> changedFiles(Wanted wanted, ContentVersion before, ContentVersion after) {
-        var source = wanted.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, wanted.name());
-        return content(wanted.name(), before)
-                .flatMap(old -> content(wanted.name(), after).map(now -> ArchiveDiff.between(source, old, now)))
+    private List<FieldChange> changedFiles(Declaration declared, ContentVersion before, ContentVersion after) {
+        var source = declared.labels().getOrDefault(ArchiveConfigs.SOURCE_LABEL, declared.name());
+        return content(declared.name(), before)
+                .flatMap(old ->
+                        content(declared.name(), after).map(updated -> ArchiveDiff.between(source, old, updated)))
                 .orElse(List.of());
     }
 
@@ -131,46 +133,58 @@ final class ContentPlanner {
                 .toList();
     }
 
-    private void reuse(Wanted wanted, ContentRow row) {
+    private void reuse(Declaration declared, ContentRow row) {
         addToRevision(row.id());
-        if (!row.labels().equals(wanted.labels())) {
+        if (!row.labels().equals(declared.labels())) {
             switch (kind) {
                 case SECRET ->
                     draft.state()
                             .secrets()
                             .get(new SecretId(row.id()))
-                            .ifPresent(old -> put(wanted, row.id(), old.version(), old.sealed()));
+                            .ifPresent(old -> put(declared, row.id(), old.version(), old.sealed()));
                 case CONFIG ->
                     draft.state()
                             .configs()
                             .get(new ConfigId(row.id()))
-                            .ifPresent(old -> put(wanted, row.id(), old.version(), old.content()));
+                            .ifPresent(old -> put(declared, row.id(), old.version(), old.content()));
                 case SERVICE, NETWORK, STACK -> throw new IllegalStateException("not a secret or config: " + kind);
             }
         }
     }
 
-    private boolean create(Wanted wanted, ContentVersion version) {
-        var content = draft.contents().get(new Contents.Key(kind, wanted.name(), version));
+    private boolean create(Declaration declared, ContentVersion version) {
+        var content = draft.contents().get(new Contents.Key(kind, declared.name(), version));
         if (content.isEmpty()) {
-            draft.refusals.add(new Refusal.ContentMissing(new Subject(kind, wanted.name())));
+            draft.refusals.add(new Refusal.ContentMissing(new Subject(kind, declared.name())));
             return false;
         }
         var id = draft.context().ids().next();
         addToRevision(id);
-        put(wanted, id, version, content.get());
+        put(declared, id, version, content.get());
         return true;
     }
 
-    private void put(Wanted wanted, String id, ContentVersion version, Bytes content) {
+    private void put(Declaration declared, String id, ContentVersion version, Bytes content) {
         var owner = Optional.of(draft.stackId());
-        var now = createdAt(id);
+        var createdAt = createdAt(id);
         draft.changes.add(
                 kind == ObjectKind.SECRET
                         ? new Change.PutSecret(new StoredSecret(
-                                new SecretId(id), owner, wanted.name(), version, wanted.labels(), content, now))
+                                new SecretId(id),
+                                owner,
+                                declared.name(),
+                                version,
+                                declared.labels(),
+                                content,
+                                createdAt))
                         : new Change.PutConfig(new StoredConfig(
-                                new ConfigId(id), owner, wanted.name(), version, wanted.labels(), content, now)));
+                                new ConfigId(id),
+                                owner,
+                                declared.name(),
+                                version,
+                                declared.labels(),
+                                content,
+                                createdAt)));
     }
 
     private Instant createdAt(String id) {
@@ -181,10 +195,10 @@ final class ContentPlanner {
                 .orElse(draft.context().now());
     }
 
-    private void leftFile(ContentRow row) {
+    private void keepOrPrune(ContentRow row) {
         // No file declares an archive, so it leaves with the last bind that uses it.
         boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !usedByKeptService(row.name());
-        if ((draft.options().prune() || unusedArchive) && !stillNamed(row.name())) {
+        if ((draft.options().prune() || unusedArchive) && !isDeclaredExternal(row.name())) {
             // The object itself is deleted once no task or retained revision needs it.
             draft.steps.add(new PlanStep.Remove(row.subject(), 0, PlanStep.Remove.Reason.PRUNED));
         } else {
@@ -206,7 +220,7 @@ final class ContentPlanner {
     }
 
     /** A compose file may declare an object that the stack created as external. Exported stacks do. */
-    private boolean stillNamed(String name) {
+    private boolean isDeclaredExternal(String name) {
         var external = kind == ObjectKind.SECRET
                 ? draft.spec().externalSecrets()
                 : draft.spec().externalConfigs();
@@ -226,21 +240,21 @@ final class ContentPlanner {
         var rows = new ArrayList<ContentRow>();
         draft.revision().ifPresent(revision -> {
             if (kind == ObjectKind.SECRET) {
-                secretsOf(revision, rows);
+                addSecrets(revision, rows);
             } else {
-                configsOf(revision, rows);
+                addConfigs(revision, rows);
             }
         });
         return rows;
     }
 
-    private void secretsOf(StackRevision revision, List<ContentRow> rows) {
+    private void addSecrets(StackRevision revision, List<ContentRow> rows) {
         revision.secrets()
                 .forEach(id ->
                         draft.state().secrets().get(id).map(ContentRow::of).ifPresent(rows::add));
     }
 
-    private void configsOf(StackRevision revision, List<ContentRow> rows) {
+    private void addConfigs(StackRevision revision, List<ContentRow> rows) {
         revision.configs()
                 .forEach(id ->
                         draft.state().configs().get(id).map(ContentRow::of).ifPresent(rows::add));

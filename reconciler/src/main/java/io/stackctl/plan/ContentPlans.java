@@ -39,10 +39,11 @@ public final class ContentPlans {
             ContentVersion version,
             Bytes content,
             PlanContext context) {
-        var taken = ContentRow.named(state, kind, name);
-        if (!taken.isEmpty()) {
+        var existing = ContentRow.named(state, kind, name);
+        if (!existing.isEmpty()) {
             return new Outcome.Refused(new Refusal.AlreadyExists(
-                    new Subject(kind, name), Owners.name(state, taken.getLast().stack())));
+                    new Subject(kind, name),
+                    Owners.name(state, existing.getLast().stack())));
         }
         var id = context.ids().next();
         var change = kind == ObjectKind.SECRET
@@ -73,7 +74,7 @@ public final class ContentPlans {
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(row.subject(), users));
         }
-        return needing(state, row, stepwise)
+        return checkRevisions(state, row, stepwise)
                 .<Outcome>map(Outcome.Refused::new)
                 .orElseGet(() -> new Outcome.Accepted(
                         row.id(),
@@ -96,17 +97,17 @@ public final class ContentPlans {
         return byPrefix.size() == 1 ? Optional.of(byPrefix.getFirst()) : Optional.empty();
     }
 
-    private static Optional<Refusal> needing(ClusterState state, ContentRow row, boolean stepwise) {
+    private static Optional<Refusal> checkRevisions(ClusterState state, ContentRow row, boolean stepwise) {
         return row.stack()
                 .flatMap(id -> state.stacks().get(id))
                 .filter(stack -> !stepwise || StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> refers(revision, row))
                         .findFirst()
-                        .map(revision -> needed(row, stack, revision)));
+                        .map(revision -> neededByRevision(row, stack, revision)));
     }
 
-    private static Refusal needed(ContentRow row, Stack stack, StackRevision revision) {
+    private static Refusal neededByRevision(ContentRow row, Stack stack, StackRevision revision) {
         return new Refusal.NeededByRevision(row.subject(), stack.name(), revision.number());
     }
 

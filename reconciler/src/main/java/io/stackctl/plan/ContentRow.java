@@ -61,7 +61,7 @@ record ContentRow(
             case CONFIG -> configs.map(ContentRow::of);
             case SERVICE, NETWORK, STACK -> throw new IllegalArgumentException("not a secret or config: " + kind);
         };
-        return rows.filter(row -> !Owners.dying(state, row.stack()));
+        return rows.filter(row -> !Owners.isRemoving(state, row.stack()));
     }
 
     static List<ContentRow> named(ClusterState state, ObjectKind kind, String name) {

@@ -27,9 +27,9 @@ final class CopyLosses {
                         .toList();
                 if (!nodes.isEmpty()) {
                     var volume = mount.name().orElseThrow();
-                    var all = nodesOfVolume.computeIfAbsent(volume, _ -> new TreeSet<>());
-                    all.addAll(nodes);
-                    state.volumes().get(volume).ifPresent(located -> all.addAll(located.nodes()));
+                    var volumeNodes = nodesOfVolume.computeIfAbsent(volume, _ -> new TreeSet<>());
+                    volumeNodes.addAll(nodes);
+                    state.volumes().get(volume).ifPresent(located -> volumeNodes.addAll(located.nodes()));
                     var name = service.spec().name();
                     candidates.add(new DataLoss(
                             DataLoss.Kind.DISCARDED,

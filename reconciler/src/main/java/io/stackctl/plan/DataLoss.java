@@ -46,7 +46,7 @@ public record DataLoss(
         return path.isEmpty() ? service : service + ":" + path;
     }
 
-    public String sentence() {
+    public String message() {
         return subject() + ": " + cause + "; " + remedy();
     }
 }

@@ -24,17 +24,17 @@ import java.util.stream.Stream;
 /** Finds the stored data that a plan detaches or hides, by comparing what each mount contains before and after. */
 final class DataLosses {
     /** Names that are safe in a suggested command. */
-    private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
+    private static final Pattern SHELL_SAFE_NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
 
     private final ClusterState state;
     private final List<PlannedService> planned;
-    private final String undo;
+    private final String rollbackCommand;
     private final List<DataLoss> losses = new ArrayList<>();
 
-    private DataLosses(ClusterState state, List<PlannedService> planned, String undo) {
+    private DataLosses(ClusterState state, List<PlannedService> planned, String rollbackCommand) {
         this.state = state;
         this.planned = planned;
-        this.undo = undo;
+        this.rollbackCommand = rollbackCommand;
     }
 
     /** The losses of a deploy or a rollback. */
@@ -61,13 +61,13 @@ final class DataLosses {
                 .toList();
         for (var service : draft.planned) {
             if (service.before().isPresent()) {
-                finder.changed(service.before().get(), service.spec());
+                finder.checkChanged(service.before().get(), service.spec());
             } else if (inherited.stream().noneMatch(volume -> mounts(service.spec(), volume))) {
                 // A renamed service continues the pruned one, and not an earlier service that had its new name.
-                finder.created(service, earlier);
+                finder.checkCreated(service, earlier);
             }
         }
-        pruned.forEach(finder::removed);
+        pruned.forEach(finder::checkRemoved);
         finder.losses.addAll(CopyLosses.of(draft.state(), draft.planned));
         return finder.result();
     }
@@ -75,7 +75,7 @@ final class DataLosses {
     /** The losses of a change to one service. */
     static List<DataLoss> of(ClusterState state, Service live, ServiceSpec wanted) {
         var finder = new DataLosses(state, List.of(), "stackctl service rollback " + live.name());
-        finder.changed(live, wanted);
+        finder.checkChanged(live, wanted);
         return finder.result();
     }
 
@@ -96,7 +96,7 @@ final class DataLosses {
         return losses.stream().distinct().toList();
     }
 
-    private void changed(Service live, ServiceSpec planned) {
+    private void checkChanged(Service live, ServiceSpec planned) {
         losses.addAll(DiscardedVolumes.changed(state, live, planned));
         var wanted = AnonymousVolumes.resolved(planned);
         for (var running : specsInUse(live)) {
@@ -125,28 +125,28 @@ final class DataLosses {
         // Scaling down keeps the volumes of the highest replicas for later.
         boolean scales = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
         var after = MountContent.of(scales ? wanted.withMode(running.mode()) : wanted);
-        if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !nowDisposable(data, wanted)) {
-            detached(live, data, after);
+        if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !becomesDisposable(data, wanted)) {
+            addDetached(live, data, after);
             return;
         }
         for (var mount : wanted.container().mounts()) {
             var path = MountContent.clean(mount.target());
             boolean same = after.stream().anyMatch(other -> other.target().equals(path) && data.sameAt(path, other));
-            if (!same && !path.equals(data.target()) && visible(data, path, running)) {
-                add(DataLoss.Kind.HIDDEN, live, path, data, hiding(data), Optional.empty());
+            if (!same && !path.equals(data.target()) && isVisible(data, path, running)) {
+                add(DataLoss.Kind.HIDDEN, live, path, data, hiddenCause(data), Optional.empty());
             }
         }
     }
 
-    private static boolean nowDisposable(MountContent data, ServiceSpec wanted) {
-        return VolumeWarnings.named(wanted)
+    private static boolean becomesDisposable(MountContent data, ServiceSpec wanted) {
+        return VolumeWarnings.namedVolumes(wanted)
                 .anyMatch(volume -> volume.disposable()
                         && volume.name().equals(Optional.of(data.volume()))
                         && MountContent.clean(volume.target()).equals(data.target()));
     }
 
     /** Whether the spec's containers see the data at the path, and not another mount. */
-    private static boolean visible(MountContent data, String path, ServiceSpec spec) {
+    private static boolean isVisible(MountContent data, String path, ServiceSpec spec) {
         return data.covers(path)
                 && spec.container().mounts().stream()
                         .map(MountSpec::target)
@@ -155,7 +155,7 @@ final class DataLosses {
                                 target.length() > data.target().length() && (path + "/").startsWith(target + "/"));
     }
 
-    private void detached(Service live, MountContent data, List<MountContent> after) {
+    private void addDetached(Service live, MountContent data, List<MountContent> after) {
         var moved = after.stream()
                 .filter(other -> other.volume().equals(data.volume()))
                 .findFirst();
@@ -179,7 +179,7 @@ final class DataLosses {
     }
 
     /** A new service that mounts the same volume is the old one under another name. */
-    private void removed(Service live) {
+    private void checkRemoved(Service live) {
         losses.addAll(DiscardedVolumes.removed(state, live));
         var created = planned.stream()
                 .filter(service -> service.before().isEmpty())
@@ -208,7 +208,7 @@ final class DataLosses {
     }
 
     /** After {@code rm}, only the claims show which volumes a service of this name had. */
-    private void created(PlannedService service, List<LocalVolume> earlier) {
+    private void checkCreated(PlannedService service, List<LocalVolume> earlier) {
         var name = service.spec().name();
         var mounted = MountContent.of(service.spec());
         var claimed = earlier.stream()
@@ -239,12 +239,12 @@ final class DataLosses {
                             inner.target(),
                             data.get(),
                             volume.nodes(),
-                            hiding(data.get()),
+                            hiddenCause(data.get()),
                             Optional.empty()));
         }
     }
 
-    private static String hiding(MountContent data) {
+    private static String hiddenCause(MountContent data) {
         return "a new mount hides any files that volume " + data.volume() + " has there";
     }
 
@@ -307,20 +307,20 @@ final class DataLosses {
 
     private String recovery(
             DataLoss.Kind kind, MountContent data, List<String> nodes, Optional<MountContent> successor) {
-        if (!isWhole(data) || nodes.size() != 1) {
-            return data.target().isEmpty() ? "stackctl volume inspect " + data.volume() : undo;
+        if (!isExportable(data) || nodes.size() != 1) {
+            return data.target().isEmpty() ? "stackctl volume inspect " + data.volume() : rollbackCommand;
         }
         boolean written = kind == DataLoss.Kind.HIDDEN || stillMounted(data.volume());
         var export = "stackctl volume export " + (written ? "--live " : "");
         return successor
-                .filter(DataLosses::isWhole)
+                .filter(DataLosses::isExportable)
                 .map(next -> export + data.volume() + " | stackctl volume import --replace " + next.volume())
                 .orElse(export + "-o " + data.volume() + ".tar " + data.volume());
     }
 
-    private static boolean isWhole(MountContent data) {
+    private static boolean isExportable(MountContent data) {
         return data.transferable()
                 && data.subpath().isEmpty()
-                && PLAIN.matcher(data.volume()).matches();
+                && SHELL_SAFE_NAME.matcher(data.volume()).matches();
     }
 }

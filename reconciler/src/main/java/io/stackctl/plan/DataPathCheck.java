@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 /** Validates the data path range, from which nodes get their transit addresses, and the data path ports. */
 public final class DataPathCheck {
     /** A connection mark has only enough bits for the nodes in a range of this size. */
-    private static final int LARGEST = 16;
+    private static final int MIN_PREFIX = 16;
 
-    private static final int SMALLEST = 28;
+    private static final int MAX_PREFIX = 28;
     private static final int LOOPBACK = 127;
     private static final int MULTICAST = 224;
 
@@ -23,13 +23,13 @@ public final class DataPathCheck {
 
     /** Validates the range for an existing cluster. Returns the problem, or empty if there is none. */
     public static Optional<String> of(ClusterState state, Subnet range) {
-        return inItself(range)
-                .or(() -> withPools(state.settings().addressPools(), range))
+        return checkRange(range)
+                .or(() -> conflictWithPools(state.settings().addressPools(), range))
                 .or(() -> state.nodes().size() > range.size() - 2
                         ? Optional.of("range " + range + " has fewer addresses than the swarm has nodes")
                         : Optional.empty())
                 .or(() -> Owners.networks(state)
-                        .flatMap(network -> withNetwork(network, range).stream())
+                        .flatMap(network -> conflictWithNetwork(network, range).stream())
                         .findFirst())
                 .or(() -> state.nodes()
                         .values()
@@ -44,8 +44,8 @@ public final class DataPathCheck {
 
     /** Validates the range for a new cluster on a host with the given networks. */
     public static Optional<String> ofNew(List<Subnet> pools, HostNetworks hostNetworks, Subnet range) {
-        return inItself(range)
-                .or(() -> withPools(pools, range))
+        return checkRange(range)
+                .or(() -> conflictWithPools(pools, range))
                 .or(() -> conflictWithHost("this host", hostNetworks, range));
     }
 
@@ -72,25 +72,26 @@ public final class DataPathCheck {
                 : Optional.empty();
     }
 
-    private static Optional<String> inItself(Subnet range) {
-        long first = range.base().unsigned() >>> 24;
-        if (range.prefix() < LARGEST || range.prefix() > SMALLEST) {
-            return Optional.of("range " + range + " must have a prefix length between " + LARGEST + " and " + SMALLEST);
+    private static Optional<String> checkRange(Subnet range) {
+        long firstOctet = range.base().unsigned() >>> 24;
+        if (range.prefix() < MIN_PREFIX || range.prefix() > MAX_PREFIX) {
+            return Optional.of(
+                    "range " + range + " must have a prefix length between " + MIN_PREFIX + " and " + MAX_PREFIX);
         }
-        return first == 0 || first == LOOPBACK || first >= MULTICAST
+        return firstOctet == 0 || firstOctet == LOOPBACK || firstOctet >= MULTICAST
                 ? Optional.of("range " + range
                         + " cannot be used for node addresses: use a subnet of 198.18.0.0/15 or of a private range")
                 : Optional.empty();
     }
 
-    private static Optional<String> withPools(List<Subnet> pools, Subnet range) {
+    private static Optional<String> conflictWithPools(List<Subnet> pools, Subnet range) {
         return pools.stream()
                 .filter(range::overlaps)
                 .findFirst()
                 .map(pool -> "range " + range + " overlaps " + pool + ", an address pool for container networks");
     }
 
-    private static Optional<String> withNetwork(Network network, Subnet range) {
+    private static Optional<String> conflictWithNetwork(Network network, Subnet range) {
         return network.subnet()
                 .filter(range::overlaps)
                 .map(taken -> "range " + range + " overlaps network \"" + network.name() + "\" (" + taken + ")");
@@ -98,9 +99,9 @@ public final class DataPathCheck {
 
     private static Optional<String> conflictWithHost(String name, HostNetworks hostNetworks, Subnet range) {
         return Stream.concat(
-                        hostNetworks.addressIn(range).map(own -> name + " has address " + own).stream(),
+                        hostNetworks.addressIn(range).map(address -> name + " has address " + address).stream(),
                         hostNetworks.routeInto(range).map(route -> name + " has a route to " + route).stream())
                 .findFirst()
-                .map(why -> "range " + range + " is in use: " + why);
+                .map(reason -> "range " + range + " is in use: " + reason);
     }
 }

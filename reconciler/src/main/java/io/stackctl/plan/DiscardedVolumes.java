@@ -41,7 +41,7 @@ final class DiscardedVolumes {
                 cause,
                 (task, path) -> surplus.contains(task.slot())
                         || (!wanted.keepsTasksOf(state.spec(task.spec()))
-                                && !(generation == AnonymousVolumes.FIRST && kept.contains(path))));
+                                && !(generation == AnonymousVolumes.FIRST_GENERATION && kept.contains(path))));
     }
 
     static List<DataLoss> removed(ClusterState state, Service live) {

@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param field the field that differs; empty if the service was removed
  */
 public record Drift(String service, Optional<FieldChange> field) {
-    static Drift gone(String service) {
+    static Drift removed(String service) {
         return new Drift(service, Optional.empty());
     }
 }

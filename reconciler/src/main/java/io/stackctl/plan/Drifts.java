@@ -26,7 +26,7 @@ final class Drifts {
                 .services()
                 .get(deployed.service())
                 .filter(service -> !service.removing())
-                .ifPresentOrElse(live -> compare(name, deployed, live), () -> found.add(Drift.gone(name)));
+                .ifPresentOrElse(live -> compare(name, deployed, live), () -> found.add(Drift.removed(name)));
     }
 
     private void compare(String name, SpecKey deployed, Service live) {

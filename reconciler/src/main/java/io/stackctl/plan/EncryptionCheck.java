@@ -10,12 +10,12 @@ import java.util.Optional;
 
 /** Validates encrypted networks and produces their warnings. */
 final class EncryptionCheck {
-    private static final int NAMED_MOST = 5;
+    private static final int MAX_LISTED_NODES = 5;
 
     private EncryptionCheck() {}
 
     /** Validates a network that is about to be created. */
-    static Optional<Refusal> of(ClusterState state, NetworkSpec spec) {
+    static Optional<Refusal> check(ClusterState state, NetworkSpec spec) {
         return spec.encrypted() && !state.settings().encrypts() && state.nodes().size() > 1
                 ? Optional.of(new Refusal.UnfitOption(
                         spec.name(),
@@ -25,12 +25,12 @@ final class EncryptionCheck {
     }
 
     /** If a service published the WireGuard port, nodes would route each other's WireGuard packets to its tasks. */
-    static Optional<Refusal> ofPort(ClusterState state, NetworkSpec spec) {
+    static Optional<Refusal> checkPort(ClusterState state, NetworkSpec spec) {
         return spec.encrypted() && state.settings().encrypts()
                 ? DataPathCheck.ofPort(state, state.settings().wireguardPort())
-                        .map(taken -> new Refusal.UnfitOption(
+                        .map(conflict -> new Refusal.UnfitOption(
                                 spec.name(),
-                                taken
+                                conflict
                                         + ", but nodes need it for encrypted networks: publish a different port, or change the nodes' "
                                         + "port with \"stackctl swarm update --wireguard-port\""))
                 : Optional.empty();
@@ -40,7 +40,7 @@ final class EncryptionCheck {
      * Checks the port for a plan, which may add the network, the service or both. A conflict that already existed is
      * ignored.
      */
-    static Optional<Refusal> ofPort(PlanDraft draft) {
+    static Optional<Refusal> checkPort(PlanDraft draft) {
         int port = draft.state().settings().wireguardPort();
         boolean published = draft.planned.stream()
                 .anyMatch(planned -> DataPathCheck.publishes(planned.after(), port)
@@ -52,7 +52,7 @@ final class EncryptionCheck {
                 .filter(network -> network.vxlan().map(Vxlan::encrypted).orElse(true))
                 .filter(network ->
                         published || draft.state().networks().get(network.id()).isEmpty())
-                .flatMap(network -> ofPort(after, network.spec()).stream())
+                .flatMap(network -> checkPort(after, network.spec()).stream())
                 .findFirst();
     }
 
@@ -66,27 +66,30 @@ final class EncryptionCheck {
                     + ": traffic between nodes is not encrypted, because the network was created before the cluster "
                     + "supported encryption; to encrypt it, remove its services and the network, then deploy again");
         }
-        var without = state.nodes()
+        var unsupported = state.nodes()
                 .values()
                 .filter(node -> node.description().engine().isPresent() && !node.encrypts())
                 .toList();
-        return without.isEmpty()
+        return unsupported.isEmpty()
                 ? Optional.empty()
-                : Optional.of(text(spec, without, state.nodes().size()));
+                : Optional.of(
+                        unsupportedWarning(spec, unsupported, state.nodes().size()));
     }
 
-    private static String text(NetworkSpec spec, List<Node> without, int all) {
-        if (without.size() == all) {
+    private static String unsupportedWarning(NetworkSpec spec, List<Node> unsupported, int nodeCount) {
+        if (unsupported.size() == nodeCount) {
             return "network " + spec.name()
                     + " is encrypted, but no node has WireGuard: all of its tasks are scheduled on one node";
         }
-        var names = without.stream()
-                .limit(NAMED_MOST)
+        var names = unsupported.stream()
+                .limit(MAX_LISTED_NODES)
                 .map(node -> node.description().hostname())
                 .toList();
         return "network " + spec.name() + " is encrypted: " + String.join(", ", names)
-                + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "")
-                + (without.size() == 1 ? " has" : " have")
+                + (unsupported.size() > MAX_LISTED_NODES
+                        ? " and " + (unsupported.size() - MAX_LISTED_NODES) + " more"
+                        : "")
+                + (unsupported.size() == 1 ? " has" : " have")
                 + " no WireGuard and cannot run new tasks on this network while other nodes have tasks on it";
     }
 }

@@ -53,13 +53,13 @@ final class Fields {
 
     private Fields put(String path, String name, String text, boolean replacesTasks) {
         if (!text.isEmpty()) {
-            fields.merge(path, new Field(name, text, replacesTasks), Fields::both);
+            fields.merge(path, new Field(name, text, replacesTasks), Fields::merge);
         }
         return this;
     }
 
-    private static Field both(Field one, Field two) {
-        return new Field(one.name(), one.text() + ", " + two.text(), one.replacesTasks());
+    private static Field merge(Field first, Field second) {
+        return new Field(first.name(), first.text() + ", " + second.text(), first.replacesTasks());
     }
 
     /** Quotes an empty value so that the entry is not omitted. */

@@ -32,7 +32,7 @@ final class FixedAddressCheck {
      */
     static void run(PlanDraft draft) {
         var fixed = draft.planned.stream()
-                .filter(PlannedService::moves)
+                .filter(PlannedService::changesVersion)
                 .filter(planned -> planned.spec().networks().stream()
                         .anyMatch(attachment -> attachment.address().isPresent()))
                 .toList();
@@ -63,8 +63,9 @@ final class FixedAddressCheck {
                 .or(this::severalTasks)
                 .or(this::heldByNode)
                 .or(this::heldByService)
-                .ifPresent(why -> draft.refusals.add(new Refusal.UnfitAddresses(
-                        network.name(), "ipv4_address %s of service %s %s".formatted(address, service.name(), why))));
+                .ifPresent(reason -> draft.refusals.add(new Refusal.UnfitAddresses(
+                        network.name(),
+                        "ipv4_address %s of service %s %s".formatted(address, service.name(), reason))));
     }
 
     private Optional<String> outsideSubnet() {
@@ -110,13 +111,13 @@ final class FixedAddressCheck {
 
     private Optional<String> heldByService() {
         for (var other : Owners.services(after).toList()) {
-            var why = claimOf(other);
-            if (why.isPresent() && isPruned(other)) {
+            var reason = claimOf(other);
+            if (reason.isPresent() && isPruned(other)) {
                 // Pruning normally waits for the rollout, which would wait for this address.
                 draft.changes.add(
                         new Change.PutService(other.onTheWayOut(draft.context().now())));
-            } else if (why.isPresent()) {
-                return why;
+            } else if (reason.isPresent()) {
+                return reason;
             }
         }
         return Optional.empty();

@@ -11,7 +11,7 @@ final class Images {
      * If the spec names the running image without a digest, returns it with the known digest and platforms. An
      * unreachable registry therefore causes no task to be replaced.
      */
-    static ServiceSpec asKnown(ServiceSpec wanted, ServiceSpec live) {
+    static ServiceSpec withKnownDigest(ServiceSpec wanted, ServiceSpec live) {
         var image = wanted.container().image();
         var known = live.container().image();
         boolean pinnable = !image.contains("@") && wanted.container().pull() != PullPolicy.NEVER;
@@ -31,7 +31,7 @@ final class Images {
     /**
      * Whether the specs are equal, ignoring the image platforms, which come from the registry and not from the user.
      */
-    static boolean same(ServiceSpec running, ServiceSpec wanted) {
+    static boolean equalIgnoringPlatforms(ServiceSpec running, ServiceSpec wanted) {
         return running.equals(withPlatformsOf(running, wanted));
     }
 

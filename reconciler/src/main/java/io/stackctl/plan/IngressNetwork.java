@@ -18,7 +18,7 @@ final class IngressNetwork {
     private IngressNetwork() {}
 
     /** Attaches the spec to the ingress network if it needs it. */
-    static ServiceSpec joined(PlanDraft draft, ServiceSpec spec) {
+    static ServiceSpec attachIfNeeded(PlanDraft draft, ServiceSpec spec) {
         boolean publishes = spec.ports().stream().anyMatch(port -> port.mode() == PortSpec.PublishMode.INGRESS);
         if (!publishes || !spec.networks().isEmpty()) {
             return spec;

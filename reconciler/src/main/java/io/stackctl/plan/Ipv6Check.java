@@ -9,31 +9,32 @@ import java.util.Optional;
 
 /** Validates the IPv6 configuration of a network. */
 final class Ipv6Check {
-    private static final int NAMED_MOST = 5;
+    private static final int MAX_LISTED_NODES = 5;
 
     /** The ranges that networks can use: global unicast and unique local addresses. */
-    private static final List<Ipv6Subnet> USUAL = List.of(
+    private static final List<Ipv6Subnet> ALLOWED_RANGES = List.of(
             Ipv6Subnet.parse("2000::/3").orElseThrow(),
             Ipv6Subnet.parse("fc00::/7").orElseThrow());
 
     private Ipv6Check() {}
 
     /** Validates the configured subnet of a network that is about to be created. */
-    static Optional<Refusal> of(ClusterState state, NetworkSpec spec) {
+    static Optional<Refusal> check(ClusterState state, NetworkSpec spec) {
         return spec.ipv6()
                 .flatMap(NetworkSpec.Ipv6Pool::subnet)
-                .flatMap(subnet -> inItself(subnet).or(() -> withNetworks(state, spec, subnet)))
-                .map(why -> new Refusal.UnfitAddresses(spec.name(), why));
+                .flatMap(subnet -> checkSubnet(subnet).or(() -> conflictWithNetworks(state, spec, subnet)))
+                .map(reason -> new Refusal.UnfitAddresses(spec.name(), reason));
     }
 
-    private static Optional<String> inItself(Ipv6Subnet subnet) {
+    private static Optional<String> checkSubnet(Ipv6Subnet subnet) {
         if (subnet.prefix() > Ipv6Subnet.LONGEST) {
             return Optional.of(
                     ("subnet %s is too small: each container's IPv6 address ends with its IPv4 address, so use a "
                                     + "prefix length of %d or less, such as %s/64")
                             .formatted(subnet, Ipv6Subnet.LONGEST, subnet.base()));
         }
-        return USUAL.stream().noneMatch(usual -> usual.prefix() <= subnet.prefix() && usual.contains(subnet.base()))
+        return ALLOWED_RANGES.stream()
+                        .noneMatch(range -> range.prefix() <= subnet.prefix() && range.contains(subnet.base()))
                 ? Optional.of(
                         "subnet %s cannot be used for a network: use a subnet of fd00::/8, or a global range assigned to you"
                                 .formatted(subnet))
@@ -44,7 +45,7 @@ final class Ipv6Check {
      * Networks that are being removed are ignored. They keep their subnet until their last task has ended, and the new
      * network waits for that.
      */
-    private static Optional<String> withNetworks(ClusterState state, NetworkSpec spec, Ipv6Subnet subnet) {
+    private static Optional<String> conflictWithNetworks(ClusterState state, NetworkSpec spec, Ipv6Subnet subnet) {
         return Owners.networks(state)
                 .filter(other -> !other.name().equals(spec.name()))
                 .flatMap(other -> other
@@ -62,13 +63,13 @@ final class Ipv6Check {
      * Returns the spec without IPv6 if it cannot be enabled now: not every manager supports it yet, or the network is
      * already in use without it and its containers would have to be recreated.
      */
-    static NetworkSpec possible(ClusterState state, NetworkSpec requested) {
-        return requested.ipv6().isPresent() && (!state.settings().givesIpv6() || isUsedWithout(state, requested))
+    static NetworkSpec effectiveSpec(ClusterState state, NetworkSpec requested) {
+        return requested.ipv6().isPresent() && (!state.settings().givesIpv6() || isInUseWithoutIpv6(state, requested))
                 ? requested.withoutIpv6()
                 : requested;
     }
 
-    private static boolean isUsedWithout(ClusterState state, NetworkSpec requested) {
+    private static boolean isInUseWithoutIpv6(ClusterState state, NetworkSpec requested) {
         return Owners.network(state, requested.name())
                         .filter(live -> live.spec().ipv6().isEmpty())
                         .isPresent()
@@ -85,25 +86,27 @@ final class Ipv6Check {
                     + " has no IPv6 addresses because not every manager supports IPv6 yet; upgrade all managers, "
                     + "then remove the network and deploy again");
         }
-        if (isUsedWithout(state, requested)) {
+        if (isInUseWithoutIpv6(state, requested)) {
             return Optional.of(
                     "network " + requested.name()
                             + " was created without IPv6; to enable it, remove its services and the network, then deploy again");
         }
-        var without = state.nodes()
+        var unsupported = state.nodes()
                 .values()
                 .filter(node -> node.description().engine().isPresent() && !node.hasIpv6())
                 .toList();
-        return without.isEmpty() ? Optional.empty() : Optional.of(text(requested, without));
+        return unsupported.isEmpty() ? Optional.empty() : Optional.of(unsupportedWarning(requested, unsupported));
     }
 
-    private static String text(NetworkSpec requested, List<Node> without) {
-        var names = without.stream()
-                .limit(NAMED_MOST)
+    private static String unsupportedWarning(NetworkSpec requested, List<Node> unsupported) {
+        var names = unsupported.stream()
+                .limit(MAX_LISTED_NODES)
                 .map(node -> node.description().hostname())
                 .toList();
         return "network " + requested.name() + ": tasks on " + String.join(", ", names)
-                + (without.size() > NAMED_MOST ? " and " + (without.size() - NAMED_MOST) + " more" : "")
+                + (unsupported.size() > MAX_LISTED_NODES
+                        ? " and " + (unsupported.size() - MAX_LISTED_NODES) + " more"
+                        : "")
                 + " have no IPv6 address; run \"stackctl doctor\" to see why";
     }
 }

@@ -26,23 +26,23 @@ public final class LoginPlans {
     /**
      * Returns the request's changes, plus the changes that store any new credentials.
      *
-     * @param given the credentials by service name, then by registry
+     * @param supplied the credentials by service name, then by registry
      */
     public static List<Change> with(
-            ClusterState before, List<Change> planned, SortedMap<String, SortedMap<String, SealedLogin>> given) {
-        if (given.isEmpty()) {
+            ClusterState before, List<Change> planned, SortedMap<String, SortedMap<String, SealedLogin>> supplied) {
+        if (supplied.isEmpty()) {
             return planned;
         }
         var after = before.with(planned);
         var changes = new ArrayList<>(planned);
-        given.forEach((name, registries) -> serviceId(after, name)
-                .flatMap(service -> kept(after, service, registries))
+        supplied.forEach((name, registries) -> serviceId(after, name)
+                .flatMap(service -> merge(after, service, registries))
                 .ifPresent(logins -> changes.add(new Change.PutLogins(logins))));
         return changes;
     }
 
     /**
-     * The names under which b0a0f09 may have encrypted the credentials of a pre-deploy job: the names of the services
+     * The names under which an earlier version may have encrypted the credentials of a pre-deploy job: the names of the services
      * whose command it could be running.
      */
     public static List<String> formerNames(ClusterState state, Service job) {
@@ -68,19 +68,19 @@ public final class LoginPlans {
                         .findFirst());
     }
 
-    private static Optional<ServiceLogins> kept(
-            ClusterState after, ServiceId service, SortedMap<String, SealedLogin> given) {
-        var known = after.logins().get(service).map(ServiceLogins::registries).orElse(Immutable.emptyMap());
-        var all = new TreeMap<>(known);
-        given.forEach((registry, login) -> {
+    private static Optional<ServiceLogins> merge(
+            ClusterState after, ServiceId service, SortedMap<String, SealedLogin> supplied) {
+        var stored = after.logins().get(service).map(ServiceLogins::registries).orElse(Immutable.emptyMap());
+        var merged = new TreeMap<>(stored);
+        supplied.forEach((registry, login) -> {
             // Compare versions, because the same credentials encrypt differently each time.
-            boolean same = Optional.ofNullable(known.get(registry))
+            boolean same = Optional.ofNullable(stored.get(registry))
                     .map(before -> before.version().equals(login.version()))
                     .orElse(false);
             if (!same) {
-                all.put(registry, login);
+                merged.put(registry, login);
             }
         });
-        return all.equals(known) ? Optional.empty() : Optional.of(new ServiceLogins(service, all));
+        return merged.equals(stored) ? Optional.empty() : Optional.of(new ServiceLogins(service, merged));
     }
 }

@@ -53,8 +53,8 @@ final class ManualEdit {
                         ? ReleaseOperation.EDIT_OTHER_SERVICE
                         : ReleaseOperation.REMOVE_PRE_DEPLOY;
             }
-            boolean named = release.key(live.id()).isPresent();
-            return named && changed(release, live)
+            boolean inRevision = release.key(live.id()).isPresent();
+            return inRevision && changed(release, live)
                     ? ReleaseOperation.REMOVE_CHANGED_SERVICE
                     : ReleaseOperation.EDIT_OTHER_SERVICE;
         });
@@ -85,11 +85,12 @@ final class ManualEdit {
         release.ifPresent(found -> {
             switch (transition()) {
                 case JOIN ->
-                    changes.add(new Change.PutStack(Restoration.revised(found.stack(), joined(found, after, context))));
+                    changes.add(new Change.PutStack(
+                            Restoration.revised(found.stack(), joinedRevision(found, after, context))));
                 case CANCEL -> {
-                    var without = new Release(found.cluster().with(planned), found.stack(), found.revision());
+                    var afterRemoval = new Release(found.cluster().with(planned), found.stack(), found.revision());
                     changes.addAll(ReleaseCancellation.failed(
-                            without, "service " + live.name() + " was removed", context.now(), context.ids()));
+                            afterRemoval, "service " + live.name() + " was removed", context.now(), context.ids()));
                 }
                 case APPLY, RESIZE -> {}
                 case BEGIN, SUPERSEDE, UNDO, RESTORE, REFUSE ->
@@ -99,23 +100,23 @@ final class ManualEdit {
         return changes;
     }
 
-    private StackRevision joined(Release found, Service after, PlanContext context) {
-        var open = found.revision();
-        var services = new TreeMap<>(open.services());
+    private StackRevision joinedRevision(Release found, Service after, PlanContext context) {
+        var unfinished = found.revision();
+        var services = new TreeMap<>(unfinished.services());
         services.replaceAll((_, key) -> key.service().equals(live.id()) ? after.spec() : key);
         services.values().removeIf(key -> after.removing() && key.service().equals(live.id()));
         return new StackRevision(
-                open.number() + 1,
+                unfinished.number() + 1,
                 context.now(),
                 context.author(),
-                JoinedChange.message(command, live, open),
+                JoinedChange.message(command, live, unfinished),
                 Optional.empty(),
                 Optional.empty(),
                 services,
-                open.networks(),
-                open.secrets(),
-                open.configs(),
+                unfinished.networks(),
+                unfinished.secrets(),
+                unfinished.configs(),
                 StackRevision.Result.ROLLING,
-                open.onFailure());
+                unfinished.onFailure());
     }
 }

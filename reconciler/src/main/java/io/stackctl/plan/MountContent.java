@@ -22,16 +22,17 @@ record MountContent(String target, String volume, String subpath, boolean readOn
         var spec = AnonymousVolumes.resolved(service);
         var found = new ArrayList<MountContent>();
         for (var mount : spec.container().mounts()) {
-            var alone = spec.withContainer(spec.container().withMounts(List.of(mount)));
+            var singleMountSpec = spec.withContainer(spec.container().withMounts(List.of(mount)));
             var target = clean(mount.target());
             if (mount instanceof MountSpec.Bind bind) {
-                for (var directory : DataDirectory.of(alone)) {
+                for (var directory : DataDirectory.of(singleMountSpec)) {
                     var subpath = clean(bind.source().substring(directory.path().length()));
                     found.add(new MountContent(target, directory.volume(), subpath, bind.readOnly(), false));
                 }
             } else if (mount instanceof MountSpec.Volume volume && !volume.disposable()) {
-                var names =
-                        VolumeMount.of(alone).stream().map(VolumeMount::name).toList();
+                var names = VolumeMount.of(singleMountSpec).stream()
+                        .map(VolumeMount::name)
+                        .toList();
                 var subpath = clean(volume.subpath().orElse(""));
                 for (var name : names.isEmpty() ? volume.name().stream().toList() : names) {
                     found.add(new MountContent(target, name, subpath, volume.readOnly(), !names.isEmpty()));
@@ -48,10 +49,13 @@ record MountContent(String target, String volume, String subpath, boolean readOn
 
     /** Whether both mounts show the same directory of the same volume at a path that both cover. */
     boolean sameAt(String path, MountContent other) {
-        return covers(path) && other.covers(path) && volume.equals(other.volume) && at(path).equals(other.at(path));
+        return covers(path)
+                && other.covers(path)
+                && volume.equals(other.volume)
+                && pathInVolume(path).equals(other.pathInVolume(path));
     }
 
-    private String at(String path) {
+    private String pathInVolume(String path) {
         return subpath + path.substring(target.length());
     }
 

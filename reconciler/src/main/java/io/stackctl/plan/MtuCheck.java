@@ -13,19 +13,19 @@ final class MtuCheck {
     private static final String OPTION = "com.docker.network.driver.mtu";
 
     /** The minimum and maximum MTU for IPv4. */
-    private static final int LEAST = 68;
+    private static final int MIN_MTU = 68;
 
-    private static final int MOST = 65_535;
+    private static final int MAX_MTU = 65_535;
 
     /** The minimum MTU for IPv6. */
-    private static final int LEAST_IPV6 = 1280;
+    private static final int MIN_IPV6_MTU = 1280;
 
     private MtuCheck() {}
 
-    static Optional<Refusal> of(NetworkSpec spec) {
-        int least = spec.ipv6().isPresent() ? LEAST_IPV6 : LEAST;
-        return chosen(spec)
-                .filter(text -> size(text).filter(size -> size >= least).isEmpty())
+    static Optional<Refusal> check(NetworkSpec spec) {
+        int minimum = spec.ipv6().isPresent() ? MIN_IPV6_MTU : MIN_MTU;
+        return configuredMtu(spec)
+                .filter(text -> parseMtu(text).filter(mtu -> mtu >= minimum).isEmpty())
                 .map(text -> new Refusal.UnfitOption(
                         spec.name(),
                         ("%s is \"%s\": specify a number from %d to %d%s, or omit the option to have the MTU chosen "
@@ -33,8 +33,8 @@ final class MtuCheck {
                                 .formatted(
                                         OPTION,
                                         text,
-                                        least,
-                                        MOST,
+                                        minimum,
+                                        MAX_MTU,
                                         spec.ipv6().isPresent() ? " when IPv6 is enabled" : "")));
     }
 
@@ -42,38 +42,38 @@ final class MtuCheck {
     static Optional<String> warning(ClusterState state, NetworkSpec spec) {
         return state.nodes().size() < 2
                 ? Optional.empty()
-                : chosen(spec).flatMap(MtuCheck::size).flatMap(size -> tooLarge(state, spec, size));
+                : configuredMtu(spec).flatMap(MtuCheck::parseMtu).flatMap(mtu -> tooLarge(state, spec, mtu));
     }
 
-    private static Optional<String> tooLarge(ClusterState state, NetworkSpec spec, int size) {
+    private static Optional<String> tooLarge(ClusterState state, NetworkSpec spec, int mtu) {
         return state.nodes()
                 .values()
-                .filter(node -> fits(node, spec) < size)
-                .min(Comparator.comparingInt(node -> fits(node, spec)))
+                .filter(node -> maxMtu(node, spec) < mtu)
+                .min(Comparator.comparingInt(node -> maxMtu(node, spec)))
                 .map(node ->
                         ("network %s: an MTU of %d (%s) is too large for traffic between nodes: the network interface "
                                         + "of node %s allows at most %d")
                                 .formatted(
                                         spec.name(),
-                                        size,
+                                        mtu,
                                         OPTION,
                                         node.description().hostname(),
-                                        fits(node, spec)));
+                                        maxMtu(node, spec)));
     }
 
     /** The value 0 selects the engine's default. */
-    private static Optional<String> chosen(NetworkSpec spec) {
+    private static Optional<String> configuredMtu(NetworkSpec spec) {
         return Optional.ofNullable(spec.driverOptions().get(OPTION)).filter(text -> !text.equals("0"));
     }
 
-    private static Optional<Integer> size(String text) {
+    private static Optional<Integer> parseMtu(String text) {
         return text.matches("[0-9]{1,5}")
-                ? Optional.of(Integer.parseInt(text)).filter(size -> size >= LEAST && size <= MOST)
+                ? Optional.of(Integer.parseInt(text)).filter(mtu -> mtu >= MIN_MTU && mtu <= MAX_MTU)
                 : Optional.empty();
     }
 
-    private static int fits(Node node, NetworkSpec spec) {
-        int grows = Vxlan.OVERHEAD + (spec.encrypted() ? Vxlan.WIREGUARD_OVERHEAD : 0);
-        return node.description().dataPath().map(DataPath::mtu).orElse(MOST + grows) - grows;
+    private static int maxMtu(Node node, NetworkSpec spec) {
+        int overhead = Vxlan.OVERHEAD + (spec.encrypted() ? Vxlan.WIREGUARD_OVERHEAD : 0);
+        return node.description().dataPath().map(DataPath::mtu).orElse(MAX_MTU + overhead) - overhead;
     }
 }

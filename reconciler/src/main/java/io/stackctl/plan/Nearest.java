@@ -7,16 +7,16 @@ import java.util.stream.Stream;
 /** Suggests the closest known name for a mistyped name. */
 public final class Nearest {
     /** The edit distance at which two names are considered unrelated. */
-    private static final int TOO_FAR = 3;
+    private static final int UNRELATED_DISTANCE = 3;
 
     private Nearest() {}
 
     /** Returns the closest name, if any is close enough. Ties are broken alphabetically. */
-    public static Optional<String> to(String meant, Stream<String> names) {
-        int limit = meant.length() < 4 ? TOO_FAR - 1 : TOO_FAR;
+    public static Optional<String> to(String input, Stream<String> names) {
+        int limit = input.length() < 4 ? UNRELATED_DISTANCE - 1 : UNRELATED_DISTANCE;
         return names.sorted()
                 .distinct()
-                .map(name -> new Candidate(name, distance(lower(meant), lower(name))))
+                .map(name -> new Candidate(name, distance(lower(input), lower(name))))
                 .filter(candidate -> candidate.distance < limit)
                 .min((a, b) -> Integer.compare(a.distance, b.distance))
                 .map(Candidate::name);
@@ -29,20 +29,20 @@ public final class Nearest {
     }
 
     /** The Levenshtein distance. */
-    private static int distance(String one, String other) {
-        var row = new int[other.length() + 1];
-        for (int j = 0; j <= other.length(); j++) {
+    private static int distance(String first, String second) {
+        var row = new int[second.length() + 1];
+        for (int j = 0; j <= second.length(); j++) {
             row[j] = j;
         }
-        for (int i = 1; i <= one.length(); i++) {
+        for (int i = 1; i <= first.length(); i++) {
             int diagonal = row[0];
             row[0] = i;
-            for (int j = 1; j <= other.length(); j++) {
-                int replaced = diagonal + (one.charAt(i - 1) == other.charAt(j - 1) ? 0 : 1);
+            for (int j = 1; j <= second.length(); j++) {
+                int replaced = diagonal + (first.charAt(i - 1) == second.charAt(j - 1) ? 0 : 1);
                 diagonal = row[j];
                 row[j] = Math.min(replaced, 1 + Math.min(row[j], row[j - 1]));
             }
         }
-        return row[other.length()];
+        return row[second.length()];
     }
 }

@@ -17,7 +17,7 @@ final class NetworkPlanner {
 
     static void plan(PlanDraft draft) {
         var planner = new NetworkPlanner(draft);
-        draft.spec().networks().forEach(requested -> planner.plan(Ipv6Check.possible(draft.state(), requested)));
+        draft.spec().networks().forEach(requested -> planner.plan(Ipv6Check.effectiveSpec(draft.state(), requested)));
         Owners.networks(draft.state())
                 .filter(network -> draft.owns(network.stack()))
                 .filter(network -> draft.revision()
@@ -25,11 +25,11 @@ final class NetworkPlanner {
                         .orElse(false))
                 .filter(network -> draft.spec().networks().stream()
                         .noneMatch(wanted -> wanted.name().equals(network.name())))
-                .forEach(planner::leftFile);
+                .forEach(planner::keepOrPrune);
     }
 
     /** The warnings that are repeated on every deploy. */
-    static List<String> lastingWarnings(PlanDraft draft) {
+    static List<String> recurringWarnings(PlanDraft draft) {
         var encryption = draft.spec().networks().stream()
                 .flatMap(wanted -> Owners.network(draft.state(), wanted.name())
                         .filter(network -> draft.networks.contains(network.id()))
@@ -69,10 +69,10 @@ final class NetworkPlanner {
     }
 
     private void create(NetworkSpec wanted) {
-        PoolCheck.of(draft.state().with(draft.changes), wanted)
-                .or(() -> Ipv6Check.of(draft.state().with(draft.changes), wanted))
-                .or(() -> MtuCheck.of(wanted))
-                .or(() -> EncryptionCheck.of(draft.state(), wanted))
+        PoolCheck.check(draft.state().with(draft.changes), wanted)
+                .or(() -> Ipv6Check.check(draft.state().with(draft.changes), wanted))
+                .or(() -> MtuCheck.check(wanted))
+                .or(() -> EncryptionCheck.check(draft.state(), wanted))
                 .ifPresent(draft.refusals::add);
         var network = NetworkPlans.newNetwork(wanted, Optional.of(draft.stackId()), draft.context());
         draft.networks.add(network.id());
@@ -101,7 +101,7 @@ final class NetworkPlanner {
         draft.steps.add(new PlanStep.Change(subject, fields, new Effect.Remade()));
     }
 
-    private void leftFile(Network network) {
+    private void keepOrPrune(Network network) {
         var subject = Subject.of(network);
         if (draft.options().prune()) {
             draft.steps.add(new PlanStep.Remove(subject, 0, PlanStep.Remove.Reason.PRUNED));

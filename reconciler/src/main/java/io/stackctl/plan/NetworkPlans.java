@@ -32,24 +32,24 @@ public final class NetworkPlans {
 
     /** Plans a network that belongs to no stack. */
     public static Outcome create(ClusterState state, NetworkSpec spec, PlanContext context) {
-        if (spec.name().equals(NetworkSpec.INGRESS) || References.predefined(spec.name())) {
+        if (spec.name().equals(NetworkSpec.INGRESS) || References.isPredefined(spec.name())) {
             return new Outcome.Refused(new Refusal.Predefined(spec.name(), Refusal.Predefined.Wish.MAKE));
         }
-        var taken = Owners.network(state, spec.name());
-        if (taken.isPresent()) {
+        var existing = Owners.network(state, spec.name());
+        if (existing.isPresent()) {
             return new Outcome.Refused(new Refusal.AlreadyExists(
                     new Subject(ObjectKind.NETWORK, spec.name()),
-                    Owners.name(state, taken.get().stack())));
+                    Owners.name(state, existing.get().stack())));
         }
-        var clash = PoolCheck.of(state, spec)
-                .or(() -> Ipv6Check.of(state, spec))
-                .or(() -> MtuCheck.of(spec))
-                .or(() -> EncryptionCheck.of(state, spec))
-                .or(() -> EncryptionCheck.ofPort(state, spec));
-        if (clash.isPresent()) {
-            return new Outcome.Refused(clash.get());
+        var refusal = PoolCheck.check(state, spec)
+                .or(() -> Ipv6Check.check(state, spec))
+                .or(() -> MtuCheck.check(spec))
+                .or(() -> EncryptionCheck.check(state, spec))
+                .or(() -> EncryptionCheck.checkPort(state, spec));
+        if (refusal.isPresent()) {
+            return new Outcome.Refused(refusal.get());
         }
-        var network = newNetwork(Ipv6Check.possible(state, spec), Optional.empty(), context);
+        var network = newNetwork(Ipv6Check.effectiveSpec(state, spec), Optional.empty(), context);
         return new Outcome.Accepted(network, List.of(new Change.PutNetwork(network)));
     }
 
@@ -94,7 +94,7 @@ public final class NetworkPlans {
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(Subject.of(live), users));
         }
-        return needing(state, live, stepwise)
+        return checkRevisions(state, live, stepwise)
                 .<Outcome>map(Outcome.Refused::new)
                 .orElseGet(() -> new Outcome.Accepted(
                         live,
@@ -102,7 +102,7 @@ public final class NetworkPlans {
                                 state, live.stack().filter(_ -> stepwise), new Change.PutNetwork(live.onTheWayOut()))));
     }
 
-    private static Optional<Refusal> needing(ClusterState state, Network live, boolean stepwise) {
+    private static Optional<Refusal> checkRevisions(ClusterState state, Network live, boolean stepwise) {
         return live.stack()
                 .flatMap(id -> state.stacks().get(id))
                 .filter(stack -> !stepwise || StackRemoval.hasMembers(state, stack))
@@ -111,16 +111,16 @@ public final class NetworkPlans {
                         // Prefer the newest revision that has a service to attach to the network.
                         .min(Comparator.comparing(
                                 (StackRevision revision) -> revision.services().isEmpty()))
-                        .map(revision -> needed(live, stack, revision)));
+                        .map(revision -> neededByRevision(live, stack, revision)));
     }
 
-    private static Refusal needed(Network live, Stack stack, StackRevision revision) {
+    private static Refusal neededByRevision(Network live, Stack stack, StackRevision revision) {
         return new Refusal.NeededByRevision(Subject.of(live), stack.name(), revision.number());
     }
 
     /** The refusal for an unknown name or ID. */
     public static Refusal unknown(ClusterState state, String nameOrId) {
-        if (References.predefined(nameOrId)) {
+        if (References.isPredefined(nameOrId)) {
             return new Refusal.Predefined(nameOrId, Refusal.Predefined.Wish.REMOVE);
         }
         var known = Owners.networks(state).map(Network::name);

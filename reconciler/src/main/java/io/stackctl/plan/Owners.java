@@ -25,7 +25,7 @@ final class Owners {
     }
 
     /** Whether the owning stack is removed or being removed, along with its objects. */
-    static boolean dying(ClusterState state, Optional<StackId> owner) {
+    static boolean isRemoving(ClusterState state, Optional<StackId> owner) {
         return owner.isPresent()
                 && state.stacks().get(owner.get()).map(Stack::removing).orElse(true);
     }

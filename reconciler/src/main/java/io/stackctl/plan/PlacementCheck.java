@@ -18,10 +18,10 @@ final class PlacementCheck {
      */
     static void check(PlanDraft draft, ClusterState after) {
         for (var planned : draft.planned) {
-            if (planned.moves() && needsMore(draft.state(), planned)) {
+            if (planned.changesVersion() && needsCheck(draft.state(), planned)) {
                 check(draft, after, planned);
                 if (draft.refusals.isEmpty() && planned.before().isEmpty()) {
-                    ofDerived(draft, after, planned.after());
+                    checkDerived(draft, after, planned.after());
                 }
             }
         }
@@ -31,7 +31,7 @@ final class PlacementCheck {
      * A pre-deploy job or a {@code run} reserves as much as its service, and runs alongside its stack's tasks. Those
      * tasks do not make room for it, so without this check it would wait until its deadline.
      */
-    static void ofDerived(PlanDraft draft, ClusterState after, Service derived) {
+    static void checkDerived(PlanDraft draft, ClusterState after, Service derived) {
         var spec = after.spec(derived);
         var source = RunOnce.source(spec);
         if (source.isEmpty() || spec.resources().reservation().isNone()) {
@@ -48,7 +48,7 @@ final class PlacementCheck {
                 .filter(task -> task.alive() && task.staying())
                 .toList();
         var pinned = new VolumeScheduler(after).onlyNode(after, spec, new Slot.Replica(1));
-        refuseUnless(
+        requireCapacity(
                 Capacity.beside(
                         after,
                         derived.spec(),
@@ -63,7 +63,7 @@ final class PlacementCheck {
                         + " and its stack; lower the reservation, add a node, or stop the service first");
     }
 
-    private static boolean needsMore(ClusterState state, PlannedService planned) {
+    private static boolean needsCheck(ClusterState state, PlannedService planned) {
         var live = planned.liveSpec();
         var wanted = planned.spec();
         return live.isEmpty()
@@ -82,10 +82,10 @@ final class PlacementCheck {
                         spec,
                         TaskCounts.nodes(after, planned.spec()).map(Node::id).toList())
                 : Capacity.anywhere(after, spec, wanted);
-        refuseUnless(capacity, wanted, planned.after(), draft, after, "");
+        requireCapacity(capacity, wanted, planned.after(), draft, after, "");
     }
 
-    private static void refuseUnless(
+    private static void requireCapacity(
             Capacity capacity, int wanted, Service service, PlanDraft draft, ClusterState after, String remedy) {
         if (capacity.possible() < wanted) {
             draft.refusals.add(new Refusal.Unplaceable(
@@ -100,9 +100,9 @@ final class PlacementCheck {
     }
 
     static String nodeName(Optional<Node> node) {
-        return node.map(it -> it.description().hostname().isEmpty()
-                        ? it.id().value()
-                        : it.description().hostname())
+        return node.map(found -> found.description().hostname().isEmpty()
+                        ? found.id().value()
+                        : found.description().hostname())
                 .orElse("");
     }
 }

@@ -30,7 +30,7 @@ final class PlanDraft {
     private final Optional<Stack> stack;
     private final StackId stackId;
     private final Optional<StackId> owner;
-    private final TreeMap<ServiceId, SpecVersion> highest = new TreeMap<>();
+    private final TreeMap<ServiceId, SpecVersion> highestVersions = new TreeMap<>();
 
     final List<PlanStep> steps = new ArrayList<>();
     final List<Change> changes = new ArrayList<>();
@@ -48,8 +48,10 @@ final class PlanDraft {
     /** Creates a draft for a single service. The rest of its stack, if it has one, is ignored. */
     static PlanDraft ofService(
             ClusterState state, ServiceSpec spec, Optional<StackId> owner, DeployOptions options, PlanContext context) {
-        var alone = new StackSpec("", List.of(spec), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
-        return new PlanDraft(state, alone, options, Contents.NONE, context, Optional.empty(), Optional.of(owner));
+        var singleService =
+                new StackSpec("", List.of(spec), List.of(), List.of(), List.of(), List.of(), List.of(), List.of());
+        return new PlanDraft(
+                state, singleService, options, Contents.NONE, context, Optional.empty(), Optional.of(owner));
     }
 
     /**
@@ -128,7 +130,7 @@ final class PlanDraft {
      * Whether the plan is for a whole stack. Compose files must declare existing objects as external, whereas a single
      * service just names them.
      */
-    boolean hasFiles() {
+    boolean isStackPlan() {
         return !spec.name().isEmpty();
     }
 
@@ -158,15 +160,15 @@ final class PlanDraft {
 
     /** Returns a version higher than any version of the service that is still referenced. */
     SpecVersion nextVersion(Service live) {
-        if (highest.isEmpty()) {
-            state.specs().keys().forEach(key -> highest.put(key.service(), key.version()));
+        if (highestVersions.isEmpty()) {
+            state.specs().keys().forEach(key -> highestVersions.put(key.service(), key.version()));
         }
-        var top = highest.getOrDefault(live.id(), live.version());
+        var maxVersion = highestVersions.getOrDefault(live.id(), live.version());
         for (var task : state.tasks().of(live.id())) {
-            top = task.version().compareTo(top) > 0 ? task.version() : top;
+            maxVersion = task.version().compareTo(maxVersion) > 0 ? task.version() : maxVersion;
         }
-        var next = (top.compareTo(live.version()) > 0 ? top : live.version()).next();
-        highest.put(live.id(), next);
+        var next = (maxVersion.compareTo(live.version()) > 0 ? maxVersion : live.version()).next();
+        highestVersions.put(live.id(), next);
         return next;
     }
 

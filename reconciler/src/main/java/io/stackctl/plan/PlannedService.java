@@ -23,7 +23,7 @@ record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, 
     }
 
     /** Whether the service gets a different spec version. */
-    boolean moves() {
+    boolean changesVersion() {
         return before.isEmpty() || !before.get().version().equals(after.version());
     }
 

@@ -14,31 +14,31 @@ import java.util.Optional;
  * it must not overlap another network, and a node whose own address is in it would lose its route to the other nodes.
  */
 final class PoolCheck {
-    private static final int LARGEST = 8;
-    private static final int SMALLEST = 30;
+    private static final int MIN_PREFIX = 8;
+    private static final int MAX_PREFIX = 30;
     private static final int LOOPBACK = 127;
     private static final int MULTICAST = 224;
 
     private PoolCheck() {}
 
-    static Optional<Refusal> of(ClusterState state, NetworkSpec spec) {
+    static Optional<Refusal> check(ClusterState state, NetworkSpec spec) {
         return spec.pools().stream()
                 .findFirst()
-                .flatMap(pool -> inItself(pool)
-                        .or(() -> betweenNodes(state, pool.subnet()))
-                        .or(() -> withNetworks(state, spec, pool.subnet()))
-                        .or(() -> withNodes(state, pool.subnet())))
-                .map(why -> new Refusal.UnfitAddresses(spec.name(), why));
+                .flatMap(pool -> checkPool(pool)
+                        .or(() -> conflictWithDataPath(state, pool.subnet()))
+                        .or(() -> conflictWithNetworks(state, spec, pool.subnet()))
+                        .or(() -> conflictWithNodes(state, pool.subnet())))
+                .map(reason -> new Refusal.UnfitAddresses(spec.name(), reason));
     }
 
-    private static Optional<String> inItself(NetworkSpec.Pool pool) {
+    private static Optional<String> checkPool(NetworkSpec.Pool pool) {
         var subnet = pool.subnet();
-        if (subnet.prefix() < LARGEST || subnet.prefix() > SMALLEST) {
+        if (subnet.prefix() < MIN_PREFIX || subnet.prefix() > MAX_PREFIX) {
             return Optional.of(
-                    "subnet %s must have a prefix length between %d and %d".formatted(subnet, LARGEST, SMALLEST));
+                    "subnet %s must have a prefix length between %d and %d".formatted(subnet, MIN_PREFIX, MAX_PREFIX));
         }
-        long first = subnet.base().unsigned() >>> 24;
-        if (first == 0 || first == LOOPBACK || first >= MULTICAST) {
+        long firstOctet = subnet.base().unsigned() >>> 24;
+        if (firstOctet == 0 || firstOctet == LOOPBACK || firstOctet >= MULTICAST) {
             return Optional.of(
                     "subnet %s cannot be used for a network: use a subnet of 10.0.0.0/8, 172.16.0.0/12 or 192.168.0.0/16"
                             .formatted(subnet));
@@ -58,7 +58,7 @@ final class PoolCheck {
                         .map(range -> "no matching subnet for range %s: it is not within %s".formatted(range, subnet)));
     }
 
-    private static Optional<String> betweenNodes(ClusterState state, Subnet subnet) {
+    private static Optional<String> conflictWithDataPath(ClusterState state, Subnet subnet) {
         var range = state.settings().dataPathRange();
         return subnet.overlaps(range)
                 ? Optional.of("subnet %s overlaps %s, which nodes use for the routing mesh; choose a different subnet"
@@ -70,7 +70,7 @@ final class PoolCheck {
      * Networks that are being removed are ignored. They keep their subnet until their last task has ended, and the new
      * network waits for that.
      */
-    private static Optional<String> withNetworks(ClusterState state, NetworkSpec spec, Subnet subnet) {
+    private static Optional<String> conflictWithNetworks(ClusterState state, NetworkSpec spec, Subnet subnet) {
         return Owners.networks(state)
                 .filter(other -> !other.name().equals(spec.name()))
                 .flatMap(other -> subnet(other)
@@ -82,16 +82,16 @@ final class PoolCheck {
                 .findFirst();
     }
 
-    private static Optional<String> withNodes(ClusterState state, Subnet subnet) {
+    private static Optional<String> conflictWithNodes(ClusterState state, Subnet subnet) {
         return state.nodes()
                 .values()
                 .flatMap(node -> address(node)
                         .filter(subnet::contains)
                         .or(() -> node.description().networks().addressIn(subnet))
-                        .map(own ->
+                        .map(nodeAddress ->
                                 ("subnet %s contains the address of node %s (%s), which would become unreachable from other "
                                                 + "nodes; choose a different subnet")
-                                        .formatted(subnet, node.description().hostname(), own))
+                                        .formatted(subnet, node.description().hostname(), nodeAddress))
                         .stream())
                 .findFirst();
     }

@@ -15,10 +15,10 @@ import java.util.TreeSet;
  */
 final class PortConflicts {
     private final PlanDraft draft;
-    private final TreeMap<Integer, List<Held>> held = new TreeMap<>();
+    private final TreeMap<Integer, List<PortClaim>> claims = new TreeMap<>();
     private final TreeSet<ServiceId> displaced = new TreeSet<>();
 
-    private record Held(Service holder, PortSpec port, boolean pruned) {}
+    private record PortClaim(Service holder, PortSpec port, boolean pruned) {}
 
     private PortConflicts(PlanDraft draft) {
         this.draft = draft;
@@ -33,35 +33,36 @@ final class PortConflicts {
         draft.planned.forEach(service -> planned.add(service.after().id()));
         Owners.services(draft.state())
                 .filter(service -> !planned.contains(service.id()))
-                .forEach(service -> conflicts.hold(service, draft.options().prune() && draft.owns(service.stack())));
+                .forEach(service ->
+                        conflicts.claimPorts(service, draft.options().prune() && draft.owns(service.stack())));
         draft.planned.stream()
-                .filter(service -> !service.moves())
-                .forEach(service -> conflicts.hold(service.after(), false));
-        draft.planned.stream().filter(PlannedService::moves).forEach(service -> {
+                .filter(service -> !service.changesVersion())
+                .forEach(service -> conflicts.claimPorts(service.after(), false));
+        draft.planned.stream().filter(PlannedService::changesVersion).forEach(service -> {
             conflicts.check(service.after());
-            conflicts.hold(service.after(), false);
+            conflicts.claimPorts(service.after(), false);
         });
         if (draft.refusals.isEmpty()) {
-            EncryptionCheck.ofPort(draft).ifPresent(draft.refusals::add);
+            EncryptionCheck.checkPort(draft).ifPresent(draft.refusals::add);
         }
     }
 
-    static boolean clash(PortSpec one, PortSpec other) {
-        return one.overlaps(other)
-                && !(one.mode() == PortSpec.PublishMode.HOST && other.mode() == PortSpec.PublishMode.HOST);
+    static boolean clash(PortSpec port, PortSpec other) {
+        return port.overlaps(other)
+                && !(port.mode() == PortSpec.PublishMode.HOST && other.mode() == PortSpec.PublishMode.HOST);
     }
 
-    private void hold(Service service, boolean pruned) {
+    private void claimPorts(Service service, boolean pruned) {
         for (var port : service.ports()) {
             port.published()
-                    .ifPresent(number ->
-                            held.computeIfAbsent(number, _ -> new ArrayList<>()).add(new Held(service, port, pruned)));
+                    .ifPresent(number -> claims.computeIfAbsent(number, _ -> new ArrayList<>())
+                            .add(new PortClaim(service, port, pruned)));
         }
     }
 
     private void check(Service service) {
         for (var port : service.ports()) {
-            var others = port.published().map(held::get).orElse(List.of());
+            var others = port.published().map(claims::get).orElse(List.of());
             // This also applies in host mode: the new tasks could not be placed next to the pruned service's tasks.
             others.stream()
                     .filter(other -> other.pruned() && port.overlaps(other.port()))
@@ -75,18 +76,18 @@ final class PortConflicts {
                             other.holder().name(),
                             other.holder().id().value(),
                             other.port().mode(),
-                            leftFile(other.holder()))));
+                            isLeftover(other.holder()))));
         }
     }
 
-    private void displace(Held other) {
+    private void displace(PortClaim other) {
         if (displaced.add(other.holder().id())) {
             draft.changes.add(new Change.PutService(
                     other.holder().onTheWayOut(draft.context().now())));
         }
     }
 
-    private boolean leftFile(Service holder) {
+    private boolean isLeftover(Service holder) {
         return draft.steps.stream()
                 .anyMatch(step -> step instanceof PlanStep.Keep(var subject, var reason)
                         && reason == PlanStep.Keep.Reason.LEFT_FILE

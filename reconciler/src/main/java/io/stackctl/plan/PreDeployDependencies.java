@@ -56,8 +56,8 @@ public final class PreDeployDependencies {
         var awaited = new TreeMap<String, Condition>();
         dependencies(service)
                 .forEach((name, condition) -> key(name)
-                        .filter(key -> (isNew(release, key) || pending(key))
-                                && !blocked(key)
+                        .filter(key -> (isNew(release, key) || needsStart(key))
+                                && !isBlockedByPort(key)
                                 && !reachable(key).contains(service))
                         .ifPresent(_ ->
                                 awaited.put(name, condition == Condition.STARTED ? Condition.HEALTHY : condition)));
@@ -66,12 +66,14 @@ public final class PreDeployDependencies {
 
     /** The dependencies of the service that cannot start early, because a service of the previous release still has their port. */
     Stream<SpecKey> blockedFor(SpecKey service) {
-        return reachable(service).stream().filter(key -> pending(key) && blocked(key));
+        return reachable(service).stream().filter(key -> needsStart(key) && isBlockedByPort(key));
     }
 
     /** Whether the named service has yet to be started, so that a command must not rely on its current state. */
     public boolean notStarted(String shortName) {
-        return key(shortName).filter(key -> pending(key) && !blocked(key)).isPresent();
+        return key(shortName)
+                .filter(key -> needsStart(key) && !isBlockedByPort(key))
+                .isPresent();
     }
 
     /** The dependencies to start now: their own commands have succeeded, and what they depend on has been started. */
@@ -82,10 +84,10 @@ public final class PreDeployDependencies {
                 .toList();
         return needed().stream()
                 .filter(key ->
-                        pending(key) && !unfinished.contains(state.spec(key).name()))
-                .filter(key -> direct(key)
-                        .noneMatch(other -> pending(other)
-                                && !blocked(other)
+                        needsStart(key) && !unfinished.contains(state.spec(key).name()))
+                .filter(key -> directDependencies(key)
+                        .noneMatch(other -> needsStart(other)
+                                && !isBlockedByPort(other)
                                 && !reachable(other).contains(key)))
                 .toList();
     }
@@ -105,27 +107,27 @@ public final class PreDeployDependencies {
         var needed = new TreeSet<SpecKey>();
         release.jobs()
                 .filter(job -> !Release.succeeded(job))
-                .forEach(job -> direct(job.spec()).forEach(key -> collect(key, needed)));
+                .forEach(job -> directDependencies(job.spec()).forEach(key -> collect(key, needed)));
         return needed;
     }
 
     private void collect(SpecKey key, SortedSet<SpecKey> needed) {
-        if ((isNew(release, key) || pending(key)) && !blocked(key) && needed.add(key)) {
-            direct(key).forEach(other -> collect(other, needed));
+        if ((isNew(release, key) || needsStart(key)) && !isBlockedByPort(key) && needed.add(key)) {
+            directDependencies(key).forEach(other -> collect(other, needed));
         }
     }
 
-    private boolean pending(SpecKey key) {
-        var began = release.revision().at();
+    private boolean needsStart(SpecKey key) {
+        var releaseStart = release.revision().at();
         return release.service(key.service())
                 .map(live -> live.stopped()
-                        ? !WaitingRevision.stoppedSince(live, began)
+                        ? !WaitingRevision.stoppedSince(live, releaseStart)
                         : hasEnded(live)
                                 || (isNew(release, key)
                                         && (live.version().compareTo(key.version()) < 0
                                                 || Release.failure(live)
                                                         .filter(paused ->
-                                                                paused.at().isBefore(began))
+                                                                paused.at().isBefore(releaseStart))
                                                         .isPresent())))
                 .orElseGet(() -> awaitsCreation(release, key));
     }
@@ -139,7 +141,7 @@ public final class PreDeployDependencies {
                 && EndedSlots.count(state, live, spec, release.revision().at()) > 0;
     }
 
-    private boolean blocked(SpecKey key) {
+    private boolean isBlockedByPort(SpecKey key) {
         var ports = state.spec(key).ports();
         return isNew(release, key)
                 && !ports.isEmpty()
@@ -151,14 +153,14 @@ public final class PreDeployDependencies {
 
     private SortedSet<SpecKey> reachable(SpecKey from) {
         var reached = new TreeSet<SpecKey>();
-        var open = new ArrayDeque<>(List.of(from));
-        while (!open.isEmpty()) {
-            direct(open.remove()).filter(reached::add).forEach(open::add);
+        var queue = new ArrayDeque<>(List.of(from));
+        while (!queue.isEmpty()) {
+            directDependencies(queue.remove()).filter(reached::add).forEach(queue::add);
         }
         return reached;
     }
 
-    private Stream<SpecKey> direct(SpecKey key) {
+    private Stream<SpecKey> directDependencies(SpecKey key) {
         return dependencies(key).keySet().stream().flatMap(name -> key(name).stream());
     }
 

@@ -24,14 +24,14 @@ final class PreDeploys {
     private static final String SUFFIX = "-pre-deploy";
 
     private final PlanDraft draft;
-    private final List<PlannedService> wanting;
+    private final List<PlannedService> withCommands;
 
     final List<String> warnings = new ArrayList<>();
 
     PreDeploys(PlanDraft draft) {
         this.draft = draft;
-        this.wanting = draft.planned.stream()
-                .filter(planned -> !planned.spec().preDeploy().isEmpty() && planned.moves())
+        this.withCommands = draft.planned.stream()
+                .filter(planned -> !planned.spec().preDeploy().isEmpty() && planned.changesVersion())
                 .filter(planned -> planned.before().isEmpty() || planned.replacesTasks())
                 .toList();
     }
@@ -46,8 +46,8 @@ final class PreDeploys {
     }
 
     /** Present if the revision has to wait for commands. */
-    Optional<StackRevision.Rest> rest() {
-        return wanting.isEmpty()
+    Optional<StackRevision.Rest> deferredUpdate() {
+        return withCommands.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StackRevision.Rest(draft.options().canary()));
     }
@@ -60,10 +60,10 @@ final class PreDeploys {
                 .forEach(old -> changes.add(
                         new Change.PutService(old.onTheWayOut(draft.context().now()))));
         draft.changes.stream()
-                .filter(change -> wanting.isEmpty() || !(change instanceof Change.PutService))
+                .filter(change -> withCommands.isEmpty() || !(change instanceof Change.PutService))
                 .forEach(changes::add);
         changes.add(new Change.PutStack(revised));
-        if (!wanting.isEmpty()) {
+        if (!withCommands.isEmpty()) {
             changes.addAll(jobs(Release.of(draft.state().with(changes), revised).orElseThrow()));
         }
         return changes;
@@ -76,7 +76,7 @@ final class PreDeploys {
                 .forEach(claim -> taken.add(claim.spec().name()));
         var dependencies = new PreDeployDependencies(release);
         var changes = new ArrayList<Change>();
-        for (var planned : wanting) {
+        for (var planned : withCommands) {
             var source = planned.spec();
             var command = RunOnce.arguments(source.container().command(), source.preDeploy());
             var spec = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1))
@@ -87,7 +87,7 @@ final class PreDeploys {
             changes.add(new Change.PutSpec(job.spec(), spec));
             changes.add(new Change.PutService(job));
             if (!draft.options().allowPending()) {
-                PlacementCheck.ofDerived(draft, release.cluster().with(changes), job);
+                PlacementCheck.checkDerived(draft, release.cluster().with(changes), job);
             }
             dependencies
                     .blockedFor(planned.after().spec())

@@ -52,7 +52,7 @@ final class Previews {
         if (step instanceof PlanStep.Change(var subject, var fields, Effect.TasksReplaced effect)
                 && effect.order() == Rollout.Order.START_FIRST
                 && draft.planned.stream()
-                        .anyMatch(planned -> planned.after().name().equals(subject.name()) && needsRoom(planned))) {
+                        .anyMatch(planned -> planned.after().name().equals(subject.name()) && mustStopFirst(planned))) {
             return new PlanStep.Change(
                     subject,
                     fields,
@@ -61,7 +61,7 @@ final class Previews {
         return step;
     }
 
-    private boolean needsRoom(PlannedService planned) {
+    private boolean mustStopFirst(PlannedService planned) {
         var loads = NodeLoads.of(after, draft.context().now());
         return TaskCounts.live(after, planned.after())
                 .limit(Limits.SLOTS_LOOKED_AT)
@@ -74,11 +74,11 @@ final class Previews {
         var groups = new ArrayList<Group>();
         var withVolumes = new ArrayList<PlannedService>();
         for (var planned : draft.planned) {
-            if (planned.moves()
-                    && (VolumeMount.any(planned.spec()) || Colocation.any(planned.spec()))
+            if (planned.changesVersion()
+                    && (VolumeMount.any(planned.spec()) || Colocation.hasPeers(planned.spec()))
                     && !planned.spec().mode().onEachNode()) {
                 withVolumes.add(planned);
-            } else if (planned.moves()) {
+            } else if (planned.changesVersion()) {
                 groups.add(group(loads, planned));
             }
         }

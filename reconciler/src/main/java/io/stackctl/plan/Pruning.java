@@ -47,7 +47,7 @@ public final class Pruning {
             var revision = network.stack().flatMap(stack -> Optional.ofNullable(settled.get(stack)));
             if (!network.removing()
                     && revision.isPresent()
-                    && !needed(state, network)
+                    && !isNeededByRevision(state, network)
                     && ObjectUsage.of(after).ofNetwork(network.name()).isEmpty()) {
                 changes.add(new Change.PutNetwork(network.onTheWayOut()));
             }
@@ -56,7 +56,7 @@ public final class Pruning {
     }
 
     /** Whether a retained revision references the network. Its spec is stored nowhere else, so a rollback needs it. */
-    private static boolean needed(ClusterState state, Network network) {
+    private static boolean isNeededByRevision(ClusterState state, Network network) {
         return network.stack()
                 .flatMap(id -> state.stacks().get(id))
                 .filter(stack -> stack.revisions().stream()

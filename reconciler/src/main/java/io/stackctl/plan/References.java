@@ -42,7 +42,7 @@ final class References {
     static List<Subject> missing(ClusterState state, ServiceSpec spec) {
         var missing = new ArrayList<Subject>();
         for (var attachment : spec.networks()) {
-            if (!predefined(attachment.network())
+            if (!isPredefined(attachment.network())
                     && Owners.network(state, attachment.network()).isEmpty()) {
                 missing.add(new Subject(ObjectKind.NETWORK, attachment.network()));
             }
@@ -58,14 +58,14 @@ final class References {
         return missing;
     }
 
-    static boolean predefined(String network) {
+    static boolean isPredefined(String network) {
         return PREDEFINED.contains(network);
     }
 
     private void checkNetwork(String name) {
-        boolean own = draft.spec().networks().stream()
+        boolean declared = draft.spec().networks().stream()
                 .anyMatch(network -> network.name().equals(name));
-        if (!own
+        if (!declared
                 && !PREDEFINED.contains(name)
                 && Owners.network(draft.state(), name).isEmpty()) {
             var known = Owners.networks(draft.state()).map(network -> network.name());
@@ -74,16 +74,16 @@ final class References {
     }
 
     private List<FileReference> pinned(
-            ObjectKind kind, List<FileReference> files, SortedMap<String, ContentVersion> own) {
+            ObjectKind kind, List<FileReference> files, SortedMap<String, ContentVersion> stackVersions) {
         var pinned = new ArrayList<FileReference>();
         for (var file : files) {
             var version = file.version()
-                    .filter(pin -> stored(kind, file.name(), pin))
-                    .or(() -> Optional.ofNullable(own.get(file.name())))
+                    .filter(pin -> isStored(kind, file.name(), pin))
+                    .or(() -> Optional.ofNullable(stackVersions.get(file.name())))
                     .or(() -> external(kind, file.name()));
             if (version.isPresent()) {
                 pinned.add(file.pinned(version.get()));
-            } else if (!declared(kind, file.name())) {
+            } else if (!isDeclared(kind, file.name())) {
                 var known = ContentRow.live(draft.state(), kind).map(ContentRow::name);
                 refuse(new Subject(kind, file.name()), Nearest.to(file.name(), known));
             }
@@ -92,7 +92,7 @@ final class References {
     }
 
     /** An existing pin is kept, even if newer versions exist. */
-    private boolean stored(ObjectKind kind, String name, ContentVersion pin) {
+    private boolean isStored(ObjectKind kind, String name, ContentVersion pin) {
         return ContentRow.named(draft.state(), kind, name).stream()
                 .anyMatch(row -> row.version().equals(pin));
     }
@@ -117,7 +117,7 @@ final class References {
     }
 
     /** Whether the object is declared in the compose files, in which case it was already refused for another reason. */
-    private boolean declared(ObjectKind kind, String name) {
+    private boolean isDeclared(ObjectKind kind, String name) {
         return kind == ObjectKind.SECRET
                 ? draft.spec().secrets().stream()
                         .anyMatch(secret -> secret.name().equals(name))
@@ -128,7 +128,7 @@ final class References {
     private void refuse(Subject subject, Optional<String> nearest) {
         if (missing.add(subject)) {
             draft.refusals.add(
-                    draft.hasFiles()
+                    draft.isStackPlan()
                             ? new Refusal.ExternalMissing(subject, nearest)
                             : new Refusal.Unknown(subject, nearest));
         }

@@ -98,7 +98,7 @@ public sealed interface Refusal {
 
         @Override
         public String sentence() {
-            var as = switch (mode) {
+            var portKind = switch (mode) {
                 case INGRESS -> "an ingress port";
                 case HOST -> "a host-published port";
             };
@@ -107,7 +107,7 @@ public sealed interface Refusal {
                             + "port to service \"%s\""
                     : "choose a different port for service \"%s\"";
             return "port '%d' is already in use by service '%s' (%s) as %s; "
-                            .formatted(port.published().orElse(0), holder, holderId, as)
+                            .formatted(port.published().orElse(0), holder, holderId, portKind)
                     + advice.formatted(service);
         }
     }

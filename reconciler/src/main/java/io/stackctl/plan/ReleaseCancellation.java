@@ -25,7 +25,7 @@ public final class ReleaseCancellation {
     private ReleaseCancellation() {}
 
     /** For {@code abort}, which also stops the commands. Empty if there is no earlier revision. */
-    static Optional<Planned> aborted(RevisionPlanner planner, Release release) {
+    static Optional<Planned> abort(RevisionPlanner planner, Release release) {
         return base(release).map(base -> {
             release.jobs().forEach(job -> planner.remove(job, true));
             return restore(planner, release, release.stack(), base);
@@ -36,9 +36,9 @@ public final class ReleaseCancellation {
      * Commands that have started run to completion; the others are removed. Without an earlier revision, the release
      * stays failed and its dependencies keep running.
      */
-    public static List<Change> failed(Release release, String why, Instant now, Ids ids) {
+    public static List<Change> failed(Release release, String reason, Instant now, Ids ids) {
         var revision = release.revision();
-        var stack = Revisions.replaced(
+        var stack = Revisions.replaceCurrent(
                 release.stack(), revision.with(StackRevision.Result.FAILED).withRest(Optional.empty()));
         var changes = new ArrayList<Change>();
         release.jobs()
@@ -54,7 +54,7 @@ public final class ReleaseCancellation {
             changes.add(new Change.PutStack(stack));
             return changes;
         }
-        var message = "revision " + revision.number() + " failed: " + why + "; revision "
+        var message = "revision " + revision.number() + " failed: " + reason + "; revision "
                 + base.get().number() + " was left unchanged";
         var context = new PlanContext(now, ids, revision.author(), message, Optional.empty());
         var draft = PlanDraft.ofRevision(release.cluster(), stack, new DeployOptions(false, true), context);
@@ -93,7 +93,7 @@ public final class ReleaseCancellation {
                         planner.remove(live, true);
                     }
                 }));
-        return planner.restoring(
+        return planner.planRestore(
                 stack, base, base.onFailure().filter(_ -> base.result() != StackRevision.Result.SETTLED));
     }
 

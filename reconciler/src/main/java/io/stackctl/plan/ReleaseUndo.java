@@ -21,25 +21,25 @@ import java.util.stream.Collectors;
  * operator made in the meantime are kept: replica counts, removals, and changes to other services.
  */
 public final class ReleaseUndo {
-    private static final int LOSSES_NAMED = 10;
+    private static final int MAX_LISTED_LOSSES = 10;
 
     private final RevisionPlanner planner;
     private final Release release;
     private final ClusterState state;
-    private final String why;
+    private final String rollbackReason;
     private final boolean requested;
 
-    private ReleaseUndo(RevisionPlanner planner, Release release, String why, boolean requested) {
+    private ReleaseUndo(RevisionPlanner planner, Release release, String rollbackReason, boolean requested) {
         this.planner = planner;
         this.release = release;
         this.state = release.cluster();
-        this.why = why;
+        this.rollbackReason = rollbackReason;
         this.requested = requested;
     }
 
     /** For {@code abort}, which also starts services that are stopped. */
-    static Planned requested(RevisionPlanner planner, Release release, String why) {
-        return new ReleaseUndo(planner, release, why, true).plan();
+    static Planned requested(RevisionPlanner planner, Release release, String rollbackReason) {
+        return new ReleaseUndo(planner, release, rollbackReason, true).plan();
     }
 
     /**
@@ -62,7 +62,7 @@ public final class ReleaseUndo {
     }
 
     /** Whether the service's tasks would not all reach its spec on their own. */
-    static boolean unfinished(Service live) {
+    static boolean isPausedOrHeld(Service live) {
         return live.progress() instanceof Progress.Paused || live.canary().isPresent();
     }
 
@@ -79,20 +79,20 @@ public final class ReleaseUndo {
         }
         var refusals = planner.check(target.number());
         return refusals.isEmpty()
-                ? planner.restoring(release.stack(), target, Optional.empty(), requested ? "" : lossNote())
+                ? planner.planRestore(release.stack(), target, Optional.empty(), requested ? "" : lossNote())
                 : new Planned.Refused(refusals);
     }
 
     /** No client sees the plan of an automatic rollback, so the history names what the failed release has written. */
     private String lossNote() {
         var losses = DataLosses.of(planner.draft);
-        int more = losses.size() - LOSSES_NAMED;
+        int omitted = losses.size() - MAX_LISTED_LOSSES;
         return losses.stream()
-                        .limit(LOSSES_NAMED)
+                        .limit(MAX_LISTED_LOSSES)
                         .map(loss -> "; " + loss.subject() + ": data that the release wrote remains in volume "
                                 + loss.volume())
                         .collect(Collectors.joining())
-                + (more > 0 ? "; and " + more + " more" : "");
+                + (omitted > 0 ? "; and " + omitted + " more" : "");
     }
 
     private void restore(SpecKey key) {
@@ -101,20 +101,20 @@ public final class ReleaseUndo {
             boolean modeChanged = release.services()
                     .anyMatch(live -> live.name().equals(state.spec(key).name()));
             if (modeChanged || release.displaced(key)) {
-                planner.recreate(key, why);
+                planner.recreate(key, rollbackReason);
             }
             return;
         }
         var live = counterpart.get();
-        var wanted = wanted(live, key);
+        var wanted = targetSpec(live, key);
         if (wanted.equals(state.spec(live))
-                && !(unfinished(live)
+                && !(isPausedOrHeld(live)
                         && (release.changes(live.id())
                                 || release.drives(live)
                                 || live.spec().equals(key)))) {
-            planner.keep(live, why, requested);
+            planner.keep(live, rollbackReason, requested);
         } else {
-            planner.rollBack(live, key, wanted, ownFailure(live).orElse(why), requested);
+            planner.rollBack(live, key, wanted, ownFailure(live).orElse(rollbackReason), requested);
         }
         // The revision names the fallback's spec, so that manual changes still show as drift.
         var name = planner.draft.shortName(live.name());
@@ -130,20 +130,21 @@ public final class ReleaseUndo {
         }
     }
 
-    private ServiceSpec wanted(Service live, SpecKey key) {
+    private ServiceSpec targetSpec(Service live, SpecKey key) {
         var running = state.spec(live);
         var before = state.spec(key);
         if (!release.changes(live.id())) {
             return running;
         }
         var released = release.key(live.id());
-        boolean scaled = released.map(its -> !its.equals(live.spec()) && Scaling.only(state.spec(its), running))
-                .orElseGet(() -> live.updatedAt().isAfter(leftTheFile(live)));
+        boolean scaled = released.map(releasedKey ->
+                        !releasedKey.equals(live.spec()) && Scaling.only(state.spec(releasedKey), running))
+                .orElseGet(() -> live.updatedAt().isAfter(droppedAt(live)));
         return scaled ? before.withMode(running.mode()) : before;
     }
 
     /** When the release dropped the service. Manual updates may have added revisions since. */
-    private Instant leftTheFile(Service live) {
+    private Instant droppedAt(Service live) {
         return release.stack().revisions().reversed().stream()
                 .takeWhile(revision -> Release.key(revision, live.id()).isEmpty())
                 .map(StackRevision::at)
@@ -165,7 +166,7 @@ public final class ReleaseUndo {
 
     private record Cause(boolean paused, Instant at, String text) {}
 
-    /** The reason of the service that failed last. That service is paused, except in state stored by b0a0f09, where it is already rolling back. */
+    /** The reason of the service that failed last. That service is paused, except in state stored by an earlier version, where it is already rolling back. */
     private static Optional<String> cause(Release release) {
         return release.revision().services().entrySet().stream()
                 .flatMap(entry -> release
@@ -181,8 +182,8 @@ public final class ReleaseUndo {
             case Progress.Paused paused ->
                 Optional.of(new Cause(true, paused.at(), prefix + paused.why())).filter(_ -> !paused.asked());
             case Progress.Rolling rolling ->
-                rolling.why().map(why -> new Cause(false, rolling.startedAt(), prefix + why));
-            case Progress.RolledBack(var why, var at) -> Optional.of(new Cause(false, at, prefix + why));
+                rolling.why().map(reason -> new Cause(false, rolling.startedAt(), prefix + reason));
+            case Progress.RolledBack(var reason, var at) -> Optional.of(new Cause(false, at, prefix + reason));
             case Progress.Settled _ -> Optional.empty();
         };
     }

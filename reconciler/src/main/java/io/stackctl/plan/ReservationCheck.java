@@ -11,10 +11,10 @@ final class ReservationCheck {
     static void check(PlanDraft draft) {
         Claims.reserved(draft.state())
                 // A plan for the whole stack replaces that stack's release.
-                .filter(claim -> !(draft.hasFiles() && claim.stack().id().equals(draft.stackId())))
+                .filter(claim -> !(draft.isStackPlan() && claim.stack().id().equals(draft.stackId())))
                 .forEach(claim -> draft.planned.stream()
-                        .filter(planned ->
-                                planned.moves() && !planned.after().id().equals(claim.service()))
+                        .filter(planned -> planned.changesVersion()
+                                && !planned.after().id().equals(claim.service()))
                         .forEach(planned -> check(draft, planned, claim)));
     }
 
@@ -23,15 +23,15 @@ final class ReservationCheck {
                 && planned.spec().name().equals(claim.spec().name())) {
             draft.refusals.add(reserved("the name \"" + claim.spec().name() + "\"", claim));
         }
-        var alreadyHas = planned.before().map(Service::ports).orElse(List.of());
+        var currentPorts = planned.before().map(Service::ports).orElse(List.of());
         planned.spec().ports().stream()
-                .filter(port -> alreadyHas.stream().noneMatch(port::overlaps))
+                .filter(port -> currentPorts.stream().noneMatch(port::overlaps))
                 .filter(port -> claim.spec().ports().stream().anyMatch(other -> PortConflicts.clash(port, other)))
                 .forEach(port ->
                         draft.refusals.add(reserved("port " + port.published().orElseThrow(), claim)));
     }
 
-    private static Refusal reserved(String what, Claims.Reservation claim) {
-        return new Refusal.Reserved(what, claim.spec().name(), claim.stack().name(), claim.revision());
+    private static Refusal reserved(String resource, Claims.Reservation claim) {
+        return new Refusal.Reserved(resource, claim.spec().name(), claim.stack().name(), claim.revision());
     }
 }

@@ -47,6 +47,6 @@ public sealed interface Restoration {
      */
     static Stack revised(Stack stack, StackRevision restoring) {
         int keep = Math.max(stack.revisions().size(), Limits.STACK_REVISIONS);
-        return stack.withRevisions(Revisions.with(stack.revisions(), restoring, keep));
+        return stack.withRevisions(Revisions.append(stack.revisions(), restoring, keep));
     }
 }

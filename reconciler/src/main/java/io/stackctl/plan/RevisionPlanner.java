@@ -34,24 +34,26 @@ final class RevisionPlanner {
     final PlanDraft draft;
 
     private final ClusterState state;
-    private final Birth born;
+    private final Birth rolloutStart;
     private final Instant now;
 
-    /** {@code born}: tasks older than this do not count for the planned rollouts. */
-    RevisionPlanner(PlanDraft draft, Birth born) {
+    /** {@code rolloutStart}: tasks older than this do not count for the planned rollouts. */
+    RevisionPlanner(PlanDraft draft, Birth rolloutStart) {
         this.draft = draft;
         this.state = draft.state();
-        this.born = born;
+        this.rolloutStart = rolloutStart;
         this.now = draft.context().now();
     }
 
     /** Rolls the service back to a stored spec, or to a new version if {@code spec} differs from the stored spec. */
-    void rollBack(Service live, SpecKey key, ServiceSpec spec, String why, boolean start) {
+    void rollBack(Service live, SpecKey key, ServiceSpec spec, String reason, boolean start) {
         var running = state.spec(live);
         boolean stored = key.service().equals(live.id()) && state.spec(key).equals(spec);
-        var back = live.back(stored ? key.version() : draft.nextVersion(live), rollback(spec, why), now)
+        var rolledBack = live.back(
+                        stored ? key.version() : draft.nextVersion(live), rollbackProgress(spec, reason), now)
                 .withPorts(ServicePlanner.ports(live, running, spec));
-        draft.put(PlannedService.changed(state, live, start ? back.started(back.progress(), now) : back, spec));
+        draft.put(PlannedService.changed(
+                state, live, start ? rolledBack.started(rolledBack.progress(), now) : rolledBack, spec));
         draft.steps.add(
                 start && live.stopped()
                         ? ServiceStartStep.step(state, live, running, spec)
@@ -62,14 +64,14 @@ final class RevisionPlanner {
     }
 
     /** Leaves the spec unchanged. If {@code start} is set, starts a stopped service. */
-    void keep(Service live, String why, boolean start) {
+    void keep(Service live, String reason, boolean start) {
         if (start && live.stopped()) {
             var spec = state.spec(live);
-            draft.put(PlannedService.changed(state, live, live.started(rollback(spec, why), now), spec));
+            draft.put(PlannedService.changed(state, live, live.started(rollbackProgress(spec, reason), now), spec));
             draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
         } else if (isSuspended(live)) {
             var spec = state.spec(live);
-            draft.put(PlannedService.changed(state, live, live.with(rollback(spec, why)), spec));
+            draft.put(PlannedService.changed(state, live, live.with(rollbackProgress(spec, reason)), spec));
             draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
@@ -91,9 +93,9 @@ final class RevisionPlanner {
     }
 
     /** Recreates a removed service, with its previous registry credentials. */
-    void recreate(SpecKey key, String why) {
+    void recreate(SpecKey key, String reason) {
         var spec = state.spec(key);
-        var service = draft.newService(draft.newKey(), spec, rollback(spec, why));
+        var service = draft.newService(draft.newKey(), spec, rollbackProgress(spec, reason));
         draft.put(PlannedService.created(service, spec));
         inheritLogins(key.service(), service.id());
         draft.steps.add(
@@ -105,9 +107,9 @@ final class RevisionPlanner {
      * are newer and take precedence.
      */
     void inheritLogins(ServiceId from, ServiceId successor) {
-        state.logins().get(from).filter(_ -> !from.equals(successor)).ifPresent(known -> {
-            var registries = new TreeMap<>(known.registries());
-            state.logins().get(successor).ifPresent(own -> registries.putAll(own.registries()));
+        state.logins().get(from).filter(_ -> !from.equals(successor)).ifPresent(inherited -> {
+            var registries = new TreeMap<>(inherited.registries());
+            state.logins().get(successor).ifPresent(existing -> registries.putAll(existing.registries()));
             draft.changes.add(new Change.PutLogins(new ServiceLogins(successor, registries)));
         });
     }
@@ -136,9 +138,9 @@ final class RevisionPlanner {
                 .toList();
     }
 
-    /** Unless {@code atOnce} is set, the service is pruned when the revision has settled. */
-    void remove(Service live, boolean atOnce) {
-        if (atOnce) {
+    /** Unless {@code immediately} is set, the service is pruned when the revision has settled. */
+    void remove(Service live, boolean immediately) {
+        if (immediately) {
             draft.changes.add(new Change.PutService(live.onTheWayOut(now)));
         }
         if (!live.preDeploy()) {
@@ -158,7 +160,7 @@ final class RevisionPlanner {
                                 && !other.id().equals(planned.after().id()))
                         .forEach(other -> draft.refuseName(Subject.of(other), other.stack()));
             }
-            if (planned.moves()) {
+            if (planned.changesVersion()) {
                 missing.addAll(References.missing(state, planned.spec()));
             }
         }
@@ -171,12 +173,12 @@ final class RevisionPlanner {
     }
 
     /** Adds the revision that restores {@code target} with the planned services, and returns the plan. */
-    Planned restoring(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure) {
-        return restoring(stack, target, onFailure, "");
+    Planned planRestore(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure) {
+        return planRestore(stack, target, onFailure, "");
     }
 
     /** {@code note} is appended to the revision's message. */
-    Planned restoring(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure, String note) {
+    Planned planRestore(Stack stack, StackRevision target, Optional<StackRevision.OnFailure> onFailure, String note) {
         var context = draft.context();
         long from = stack.current().map(StackRevision::number).orElse(0L);
         var revision = new StackRevision(
@@ -224,8 +226,8 @@ final class RevisionPlanner {
                 .toList();
     }
 
-    private Progress rollback(ServiceSpec spec, String why) {
+    private Progress rollbackProgress(ServiceSpec spec, String reason) {
         return new Progress.Rolling(
-                Progress.Direction.BACK, now, born, TaskCounts.wanted(state, spec), Optional.of(why));
+                Progress.Direction.BACK, now, rolloutStart, TaskCounts.wanted(state, spec), Optional.of(reason));
     }
 }

@@ -16,7 +16,7 @@ final class Revisions {
      * Appends a revision, which supersedes any revision still rolling out, and drops the oldest revisions beyond the
      * limit.
      */
-    static List<StackRevision> with(List<StackRevision> before, StackRevision next, int keep) {
+    static List<StackRevision> append(List<StackRevision> before, StackRevision next, int keep) {
         var revisions = new ArrayList<StackRevision>();
         for (var revision : before) {
             revisions.add(
@@ -25,11 +25,11 @@ final class Revisions {
                             : revision);
         }
         revisions.add(next);
-        return kept(revisions, keep);
+        return trim(revisions, keep);
     }
 
     /** Returns the stack with its current revision replaced. */
-    static Stack replaced(Stack stack, StackRevision current) {
+    static Stack replaceCurrent(Stack stack, StackRevision current) {
         var revisions = new ArrayList<>(stack.revisions());
         revisions.set(revisions.size() - 1, current);
         return stack.withRevisions(revisions);
@@ -38,7 +38,7 @@ final class Revisions {
     /**
      * Keeps the newest revisions, and always the newest settled revision, which is the target of an automatic rollback.
      */
-    private static List<StackRevision> kept(List<StackRevision> revisions, int keep) {
+    private static List<StackRevision> trim(List<StackRevision> revisions, int keep) {
         var settled = revisions.reversed().stream()
                 .filter(revision -> revision.result() == StackRevision.Result.SETTLED)
                 .findFirst();
@@ -48,8 +48,8 @@ final class Revisions {
         if (settled.filter(fallback -> dropsServiceOf(fallback, revisions.getLast()))
                 .isPresent()) {
             // An undo reads the revisions since the fallback to tell a displaced service from a manually removed one.
-            int since = revisions.size() - 1 - revisions.indexOf(settled.orElseThrow());
-            needed = Math.max(needed, Math.min(since, Limits.STACK_REVISIONS_MOST - 1));
+            int sinceSettled = revisions.size() - 1 - revisions.indexOf(settled.orElseThrow());
+            needed = Math.max(needed, Math.min(sinceSettled, Limits.STACK_REVISIONS_MOST - 1));
         }
         for (var oldest : revisions.subList(0, revisions.size() - needed)) {
             if (kept.size() > keep && !settled.equals(Optional.of(oldest))) {

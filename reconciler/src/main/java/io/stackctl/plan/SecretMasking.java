@@ -35,19 +35,19 @@ final class SecretMasking {
                     + "|\\b(gh[pousr]_|github_pat_|glpat-|xox[abp]-|sk_live_|AKIA|eyJ)[\\w-]{10}");
 
     /** {@link #EMBEDDED} backtracks, so it only searches the start of a very long value. */
-    private static final int SEARCHED_CHARACTERS = 16_384;
+    private static final int MAX_SEARCH_LENGTH = 16_384;
 
     private SecretMasking() {}
 
-    static boolean hides(String name, String value) {
-        var normal = name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
+    static boolean shouldMask(String name, String value) {
+        var normalized = name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
         // The name of a built-in field is its path, in which a space precedes the part that the user chose.
         boolean variable = !name.contains(" ");
-        return NAME.matcher(normal).find()
-                || (variable && VARIABLE_NAME.matcher(normal).find())
+        return NAME.matcher(normalized).find()
+                || (variable && VARIABLE_NAME.matcher(normalized).find())
                 || VALUE.matcher(value).find()
                 || EMBEDDED.matcher(value)
-                        .region(0, Math.min(value.length(), SEARCHED_CHARACTERS))
+                        .region(0, Math.min(value.length(), MAX_SEARCH_LENGTH))
                         .find();
     }
 }

@@ -39,7 +39,8 @@ final class ServiceFields {
         spec.networks().forEach(network -> fields.replacing("networks " + network.network(), attachment(network)));
         spec.ports().forEach(port -> port(fields, port));
         spec.dependencies()
-                .ifPresent(all -> all.on()
+                .ifPresent(dependencies -> dependencies
+                        .on()
                         .forEach((service, condition) -> fields.inPlace("depends_on " + service, lower(condition))));
         return fields;
     }

@@ -46,19 +46,19 @@ public final class ServiceOperations {
         var changes = new ArrayList<Change>();
         var reopened = new TreeSet<StackId>();
         for (var live : services) {
-            var after = interrupts(operation) && live.preDeploy() ? live : after(state, live, operation, now);
+            var after = interrupts(operation) && live.preDeploy() ? live : apply(state, live, operation, now);
             if (after.equals(live)) {
                 continue;
             }
             changes.add(new Change.PutService(after));
             if (live.progress() instanceof Progress.Paused && after.progress() instanceof Progress.Rolling) {
-                pausedWith(state, live).map(Stack::id).ifPresent(reopened::add);
+                pausedStackOf(state, live).map(Stack::id).ifPresent(reopened::add);
             }
         }
         for (var id : reopened) {
             var stack = state.stacks().get(id).orElseThrow();
-            var open = stack.revisions().getLast().with(StackRevision.Result.ROLLING);
-            changes.add(new Change.PutStack(Revisions.replaced(stack, open)));
+            var revision = stack.revisions().getLast().with(StackRevision.Result.ROLLING);
+            changes.add(new Change.PutStack(Revisions.replaceCurrent(stack, revision)));
         }
         return List.copyOf(changes);
     }
@@ -72,19 +72,19 @@ public final class ServiceOperations {
         return services.stream()
                 .findFirst()
                 .flatMap(first -> Release.of(state, first).flatMap(release -> {
-                    boolean ofJob = !wholeStack && first.preDeploy() && interrupts(operation);
-                    var requested = ofJob
+                    boolean targetsPreDeploy = !wholeStack && first.preDeploy() && interrupts(operation);
+                    var requested = targetsPreDeploy
                             ? ReleaseOperation.EDIT_PRE_DEPLOY
                             : switch (operation) {
                                 case STOP, START -> ReleaseOperation.STOP_OR_START;
                                 case PAUSE, RESUME -> ReleaseOperation.PAUSE_OR_RESUME;
                                 case PROMOTE -> ReleaseOperation.PROMOTE;
                             };
-                    Refusal why = ofJob
+                    Refusal reason = targetsPreDeploy
                             ? new Refusal.PreDeployIsFixed(first.name())
                             : new Refusal.PreDeployRuns(
                                     release.stack().name(), release.revision().number());
-                    return Optional.of(why).filter(_ -> release.on(requested) == Transition.REFUSE);
+                    return Optional.of(reason).filter(_ -> release.on(requested) == Transition.REFUSE);
                 }));
     }
 
@@ -103,11 +103,11 @@ public final class ServiceOperations {
                 Owners.services(state).map(Service::name));
         return "no such stack or service: " + name
                 + Nearest.to(name, known)
-                        .map(near -> "; did you mean \"" + near + "\"?")
+                        .map(suggestion -> "; did you mean \"" + suggestion + "\"?")
                         .orElse("");
     }
 
-    private static Service after(ClusterState state, Service live, Operation operation, Instant now) {
+    private static Service apply(ClusterState state, Service live, Operation operation, Instant now) {
         return switch (operation) {
             case STOP -> live.stopped() ? live : stopped(live, now);
             case START -> started(state, live, now);
@@ -123,8 +123,9 @@ public final class ServiceOperations {
     /** A project's services start in a rollout, which keeps their order and also starts those that have ended. */
     private static Service started(ClusterState state, Service live, Instant now) {
         var spec = state.spec(live);
-        boolean atRest = live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack;
-        if (atRest
+        boolean rolloutEnded =
+                live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack;
+        if (rolloutEnded
                 && ProjectLifecycle.applies(spec)
                 && (live.stopped() || EndedSlots.count(state, live, spec, now) > 0)) {
             var born = new Birth(state.revision().next(), 0);
@@ -138,7 +139,7 @@ public final class ServiceOperations {
         return switch (operation) {
             case STOP, START -> Optional.empty();
             case PAUSE ->
-                services.stream().noneMatch(service -> rolls(service) || isPaused(service))
+                services.stream().noneMatch(service -> isRolling(service) || isPaused(service))
                         ? Optional.of("nothing to pause: no update of " + name + " is in progress")
                         : Optional.empty();
             case RESUME ->
@@ -152,7 +153,7 @@ public final class ServiceOperations {
         };
     }
 
-    private static boolean rolls(Service service) {
+    private static boolean isRolling(Service service) {
         return service.progress() instanceof Progress.Rolling && !service.preDeploy();
     }
 
@@ -160,14 +161,14 @@ public final class ServiceOperations {
         return service.progress() instanceof Progress.Paused && !Claims.isFinishedJob(service);
     }
 
-    private static Progress paused(Progress progress, String why, Instant now) {
+    private static Progress paused(Progress progress, String reason, Instant now) {
         if (!(progress instanceof Progress.Rolling rolling)) {
             return progress;
         }
-        var what = rolling.direction() == Progress.Direction.BACK ? "rollback" : "update";
+        var kind = rolling.direction() == Progress.Direction.BACK ? "rollback" : "update";
         return new Progress.Paused(
                 rolling.direction(),
-                what + " paused " + why
+                kind + " paused " + reason
                         + rolling.why().map(ORIGINAL_REASON::concat).orElse(""),
                 now,
                 true);
@@ -193,7 +194,7 @@ public final class ServiceOperations {
     /**
      * The stack whose current revision is paused and includes this service. Resuming the service reopens that revision.
      */
-    private static Optional<Stack> pausedWith(ClusterState state, Service service) {
+    private static Optional<Stack> pausedStackOf(ClusterState state, Service service) {
         return Release.of(state, service)
                 .filter(release -> release.revision().result() == StackRevision.Result.PAUSED
                         && release.key(service.id()).isPresent())

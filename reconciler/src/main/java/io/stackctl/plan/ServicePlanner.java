@@ -15,12 +15,12 @@ import java.util.List;
 final class ServicePlanner {
     private final PlanDraft draft;
     private final References references;
-    private final ServiceTransition move;
+    private final ServiceTransition transition;
 
     ServicePlanner(PlanDraft draft, References references) {
         this.draft = draft;
         this.references = references;
-        this.move = ServiceTransition.of(draft);
+        this.transition = ServiceTransition.of(draft);
     }
 
     void plan() {
@@ -29,7 +29,7 @@ final class ServicePlanner {
                 .filter(service -> !service.preDeploy())
                 .filter(service -> draft.spec().services().stream()
                         .noneMatch(wanted -> wanted.name().equals(service.name())))
-                .forEach(this::leftFile);
+                .forEach(this::keepOrPrune);
     }
 
     private void plan(ServiceSpec fromFile) {
@@ -49,14 +49,14 @@ final class ServicePlanner {
 
     void create(ServiceSpec requested) {
         var spec = AnonymousVolumePlanner.created(draft, requested);
-        draft.put(PlannedService.created(draft.newService(draft.newKey(), spec, move.rolling(spec)), spec));
+        draft.put(PlannedService.created(draft.newService(draft.newKey(), spec, transition.rolling(spec)), spec));
         draft.steps.add(new PlanStep.Create(
                 new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(draft.state(), spec)));
     }
 
     private void compare(Service live, ServiceSpec fromFile) {
         var running = draft.state().spec(live);
-        compare(live, running, Images.asKnown(fromFile, running).withForceUpdate(running.forceUpdate()));
+        compare(live, running, Images.withKnownDigest(fromFile, running).withForceUpdate(running.forceUpdate()));
     }
 
     /** {@code requested} must have all references pinned. */
@@ -67,35 +67,36 @@ final class ServicePlanner {
                     new Refusal.ModeChange(live.name(), ModeText.of(running.mode()), ModeText.of(wanted.mode())));
             return;
         }
-        if (!Images.same(running, wanted)) {
+        if (!Images.equalIgnoringPlatforms(running, wanted)) {
             change(live, running, wanted);
-        } else if (move.starts(live)) {
-            draft.put(PlannedService.changed(draft.state(), live, move.started(live, wanted), wanted));
+        } else if (transition.starts(live)) {
+            draft.put(PlannedService.changed(draft.state(), live, transition.started(live, wanted), wanted));
             draft.steps.add(ServiceStartStep.step(draft.state(), live, running, wanted));
-        } else if (move.resumes(live, wanted)) {
-            draft.put(PlannedService.changed(draft.state(), live, move.resumed(live, wanted), wanted));
+        } else if (transition.resumes(live, wanted)) {
+            draft.put(PlannedService.changed(draft.state(), live, transition.resumed(live, wanted), wanted));
             draft.steps.add(new PlanStep.Change(Subject.of(live), List.of(), new Effect.Resumed()));
-        } else if (move.ended(live, wanted) > 0) {
-            draft.put(PlannedService.changed(draft.state(), live, move.restarted(live, wanted), running));
-            draft.steps.add(ServiceStartStep.ended(draft.state(), live, running, wanted, move.ended(live, wanted)));
+        } else if (transition.endedTasks(live, wanted) > 0) {
+            draft.put(PlannedService.changed(draft.state(), live, transition.restarted(live, wanted), running));
+            draft.steps.add(
+                    ServiceStartStep.ended(draft.state(), live, running, wanted, transition.endedTasks(live, wanted)));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }
     }
 
     private void change(Service live, ServiceSpec running, ServiceSpec wanted) {
-        var base = draft.hasFiles() ? live : withScaledPrevious(live, running, wanted);
-        var moved = move.moved(base, running, wanted, draft.nextVersion(live));
-        draft.put(PlannedService.changed(draft.state(), live, moved, wanted));
+        var base = draft.isStackPlan() ? live : withScaledPrevious(live, running, wanted);
+        var updated = transition.updated(base, running, wanted, draft.nextVersion(live));
+        draft.put(PlannedService.changed(draft.state(), live, updated, wanted));
         draft.steps.add(step(live, running, wanted));
     }
 
     private PlanStep step(Service live, ServiceSpec running, ServiceSpec wanted) {
-        if (move.starts(live)) {
+        if (transition.starts(live)) {
             return ServiceStartStep.step(draft.state(), live, running, wanted);
         }
         var effect = Effects.of(draft.state(), live, running, wanted);
-        int ended = move.ended(live, wanted);
+        int ended = transition.endedTasks(live, wanted);
         return ended > 0 && !(effect instanceof Effect.TasksReplaced)
                 ? ServiceStartStep.ended(draft.state(), live, running, wanted, ended)
                 : new PlanStep.Change(
@@ -120,27 +121,27 @@ final class ServicePlanner {
 
     /** A dynamically assigned port number stays with its target port. */
     static List<PortSpec> ports(Service live, ServiceSpec running, ServiceSpec wanted) {
-        var chosen = new ArrayList<>(live.ports());
-        chosen.removeIf(port -> port.published().isEmpty() || running.ports().contains(port));
-        return wanted.ports().stream().map(port -> withNumber(port, chosen)).toList();
+        var assigned = new ArrayList<>(live.ports());
+        assigned.removeIf(port -> port.published().isEmpty() || running.ports().contains(port));
+        return wanted.ports().stream().map(port -> withNumber(port, assigned)).toList();
     }
 
-    private static PortSpec withNumber(PortSpec wanted, List<PortSpec> chosen) {
+    private static PortSpec withNumber(PortSpec wanted, List<PortSpec> assigned) {
         if (wanted.published().isPresent()) {
             return wanted;
         }
-        for (var port : chosen) {
+        for (var port : assigned) {
             if (port.target() == wanted.target()
                     && port.protocol() == wanted.protocol()
                     && port.mode() == wanted.mode()) {
-                chosen.remove(port);
+                assigned.remove(port);
                 return wanted.withPublished(port.published());
             }
         }
         return wanted;
     }
 
-    private void leftFile(Service live) {
+    private void keepOrPrune(Service live) {
         if (draft.options().prune()) {
             int tasks = (int) draft.state()
                     .tasks()

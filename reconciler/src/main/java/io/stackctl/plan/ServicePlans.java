@@ -44,15 +44,15 @@ public final class ServicePlans {
 
     /** Plans a standalone service. */
     public static Outcome create(ClusterState state, ServiceSpec spec, boolean allowPending, PlanContext context) {
-        var taken = Owners.service(state, spec.name());
-        if (taken.isPresent()) {
+        var existing = Owners.service(state, spec.name());
+        if (existing.isPresent()) {
             return refused(new Refusal.AlreadyExists(
                     new Subject(ObjectKind.SERVICE, spec.name()),
-                    Owners.name(state, taken.get().stack())));
+                    Owners.name(state, existing.get().stack())));
         }
         var draft = draft(state, spec, Optional.empty(), allowPending, context);
         var references = references(draft);
-        new ServicePlanner(draft, references).create(IngressNetwork.joined(draft, references.resolved(spec)));
+        new ServicePlanner(draft, references).create(IngressNetwork.attachIfNeeded(draft, references.resolved(spec)));
         return checked(draft);
     }
 
@@ -69,7 +69,7 @@ public final class ServicePlans {
         }
         var draft = draft(state, spec, live.stack(), allowPending, context);
         var references = references(draft);
-        var wanted = IngressNetwork.joined(draft, references.resolved(spec));
+        var wanted = IngressNetwork.attachIfNeeded(draft, references.resolved(spec));
         var running = state.spec(live);
         var edit = ManualEdit.update(state, live, wanted, "update");
         edit.refusal().ifPresent(draft.refusals::add);
@@ -150,7 +150,7 @@ public final class ServicePlans {
             return refused(edit.refusal().get());
         }
         return withRelease(
-                back(state, live, key, "rolled back" + Progress.RolledBack.ON_REQUEST, context), edit, context);
+                planRollback(state, live, key, "rolled back" + Progress.RolledBack.ON_REQUEST, context), edit, context);
     }
 
     /** Why a failed update cannot roll back to the service's previous spec; empty if it can. */
@@ -164,14 +164,17 @@ public final class ServicePlans {
             // The same tasks would fail again, and a changed replica count would be lost.
             return List.of(new Refusal.NoPreviousSpec(live.name()));
         }
-        return back(state, live, previous, "", context) instanceof Outcome.Refused(var reasons) ? reasons : List.of();
+        return planRollback(state, live, previous, "", context) instanceof Outcome.Refused(var reasons)
+                ? reasons
+                : List.of();
     }
 
     /** As in Docker, tasks of a single service that cannot be placed stay pending. */
-    private static Outcome back(ClusterState state, Service live, SpecKey key, String why, PlanContext context) {
+    private static Outcome planRollback(
+            ClusterState state, Service live, SpecKey key, String reason, PlanContext context) {
         var spec = state.spec(key);
         var draft = draft(state, spec, live.stack(), true, context);
-        new RevisionPlanner(draft, new Birth(state.revision().next(), 0)).rollBack(live, key, spec, why, false);
+        new RevisionPlanner(draft, new Birth(state.revision().next(), 0)).rollBack(live, key, spec, reason, false);
         References.missing(state, spec)
                 .forEach(subject -> draft.refusals.add(new Refusal.Unknown(subject, Optional.empty())));
         return checked(draft);
@@ -188,8 +191,8 @@ public final class ServicePlans {
 
     /** The service is deleted with its last task, but its name is free immediately. */
     public static Outcome.Accepted remove(Service live, PlanContext context) {
-        var gone = live.onTheWayOut(context.now());
-        return new Outcome.Accepted(gone, List.of(), List.of(new Change.PutService(gone)));
+        var removing = live.onTheWayOut(context.now());
+        return new Outcome.Accepted(removing, List.of(), List.of(new Change.PutService(removing)));
     }
 
     /** The refusal for an unknown name or ID. */
@@ -214,7 +217,7 @@ public final class ServicePlans {
                 : new Outcome.Refused(draft.refusals);
     }
 
-    private static Outcome refused(Refusal why) {
-        return new Outcome.Refused(List.of(why));
+    private static Outcome refused(Refusal reason) {
+        return new Outcome.Refused(List.of(reason));
     }
 }

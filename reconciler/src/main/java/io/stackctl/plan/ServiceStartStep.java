@@ -23,7 +23,7 @@ final class ServiceStartStep {
     /** For a service that keeps its other tasks. */
     static PlanStep ended(ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {
         var fields = new ArrayList<>(
-                Images.same(running, wanted)
+                Images.equalIgnoringPlatforms(running, wanted)
                         ? List.<FieldChange>of()
                         : SpecDiff.between(running, wanted).fields());
         fields.add(new FieldChange(ENDED, Optional.of(Integer.toString(ended)), Optional.of("0"), false, false));

@@ -16,15 +16,16 @@ import java.util.Optional;
 /**
  * Computes the state of a service after a spec change.
  *
- * @param deploys true for a stack deploy, false for a change to a single service
+ * @param stackDeploy true for a stack deploy, false for a change to a single service
  * @param canary the canary size of the deploy
- * @param born the start position of the resulting rollouts
+ * @param rolloutStart the start position of the resulting rollouts
  */
-record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySize> canary, Instant now, Birth born) {
+record ServiceTransition(
+        ClusterState state, boolean stackDeploy, Optional<CanarySize> canary, Instant now, Birth rolloutStart) {
     static ServiceTransition of(PlanDraft draft) {
         return new ServiceTransition(
                 draft.state(),
-                draft.hasFiles(),
+                draft.isStackPlan(),
                 draft.options().canary(),
                 draft.context().now(),
                 new Birth(draft.state().revision().next(), 0));
@@ -32,7 +33,7 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
 
     Progress rolling(ServiceSpec spec) {
         return new Progress.Rolling(
-                Progress.Direction.FORWARD, now, born, TaskCounts.wanted(state, spec), Optional.empty());
+                Progress.Direction.FORWARD, now, rolloutStart, TaskCounts.wanted(state, spec), Optional.empty());
     }
 
     /**
@@ -40,7 +41,7 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
      * leaves it stopped.
      */
     boolean starts(Service live) {
-        return live.stopped() && deploys;
+        return live.stopped() && stackDeploy;
     }
 
     /** Starts the service with its current spec. The canary applies only if an update to that spec is unfinished. */
@@ -52,8 +53,8 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
     }
 
     /** How many ended tasks the deploy of a project starts again. */
-    int ended(Service live, ServiceSpec wanted) {
-        return deploys ? EndedSlots.count(state, live, wanted, now) : 0;
+    int endedTasks(Service live, ServiceSpec wanted) {
+        return stackDeploy ? EndedSlots.count(state, live, wanted, now) : 0;
     }
 
     Service restarted(Service live, ServiceSpec wanted) {
@@ -77,18 +78,18 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
     }
 
     /** A change that replaces no task needs no rollout, unless one is already in progress. */
-    Service moved(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
+    Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replaces = Replacement.needed(running, wanted);
         // In a project, every task that a deploy starts waits for its dependencies, which takes a rollout.
-        boolean restarts = starts(live) || ended(live, wanted) > 0;
-        boolean grows = deploys
+        boolean restarts = starts(live) || endedTasks(live, wanted) > 0;
+        boolean grows = stackDeploy
                 && ProjectLifecycle.applies(wanted)
                 && TaskCounts.wanted(state, wanted) > TaskCounts.wanted(state, running);
         var progress = switch (live.progress()) {
             case Progress.Settled settled when !replaces && !restarts && !grows -> settled;
             case Progress.Rolling rolling
             when !replaces && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
-            case Progress.Paused paused when !replaces && paused.asked() && !deploys -> paused;
+            case Progress.Paused paused when !replaces && paused.asked() && !stackDeploy -> paused;
             case Progress _ -> rolling(wanted);
         };
         // A previous spec that differs only in its replica count would undo the scaling in a rollback.
@@ -96,11 +97,11 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
                 .flatMap(version -> state.specs().get(new SpecKey(live.id(), version)))
                 .filter(previous -> Scaling.only(previous, running))
                 .isPresent();
-        var moved = (scaledSince ? live.withPrevious(live.version()) : live)
+        var updated = (scaledSince ? live.withPrevious(live.version()) : live)
                 .moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replaces));
-        return starts(live) ? moved.started(progress, now) : moved;
+        return starts(live) ? updated.started(progress, now) : updated;
     }
 
     /**
@@ -111,6 +112,8 @@ record ServiceTransition(ClusterState state, boolean deploys, Optional<CanarySiz
         if (wanted.mode().job() || ProjectLifecycle.isOneShot(wanted)) {
             return Optional.empty(); // A job serves no clients, and other services may wait for all of its tasks.
         }
-        return deploys || replaces ? canary.map(size -> size.slots(TaskCounts.wanted(state, wanted))) : live.canary();
+        return stackDeploy || replaces
+                ? canary.map(size -> size.slots(TaskCounts.wanted(state, wanted)))
+                : live.canary();
     }
 }

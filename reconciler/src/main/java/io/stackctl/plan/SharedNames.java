@@ -17,61 +17,61 @@ import java.util.TreeSet;
 final class SharedNames {
     private SharedNames() {}
 
-    private record Place(String network, String name) implements Comparable<Place> {
+    private record NetworkName(String network, String name) implements Comparable<NetworkName> {
         @Override
-        public int compareTo(Place other) {
+        public int compareTo(NetworkName other) {
             int byNetwork = network.compareTo(other.network);
             return byNetwork != 0 ? byNetwork : name.compareTo(other.name);
         }
     }
 
     static List<String> warnings(PlanDraft draft) {
-        var own = new TreeMap<Place, SortedSet<String>>();
+        var sharedWith = new TreeMap<NetworkName, SortedSet<String>>();
         var planned = new ArrayList<Service>();
         for (var service : draft.planned) {
             service.before().ifPresent(planned::add);
             // Warn only once: skip the names that the service had before this deploy.
-            var known = service.liveSpec().map(SharedNames::places).orElse(List.of());
-            places(service.spec()).stream()
-                    .filter(place -> !known.contains(place))
-                    .forEach(place -> own.put(place, new TreeSet<>()));
+            var known = service.liveSpec().map(SharedNames::networkNames).orElse(List.of());
+            networkNames(service.spec()).stream()
+                    .filter(networkName -> !known.contains(networkName))
+                    .forEach(networkName -> sharedWith.put(networkName, new TreeSet<>()));
         }
-        if (own.isEmpty()) {
+        if (sharedWith.isEmpty()) {
             return List.of();
         }
-        var planning = draft.planned.getFirst().spec();
+        var plannedSpec = draft.planned.getFirst().spec();
         draft.state()
                 .services()
                 .values()
                 .filter(service -> !service.removing() && !planned.contains(service))
                 .forEach(service -> {
                     var spec = draft.state().spec(service);
-                    if (!Namespace.of(spec).equals(Namespace.of(planning))) {
-                        places(spec)
-                                .forEach(place -> Optional.ofNullable(own.get(place))
-                                        .ifPresent(with -> with.add(service.name())));
+                    if (!Namespace.of(spec).equals(Namespace.of(plannedSpec))) {
+                        networkNames(spec)
+                                .forEach(networkName -> Optional.ofNullable(sharedWith.get(networkName))
+                                        .ifPresent(others -> others.add(service.name())));
                     }
                 });
-        return own.entrySet().stream()
+        return sharedWith.entrySet().stream()
                 .filter(shared -> !shared.getValue().isEmpty())
-                .map(shared -> sentence(shared.getKey(), shared.getValue()))
+                .map(shared -> warning(shared.getKey(), shared.getValue()))
                 .toList();
     }
 
-    private static List<Place> places(ServiceSpec spec) {
+    private static List<NetworkName> networkNames(ServiceSpec spec) {
         return spec.networks().stream()
                 .flatMap(attachment ->
-                        attachment.names(spec.name()).stream().map(name -> new Place(attachment.network(), name)))
+                        attachment.names(spec.name()).stream().map(name -> new NetworkName(attachment.network(), name)))
                 .toList();
     }
 
-    private static String sentence(Place shared, SortedSet<String> others) {
+    private static String warning(NetworkName shared, SortedSet<String> others) {
         if (others.stream().anyMatch(shared.name()::equalsIgnoreCase)) {
             return "on network " + shared.network() + ", the alias " + shared.name()
                     + " is the full name of a service outside this stack, and other clients reach only that service";
         }
         return "on network " + shared.network() + ", the name " + shared.name() + " also resolves to "
-                + VolumeWarnings.list(others)
+                + VolumeWarnings.formatNames(others)
                 + " of another stack: tasks of each stack reach their own service, but other clients reach all "
                 + "of them. Use the full service name to avoid this";
     }

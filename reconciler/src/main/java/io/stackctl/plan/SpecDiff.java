@@ -49,7 +49,7 @@ public record SpecDiff(List<FieldChange> fields) {
         if (old.equals(next)) {
             return Optional.empty();
         }
-        boolean hidden = hides(old) || hides(next);
+        boolean hidden = shouldMask(old) || shouldMask(next);
         return Optional.of(new FieldChange(
                 path,
                 old.map(field -> hidden ? FieldChange.HIDDEN : field.text()),
@@ -58,9 +58,9 @@ public record SpecDiff(List<FieldChange> fields) {
                 old.or(() -> next).orElseThrow().replacesTasks()));
     }
 
-    private static boolean hides(Optional<Fields.Field> field) {
+    private static boolean shouldMask(Optional<Fields.Field> field) {
         return field.isPresent()
-                && SecretMasking.hides(field.get().name(), field.get().text());
+                && SecretMasking.shouldMask(field.get().name(), field.get().text());
     }
 
     public boolean isEmpty() {

@@ -68,18 +68,18 @@ public final class StackPlanner {
         if (!draft.refusals.isEmpty()) {
             return new Planned.Refused(draft.refusals);
         }
-        var plan = accepted(draft, draft.state().with(draft.changes), recordsDrift);
-        return draft.refusals.isEmpty() ? reviewed(plan, draft.options()) : new Planned.Refused(draft.refusals);
+        var plan = buildPlan(draft, draft.state().with(draft.changes), recordsDrift);
+        return draft.refusals.isEmpty() ? checkReviewed(plan, draft.options()) : new Planned.Refused(draft.refusals);
     }
 
-    private static Planned reviewed(StackPlan plan, DeployOptions options) {
+    private static Planned checkReviewed(StackPlan plan, DeployOptions options) {
         var reviewed = options.reviewed();
         return reviewed.isEmpty() || reviewed.get().equals(plan.id())
                 ? new Planned.Accepted(plan)
                 : new Planned.Refused(List.of(new Refusal.StalePlan(plan.stack(), reviewed.get(), plan.id())));
     }
 
-    private static StackPlan accepted(PlanDraft draft, ClusterState after, boolean recordsDrift) {
+    private static StackPlan buildPlan(PlanDraft draft, ClusterState after, boolean recordsDrift) {
         draft.steps.sort(Comparator.comparing(PlanStep::subject));
         long from = draft.revision().map(StackRevision::number).orElse(0L);
         var placement = Previews.placement(draft, after);
@@ -92,11 +92,11 @@ public final class StackPlanner {
                     draft.steps,
                     Drifts.of(draft),
                     new PlacementPreview(List.of(), List.of(), placement.volumes()),
-                    lastingWarnings(draft, after, placement),
+                    recurringWarnings(draft, after, placement),
                     restarts(draft));
         }
         var preDeploys = new PreDeploys(draft);
-        var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.rest())));
+        var changes = preDeploys.changes(stack(draft, revision(draft, from + 1, preDeploys.deferredUpdate())));
         return new StackPlan(
                 draft.spec().name(),
                 PlanId.of(draft),
@@ -122,17 +122,17 @@ public final class StackPlanner {
         }
         return draft.revision()
                 .map(current -> {
-                    var named = new TreeMap<ServiceId, SpecKey>();
-                    current.services().values().forEach(key -> named.put(key.service(), key));
+                    var recorded = new TreeMap<ServiceId, SpecKey>();
+                    current.services().values().forEach(key -> recorded.put(key.service(), key));
                     return current.result() != StackRevision.Result.FAILED
-                            && draft.services.values().stream().allMatch(key -> named.containsKey(key.service()))
+                            && draft.services.values().stream().allMatch(key -> recorded.containsKey(key.service()))
                             && !(recordsDrift
                                     && draft.planned.stream()
                                             .anyMatch(planned -> inFile(draft, planned)
-                                                    && !Images.same(
+                                                    && !Images.equalIgnoringPlatforms(
                                                             draft.state()
                                                                     .spec(Objects.requireNonNull(
-                                                                            named.get(planned.after()
+                                                                            recorded.get(planned.after()
                                                                                     .id()))),
                                                             planned.spec())));
                 })
@@ -149,7 +149,7 @@ public final class StackPlanner {
         draft.revision()
                 .filter(current -> !current.deadline().equals(deadline(draft)))
                 .ifPresent(current -> changes.add(new Change.PutStack(
-                        Revisions.replaced(draft.stack().orElseThrow(), current.withDeadline(deadline(draft))))));
+                        Revisions.replaceCurrent(draft.stack().orElseThrow(), current.withDeadline(deadline(draft))))));
         return changes;
     }
 
@@ -165,13 +165,13 @@ public final class StackPlanner {
     private static List<String> warnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
         var warnings = new ArrayList<>(NetworkPlanner.warnings(draft));
         warnings.addAll(SharedNames.warnings(draft));
-        warnings.addAll(lastingWarnings(draft, after, placement));
+        warnings.addAll(recurringWarnings(draft, after, placement));
         return warnings;
     }
 
     /** The warnings that are repeated on every deploy, even one that changes nothing. */
-    private static List<String> lastingWarnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
-        var warnings = new ArrayList<>(NetworkPlanner.lastingWarnings(draft));
+    private static List<String> recurringWarnings(PlanDraft draft, ClusterState after, PlacementPreview placement) {
+        var warnings = new ArrayList<>(NetworkPlanner.recurringWarnings(draft));
         warnings.addAll(VolumeWarnings.of(draft, after));
         warnings.addAll(ColocationCheck.warnings(draft, after));
         warnings.addAll(VolumeSharing.warnings(draft, placement.volumes()));
@@ -186,14 +186,14 @@ public final class StackPlanner {
 
     /** Returns the stack with the new revision, which supersedes any revision still rolling out. */
     private static Stack stack(PlanDraft draft, StackRevision revision) {
-        var revisions = Revisions.with(
+        var revisions = Revisions.append(
                 draft.stack().map(Stack::revisions).orElse(List.of()),
                 revision,
                 draft.options().keep());
         return new Stack(draft.stackId(), draft.spec().name(), revisions, false);
     }
 
-    private static StackRevision revision(PlanDraft draft, long number, Optional<StackRevision.Rest> rest) {
+    private static StackRevision revision(PlanDraft draft, long number, Optional<StackRevision.Rest> deferred) {
         var context = draft.context();
         return new StackRevision(
                         number,
@@ -208,7 +208,7 @@ public final class StackPlanner {
                         draft.configs,
                         StackRevision.Result.ROLLING,
                         draft.options().onFailure(),
-                        rest)
+                        deferred)
                 .withDeadline(deadline(draft));
     }
 }

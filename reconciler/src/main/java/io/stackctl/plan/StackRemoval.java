@@ -54,7 +54,10 @@ public final class StackRemoval {
     public static Outcome plan(ClusterState state, String name, Instant now) {
         var stack = Owners.stack(state, name);
         if (stack.isEmpty()) {
-            var known = state.stacks().values().filter(it -> !it.removing()).map(Stack::name);
+            var known = state.stacks()
+                    .values()
+                    .filter(candidate -> !candidate.removing())
+                    .map(Stack::name);
             return new Outcome.Nothing(
                     new Refusal.Unknown(new Subject(ObjectKind.STACK, name), Nearest.to(name, known)));
         }
@@ -81,8 +84,8 @@ public final class StackRemoval {
                         .noneMatch(revision -> revision.secrets().stream().anyMatch(after.secrets()::contains)
                                 || revision.configs().stream().anyMatch(after.configs()::contains)))
                 .ifPresent(stack -> {
-                    if (plan(after, stack.name(), after.at()) instanceof Outcome.Removing(var _, var rest)) {
-                        changes.addAll(rest);
+                    if (plan(after, stack.name(), after.at()) instanceof Outcome.Removing(var _, var stackChanges)) {
+                        changes.addAll(stackChanges);
                     }
                 });
         return changes;
@@ -91,7 +94,7 @@ public final class StackRemoval {
     private Outcome plan(Instant now) {
         changes.add(new Change.PutStack(stack.onTheWayOut()));
         Owners.members(state, stack).forEach(service -> remove(service, now));
-        Owners.networks(state).filter(network -> ours(network.stack())).forEach(this::remove);
+        Owners.networks(state).filter(network -> isOwned(network.stack())).forEach(this::remove);
         removeContents(ObjectKind.SECRET);
         removeContents(ObjectKind.CONFIG);
         if (!refusals.isEmpty()) {
@@ -103,28 +106,28 @@ public final class StackRemoval {
 
     private void remove(Service service, Instant now) {
         int tasks = (int) TaskCounts.live(state, service).count();
-        step(Subject.of(service), tasks);
+        addStep(Subject.of(service), tasks);
         changes.add(new Change.PutService(service.onTheWayOut(now)));
     }
 
     private void remove(Network network) {
         var subject = Subject.of(network);
-        refuseIfUsed(subject, others().ofNetwork(network.name()));
-        step(subject, 0);
+        refuseIfUsed(subject, externalUsage().ofNetwork(network.name()));
+        addStep(subject, 0);
         changes.add(new Change.PutNetwork(network.onTheWayOut()));
     }
 
     private void removeContents(ObjectKind kind) {
         var names = new TreeSet<String>();
-        ContentRow.live(state, kind).filter(row -> ours(row.stack())).forEach(row -> names.add(row.name()));
+        ContentRow.live(state, kind).filter(row -> isOwned(row.stack())).forEach(row -> names.add(row.name()));
         for (var name : names) {
             var subject = new Subject(kind, name);
-            refuseIfUsed(subject, others().ofContent(kind, name, Optional.empty()));
-            step(subject, 0);
+            refuseIfUsed(subject, externalUsage().ofContent(kind, name, Optional.empty()));
+            addStep(subject, 0);
         }
     }
 
-    private ObjectUsage others() {
+    private ObjectUsage externalUsage() {
         // By name: an earlier stack of this name may still be stopping, with objects of its own.
         return ObjectUsage.of(state)
                 .except(
@@ -139,11 +142,11 @@ public final class StackRemoval {
         }
     }
 
-    private boolean ours(Optional<StackId> owner) {
+    private boolean isOwned(Optional<StackId> owner) {
         return owner.equals(Optional.of(stack.id()));
     }
 
-    private void step(Subject subject, int tasks) {
+    private void addStep(Subject subject, int tasks) {
         steps.add(new PlanStep.Remove(subject, tasks, PlanStep.Remove.Reason.STACK_REMOVED));
     }
 }

@@ -27,7 +27,10 @@ public final class StackRollback {
             ClusterState state, String name, Optional<Long> to, boolean allowPending, PlanContext context) {
         var found = Owners.stack(state, name);
         if (found.isEmpty()) {
-            var known = state.stacks().values().filter(it -> !it.removing()).map(Stack::name);
+            var known = state.stacks()
+                    .values()
+                    .filter(candidate -> !candidate.removing())
+                    .map(Stack::name);
             return refused(new Refusal.Unknown(new Subject(ObjectKind.STACK, name), Nearest.to(name, known)));
         }
         var stack = found.get();
@@ -42,8 +45,10 @@ public final class StackRollback {
         }
         return Release.of(state, stack)
                 .flatMap(release -> switch (release.on(ReleaseOperation.ROLLBACK)) {
-                    case CANCEL -> ReleaseCancellation.aborted(planner, release);
-                    case UNDO -> release.fallback().map(target -> ReleaseUndo.requested(planner, release, why(target)));
+                    case CANCEL -> ReleaseCancellation.abort(planner, release);
+                    case UNDO ->
+                        release.fallback()
+                                .map(target -> ReleaseUndo.requested(planner, release, rollbackReason(target)));
                     case RESTORE -> release.fallback().map(target -> restore(planner, stack, target));
                     case BEGIN, SUPERSEDE, JOIN, RESIZE, APPLY, REFUSE ->
                         throw new IllegalStateException("no rollback in state " + release.state());
@@ -54,22 +59,22 @@ public final class StackRollback {
     /** Every service returns to the revision. Services that the revision lacks are pruned when the rollback has settled. */
     private static Planned restore(RevisionPlanner planner, Stack stack, StackRevision target) {
         var state = planner.draft.state();
-        var why = why(target);
+        var reason = rollbackReason(target);
         for (var restoration : Restoration.of(state, target)) {
             switch (restoration) {
                 case Restoration.There(var _, var live, var key)
-                when ReleaseUndo.unfinished(live) -> planner.rollBack(live, key, state.spec(key), why, true);
-                case Restoration.There(var _, var live, var _) -> planner.keep(live, why, true);
+                when ReleaseUndo.isPausedOrHeld(live) -> planner.rollBack(live, key, state.spec(key), reason, true);
+                case Restoration.There(var _, var live, var _) -> planner.keep(live, reason, true);
                 case Restoration.Back(var _, var live, var key) ->
-                    planner.rollBack(live, key, state.spec(key), why, true);
+                    planner.rollBack(live, key, state.spec(key), reason, true);
                 case Restoration.Missing(var _, var key) ->
                     planner.counterpart(key)
                             .ifPresentOrElse(
                                     live -> {
-                                        planner.rollBack(live, key, state.spec(key), why, true);
+                                        planner.rollBack(live, key, state.spec(key), reason, true);
                                         planner.inheritLogins(key.service(), live.id());
                                     },
-                                    () -> planner.recreate(key, why));
+                                    () -> planner.recreate(key, reason));
             }
         }
         planner.unplanned()
@@ -81,18 +86,18 @@ public final class StackRollback {
             return new Planned.Refused(refusals);
         }
         long current = stack.revisions().getLast().number();
-        boolean nothing = planner.draft.changes.isEmpty()
+        boolean unchanged = planner.draft.changes.isEmpty()
                 && current == target.number()
                 && target.result() != StackRevision.Result.FAILED
                 && !target.waits();
-        return nothing ? planner.plan(current, current) : planner.restoring(stack, target, Optional.empty());
+        return unchanged ? planner.plan(current, current) : planner.planRestore(stack, target, Optional.empty());
     }
 
-    private static String why(StackRevision target) {
+    private static String rollbackReason(StackRevision target) {
         return "rolled back to revision " + target.number() + Progress.RolledBack.ON_REQUEST;
     }
 
-    private static Planned refused(Refusal why) {
-        return new Planned.Refused(List.of(why));
+    private static Planned refused(Refusal reason) {
+        return new Planned.Refused(List.of(reason));
     }
 }

@@ -30,7 +30,7 @@ public final class StepwiseDeploy {
     public static final String MESSAGE = "docker stack deploy";
 
     /** The period within which all calls of one deploy are expected. */
-    private static final Duration SERIES = Duration.ofMinutes(1);
+    private static final Duration CALL_WINDOW = Duration.ofMinutes(1);
 
     private final ClusterState before;
     private final List<Change> changes;
@@ -56,7 +56,7 @@ public final class StepwiseDeploy {
                 .orElseGet(() -> new Stack(new StackId(context.ids().next()), name, List.of(), false));
         var deploy = new StepwiseDeploy(before, changes, stack, context);
         deploy.adopt();
-        deploy.revise(false);
+        deploy.recordRevision(false);
         return deploy.changes;
     }
 
@@ -72,19 +72,19 @@ public final class StepwiseDeploy {
         var deploy = new StepwiseDeploy(before, changes, stack.get(), context);
         if (deploy.hasNoListedService()
                 && StackRemoval.plan(deploy.after, name, context.now())
-                        instanceof StackRemoval.Outcome.Removing(var _, var rest)) {
-            deploy.changes.addAll(rest);
+                        instanceof StackRemoval.Outcome.Removing(var _, var stackRemoval)) {
+            deploy.changes.addAll(stackRemoval);
         } else if (stack.get().current().filter(StepwiseDeploy::isStepwise).isPresent()) {
-            deploy.revise(true);
+            deploy.recordRevision(true);
         }
         return deploy.changes;
     }
 
-    /** Docker's CLI finds services by their label, which pre-deploy jobs stored by b0a0f09 do not have. */
+    /** Docker's CLI finds services by their label, which pre-deploy jobs stored by an earlier version do not have. */
     private boolean hasNoListedService() {
         return Owners.members(after, stack)
-                .allMatch(service ->
-                        service.preDeploy() && !names(after.spec(service).labels()));
+                .allMatch(service -> service.preDeploy()
+                        && !hasStackLabel(after.spec(service).labels()));
     }
 
     private static boolean isStepwise(StackRevision revision) {
@@ -96,24 +96,24 @@ public final class StepwiseDeploy {
         for (var network : after.networks()) {
             if (network.stack().isEmpty()
                     && !network.removing()
-                    && names(network.spec().labels())) {
+                    && hasStackLabel(network.spec().labels())) {
                 changes.add(new Change.PutNetwork(network.ownedBy(stack.id())));
             }
         }
         for (var secret : after.secrets()) {
-            if (secret.stack().isEmpty() && names(secret.labels())) {
+            if (secret.stack().isEmpty() && hasStackLabel(secret.labels())) {
                 changes.add(new Change.PutSecret(secret.ownedBy(stack.id())));
             }
         }
         for (var config : after.configs()) {
-            if (config.stack().isEmpty() && names(config.labels())) {
+            if (config.stack().isEmpty() && hasStackLabel(config.labels())) {
                 changes.add(new Change.PutConfig(config.ownedBy(stack.id())));
             }
         }
         for (var service : after.services()) {
             if (service.stack().isEmpty()
                     && !service.removing()
-                    && names(after.spec(service).labels())
+                    && hasStackLabel(after.spec(service).labels())
                     && !Owners.isRunOf(after, service, stack)) {
                 changes.add(new Change.PutService(service.ownedBy(stack.id())));
             }
@@ -121,7 +121,7 @@ public final class StepwiseDeploy {
         after = before.with(changes);
     }
 
-    private boolean names(SortedMap<String, String> labels) {
+    private boolean hasStackLabel(SortedMap<String, String> labels) {
         return stack.name().equals(labels.get(Namespace.LABEL));
     }
 
@@ -130,7 +130,7 @@ public final class StepwiseDeploy {
      *
      * @param removal whether the call removes a service; manual changes to the other services then remain drift
      */
-    private void revise(boolean removal) {
+    private void recordRevision(boolean removal) {
         var services = new TreeSet<ServiceId>();
         var networks = new TreeSet<NetworkId>();
         var secrets = new TreeSet<SecretId>();
@@ -173,9 +173,10 @@ public final class StepwiseDeploy {
         // A removal starts no rollout, so it does not reopen a settled revision: an abort would undo later manual
         // updates.
         boolean settled = removal
-                && open().filter(joined -> joined.result() == StackRevision.Result.SETTLED)
+                && openRevision()
+                        .filter(joined -> joined.result() == StackRevision.Result.SETTLED)
                         .isPresent();
-        changes.add(new Change.PutStack(with(settled ? next.with(StackRevision.Result.SETTLED) : next)));
+        changes.add(new Change.PutStack(withRevision(settled ? next.with(StackRevision.Result.SETTLED) : next)));
     }
 
     private String shortName(Service service) {
@@ -187,7 +188,7 @@ public final class StepwiseDeploy {
             List<NetworkId> networks,
             List<SecretId> secrets,
             List<ConfigId> configs) {
-        var joined = open();
+        var joined = openRevision();
         return new StackRevision(
                 joined.map(StackRevision::number)
                         .orElseGet(
@@ -206,7 +207,7 @@ public final class StepwiseDeploy {
     }
 
     /** The revision that this call joins. Networks, secrets and configs arrive first, so one without services is open. */
-    private Optional<StackRevision> open() {
+    private Optional<StackRevision> openRevision() {
         return stack.current()
                 .filter(StepwiseDeploy::isStepwise)
                 .filter(revision -> revision.result() == StackRevision.Result.ROLLING
@@ -217,7 +218,7 @@ public final class StepwiseDeploy {
     /** A stack may settle between two calls of one deploy. A prompt call for a service not yet changed is part of it. */
     private boolean continues(StackRevision revision) {
         if (revision.result() != StackRevision.Result.SETTLED
-                || revision.at().plus(SERIES).isBefore(context.now())) {
+                || revision.at().plus(CALL_WINDOW).isBefore(context.now())) {
             return false;
         }
         var revisions = stack.revisions();
@@ -230,17 +231,17 @@ public final class StepwiseDeploy {
                 changed.add(name);
             }
         });
-        var called = new TreeSet<String>();
+        var inThisCall = new TreeSet<String>();
         for (var change : changes) {
             if (change instanceof Change.PutService(var service)) {
-                called.add(shortName(service));
+                inThisCall.add(shortName(service));
             }
         }
-        return called.isEmpty() ? changed.isEmpty() : called.stream().noneMatch(changed::contains);
+        return inThisCall.isEmpty() ? changed.isEmpty() : inThisCall.stream().noneMatch(changed::contains);
     }
 
-    private Stack with(StackRevision revision) {
-        if (open().isPresent()) {
+    private Stack withRevision(StackRevision revision) {
+        if (openRevision().isPresent()) {
             var revisions = new ArrayList<>(stack.revisions());
             revisions.set(revisions.size() - 1, revision);
             return stack.withRevisions(revisions);

@@ -26,7 +26,7 @@ final class VolumeCheck {
     /** {@code planned}: the state with the plan's changes. */
     static void check(PlanDraft draft, ClusterState planned) {
         var services = draft.planned.stream()
-                .filter(service -> service.moves() && VolumeMount.any(service.spec()))
+                .filter(service -> service.changesVersion() && VolumeMount.any(service.spec()))
                 .toList();
         if (services.isEmpty()) {
             return;
@@ -68,21 +68,21 @@ final class VolumeCheck {
                         .toList();
                 if (created.isEmpty()
                         || !(volumes.allowed(after, spec, slot)
-                                instanceof VolumeAffinity.Nodes.Only(var nodes, var own))
+                                instanceof VolumeAffinity.Nodes.Only(var nodes, var pinningVolume))
                         || nodes.size() > 1) {
                     continue;
                 }
-                var now = volumes.allowed(placed, spec, slot);
-                var joined = created.stream()
+                var allowedNow = volumes.allowed(placed, spec, slot);
+                var conflicting = created.stream()
                         .map(placed.volumes()::get)
                         .flatMap(Optional::stream)
                         .filter(volume -> !volume.nodes().isEmpty() && !volume.isOn(nodes.first()))
                         .findFirst();
-                boolean leavesCopy = created.contains(own) && now instanceof VolumeAffinity.Nodes.Only;
-                if (joined.isPresent() && (now instanceof VolumeAffinity.Nodes.Split || leavesCopy)) {
+                boolean leavesCopy = created.contains(pinningVolume) && allowedNow instanceof VolumeAffinity.Nodes.Only;
+                if (conflicting.isPresent() && (allowedNow instanceof VolumeAffinity.Nodes.Split || leavesCopy)) {
                     var reason = new Unplaceable.NodeReason(
                             VolumeReasons.name(after, nodes.first()),
-                            separationMessage(after, spec, own, joined.get()));
+                            separationMessage(after, spec, pinningVolume, conflicting.get()));
                     draft.refusals.add(new Unplaceable(service.after().name(), 0, slots.size(), List.of(reason)));
                     break;
                 }
@@ -91,7 +91,8 @@ final class VolumeCheck {
         }
     }
 
-    private static String separationMessage(ClusterState state, ServiceSpec spec, String own, LocalVolume created) {
+    private static String separationMessage(
+            ClusterState state, ServiceSpec spec, String pinningVolume, LocalVolume created) {
         boolean bound = ArchiveConfigs.projectVolumes(spec.container()).stream()
                 .anyMatch(mount -> mount.name().equals(Optional.of(created.name())));
         return "holds the service's data, but the new volume " + created.name()
@@ -99,7 +100,7 @@ final class VolumeCheck {
                 + (bound
                         ? "add `:ro` or `x-bind: upload` to the binds of that directory"
                         : "give each service its own volume")
-                + (VolumeReasons.isNew(state, own) ? "" : ", or " + VolumeReasons.move(own));
+                + (VolumeReasons.isNew(state, pinningVolume) ? "" : ", or " + VolumeReasons.move(pinningVolume));
     }
 
     /** The data of a service that is pruned, as in a rename, passes to the services that remain. */
@@ -151,7 +152,7 @@ final class VolumeCheck {
                                 reason -> new Unplaceable.NodeReason(
                                         VolumeReasons.name(state, reason.node()),
                                         VolumeReasons.isNew(state, volume)
-                                                ? VolumeReasons.hasCopy(reason.reason())
+                                                ? VolumeReasons.writableCopyReason(reason.reason())
                                                 : "holds volume " + volume + ", but cannot run the service: "
                                                         + reason.reason()
                                                         + "; " + VolumeReasons.move(volume)

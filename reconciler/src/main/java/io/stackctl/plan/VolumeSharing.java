@@ -22,13 +22,13 @@ final class VolumeSharing {
                     .toList();
             mounts.forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new TreeSet<>())
                     .add(planned.spec().name()));
-            if (planned.moves() && overlaps(planned.spec())) {
+            if (planned.changesVersion() && startsFirst(planned.spec())) {
                 mounts.stream()
                         .filter(mount ->
                                 !mount.readOnly() && draft.state().settings().locatesVolumes())
                         .findFirst()
-                        .ifPresent(
-                                mount -> warnings.add(twoWriters(planned.spec().name(), mount.name())));
+                        .ifPresent(mount ->
+                                warnings.add(twoWritersWarning(planned.spec().name(), mount.name())));
             }
         }
         for (var volume : volumes) {
@@ -37,8 +37,8 @@ final class VolumeSharing {
             var services = users.getOrDefault(volume.name(), new TreeSet<>());
             if (nodes.size() > 1 && (services.size() > 1 || !volume.newNodes().isEmpty())) {
                 warnings.add("volume " + volume.name() + " is local to each node: the tasks of "
-                        + VolumeWarnings.list(services)
-                        + " use separate copies on " + VolumeWarnings.list(nodes)
+                        + VolumeWarnings.formatNames(services)
+                        + " use separate copies on " + VolumeWarnings.formatNames(nodes)
                         + ". To share the data, constrain them to one node or use a volume driver for shared storage");
             }
         }
@@ -46,11 +46,11 @@ final class VolumeSharing {
     }
 
     /** Whether an update runs the old and the new task of a slot at the same time. */
-    private static boolean overlaps(ServiceSpec spec) {
+    private static boolean startsFirst(ServiceSpec spec) {
         return !spec.mode().job() && spec.order(spec.update()) == Rollout.Order.START_FIRST;
     }
 
-    private static String twoWriters(String service, String volume) {
+    private static String twoWritersWarning(String service, String volume) {
         return "service " + service + " updates with order start-first, so two tasks will write to volume " + volume
                 + " at the same time. If the program does not support that, as most databases do not, use order: stop-first";
     }

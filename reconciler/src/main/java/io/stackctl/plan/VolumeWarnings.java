@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * the compose file, and a volume does not move with a task.
  */
 final class VolumeWarnings {
-    private static final int NAMED = 10;
+    private static final int MAX_LISTED_NAMES = 10;
 
     private final PlanDraft draft;
     private final ClusterState after;
@@ -40,14 +40,14 @@ final class VolumeWarnings {
         var warnings = new VolumeWarnings(draft, after);
         var texts = new ArrayList<String>(warnings.optionConflicts());
         draft.planned.stream()
-                .filter(PlannedService::moves)
+                .filter(PlannedService::changesVersion)
                 .flatMap(planned -> warnings.localDataWarning(planned).stream())
                 .forEach(texts::add);
         return texts;
     }
 
     /** The named volumes of a service. */
-    static Stream<MountSpec.Volume> named(ServiceSpec spec) {
+    static Stream<MountSpec.Volume> namedVolumes(ServiceSpec spec) {
         return AnonymousVolumes.mounts(spec).stream()
                 .filter(MountSpec.Volume.class::isInstance)
                 .map(MountSpec.Volume.class::cast)
@@ -55,43 +55,44 @@ final class VolumeWarnings {
     }
 
     /** A volume in the compose files, and the services that use it. */
-    private record Wanted(MountSpec.Volume volume, SortedSet<String> services) {}
+    private record DeclaredVolume(MountSpec.Volume volume, SortedSet<String> services) {}
 
     private List<String> optionConflicts() {
-        var wanted = new TreeMap<String, Wanted>();
+        var declared = new TreeMap<String, DeclaredVolume>();
         for (var planned : draft.planned) {
-            named(planned.spec())
+            namedVolumes(planned.spec())
                     .filter(MountSpec.Volume::described)
-                    .forEach(volume -> wanted.computeIfAbsent(
-                                    volume.name().orElseThrow(), _ -> new Wanted(volume, new TreeSet<>()))
+                    .forEach(volume -> declared.computeIfAbsent(
+                                    volume.name().orElseThrow(), _ -> new DeclaredVolume(volume, new TreeSet<>()))
                             .services()
                             .add(planned.after().name()));
         }
-        if (wanted.isEmpty()) {
+        if (declared.isEmpty()) {
             return List.of();
         }
         var texts = new ArrayList<String>();
-        makers(wanted.navigableKeySet()).forEach((name, tasks) -> {
-            var use = Optional.ofNullable(wanted.get(name)).orElseThrow();
+        firstUses(declared.navigableKeySet()).forEach((name, tasks) -> {
+            var use = Optional.ofNullable(declared.get(name)).orElseThrow();
             var nodes = new TreeSet<String>();
             var differences = new TreeSet<String>();
             tasks.forEach((node, created) -> {
-                var differs = use.volume().maker().differences(created.as().maker());
-                if (!differs.isEmpty()) {
+                var changedOptions =
+                        use.volume().maker().differences(created.definition().maker());
+                if (!changedOptions.isEmpty()) {
                     nodes.add(PlacementCheck.nodeName(after.nodes().get(node)));
-                    differences.addAll(differs);
+                    differences.addAll(changedOptions);
                 }
             });
             if (!nodes.isEmpty()) {
-                texts.add(optionConflicts(name, use.services(), nodes, differences));
+                texts.add(conflictWarning(name, use.services(), nodes, differences));
             }
         });
         return texts;
     }
 
-    private static String optionConflicts(
+    private static String conflictWarning(
             String volume, SortedSet<String> services, SortedSet<String> nodes, SortedSet<String> differences) {
-        return "volume " + volume + " already exists on " + list(nodes)
+        return "volume " + volume + " already exists on " + formatNames(nodes)
                 + " with options that differ from the compose file (" + String.join(", ", differences)
                 + "), and Docker does not update existing volumes. Rename the volume in the file, or recreate "
                 + "it and lose its data: run stackctl service rm " + String.join(" ", services)
@@ -99,10 +100,10 @@ final class VolumeWarnings {
     }
 
     /** The oldest known task that used a volume on a node, and how that task defined the volume. */
-    private record FirstUse(Task task, MountSpec.Volume as) {}
+    private record FirstUse(Task task, MountSpec.Volume definition) {}
 
-    private SortedMap<String, SortedMap<NodeId, FirstUse>> makers(SortedSet<String> names) {
-        var makers = new TreeMap<String, SortedMap<NodeId, FirstUse>>();
+    private SortedMap<String, SortedMap<NodeId, FirstUse>> firstUses(SortedSet<String> names) {
+        var firstUses = new TreeMap<String, SortedMap<NodeId, FirstUse>>();
         var volumes = new TreeMap<SpecKey, List<MountSpec.Volume>>();
         draft.state().tasks().byService().forEach((_, tasks) -> {
             for (var task : tasks) {
@@ -111,33 +112,34 @@ final class VolumeWarnings {
                 }
                 var used = volumes.computeIfAbsent(
                         task.spec(),
-                        key -> named(draft.state().spec(key))
+                        key -> namedVolumes(draft.state().spec(key))
                                 .filter(volume -> names.contains(volume.name().orElseThrow()))
                                 .toList());
                 for (var volume : used) {
-                    makers.computeIfAbsent(volume.name().orElseThrow(), _ -> new TreeMap<>())
+                    firstUses
+                            .computeIfAbsent(volume.name().orElseThrow(), _ -> new TreeMap<>())
                             .merge(task.node().get(), new FirstUse(task, volume), VolumeWarnings::earlier);
                 }
             }
         });
-        return makers;
+        return firstUses;
     }
 
-    private static FirstUse earlier(FirstUse one, FirstUse other) {
-        return one.task().born().compareTo(other.task().born()) <= 0 ? one : other;
+    private static FirstUse earlier(FirstUse first, FirstUse second) {
+        return first.task().born().compareTo(second.task().born()) <= 0 ? first : second;
     }
 
     /** Warns if a service stores data on a node's local disk but may be scheduled on other nodes. */
     private Optional<String> localDataWarning(PlannedService planned) {
         var volumes = Stream.concat(
-                        named(planned.spec())
+                        namedVolumes(planned.spec())
                                 .filter(volume -> volume.onNodeDisk() && !volume.disposable())
                                 .map(volume -> volume.name().orElseThrow()),
                         DataDirectory.of(planned.spec()).stream().map(DataDirectory::volume))
                 .distinct()
                 .toList();
-        boolean moves = planned.spec().mode() instanceof Mode.Replicated(int replicas) && replicas > 0;
-        if (volumes.isEmpty() || !moves || after.settings().waitsForVolumes()) {
+        boolean movable = planned.spec().mode() instanceof Mode.Replicated(int replicas) && replicas > 0;
+        if (volumes.isEmpty() || !movable || after.settings().waitsForVolumes()) {
             return Optional.empty();
         }
         var nodes = after.nodes()
@@ -145,10 +147,10 @@ final class VolumeWarnings {
                 .filter(node -> node.availability() != Node.Availability.DRAIN)
                 .map(Node::id)
                 .toList();
-        int fitting = nodes.size() < 2
+        int eligibleNodes = nodes.size() < 2
                 ? nodes.size()
                 : Capacity.onEach(after, planned.after().spec(), nodes).possible();
-        if (fitting < 2) {
+        if (eligibleNodes < 2) {
             return Optional.empty();
         }
         if (after.settings().locatesVolumes()) {
@@ -156,22 +158,22 @@ final class VolumeWarnings {
                     "service " + planned.after().name() + " starts with empty volumes (" + String.join(", ", volumes)
                             + ") on another node if its node is lost or drained. To make it wait for its data, run: stackctl swarm update --volume-failover=false");
         }
-        var where = TaskCounts.live(after, planned.after())
+        var hostname = TaskCounts.live(after, planned.after())
                 .flatMap(task -> task.node().stream())
                 .findFirst()
                 .map(id -> PlacementCheck.nodeName(after.nodes().get(id)))
                 .orElse("NAME");
-        return Optional.of(
-                "service " + planned.after().name() + " may run on " + fitting + " nodes, and each has its own local "
-                        + (volumes.size() == 1 ? "volume " : "volumes ") + String.join(", ", volumes)
-                        + ": a task that moves to another node will not find its data. Pin the service to one node with "
-                        + "a placement constraint, such as node.hostname == " + where
-                        + ", or use a volume driver for shared storage");
+        return Optional.of("service " + planned.after().name() + " may run on " + eligibleNodes
+                + " nodes, and each has its own local "
+                + (volumes.size() == 1 ? "volume " : "volumes ") + String.join(", ", volumes)
+                + ": a task that moves to another node will not find its data. Pin the service to one node with "
+                + "a placement constraint, such as node.hostname == " + hostname
+                + ", or use a volume driver for shared storage");
     }
 
-    static String list(SortedSet<String> names) {
-        int more = names.size() - NAMED;
-        return names.stream().limit(NAMED).collect(Collectors.joining(", "))
-                + (more > 0 ? " and " + more + " more" : "");
+    static String formatNames(SortedSet<String> names) {
+        int omitted = names.size() - MAX_LISTED_NAMES;
+        return names.stream().limit(MAX_LISTED_NAMES).collect(Collectors.joining(", "))
+                + (omitted > 0 ? " and " + omitted + " more" : "");
     }
 }

@@ -18,49 +18,50 @@ public final class WaitingRevision {
     private final Release release;
     private final ClusterState state;
     private final RevisionPlanner planner;
-    private final ServiceTransition move;
+    private final ServiceTransition transition;
 
-    private WaitingRevision(Release release, boolean whole, Instant now, Birth born) {
+    private WaitingRevision(Release release, boolean allServices, Instant now, Birth rolloutStart) {
         this.release = release;
         this.state = release.cluster();
         // Every service got its ID in the first half. Placement was checked then, and there is no longer a client to
         // refuse.
-        Ids none = () -> {
+        Ids noIds = () -> {
             throw new IllegalStateException("a waiting revision must not create IDs");
         };
-        var context = new PlanContext(now, none, "", "", Optional.empty());
+        var context = new PlanContext(now, noIds, "", "", Optional.empty());
         this.planner = new RevisionPlanner(
-                PlanDraft.ofRevision(state, release.stack(), new DeployOptions(whole, true), context), born);
-        this.move = new ServiceTransition(
+                PlanDraft.ofRevision(state, release.stack(), new DeployOptions(allServices, true), context),
+                rolloutStart);
+        this.transition = new ServiceTransition(
                 state,
                 true,
-                release.revision().rest().flatMap(StackRevision.Rest::canary).filter(_ -> whole),
+                release.revision().rest().flatMap(StackRevision.Rest::canary).filter(_ -> allServices),
                 now,
-                born);
+                rolloutStart);
     }
 
     /** The changes of {@link #plan}; none when it is refused, or when the stack's current revision does not wait. */
-    public static List<Change> released(ClusterState state, Stack stack, Instant now, Birth born) {
+    public static List<Change> released(ClusterState state, Stack stack, Instant now, Birth rolloutStart) {
         return Release.of(state, stack)
                 .filter(release -> release.revision().waits())
-                .map(release -> plan(release, now, born) instanceof Planned.Accepted(var plan)
+                .map(release -> plan(release, now, rolloutStart) instanceof Planned.Accepted(var plan)
                         ? plan.changes()
                         : List.<Change>of())
                 .orElse(List.of());
     }
 
     /** Updates every service, after the commands have succeeded. */
-    public static Planned plan(Release release, Instant now, Birth born) {
-        var waiting = new WaitingRevision(release, true, now, born);
+    public static Planned plan(Release release, Instant now, Birth rolloutStart) {
+        var waiting = new WaitingRevision(release, true, now, rolloutStart);
         release.revision().services().values().forEach(waiting::apply);
         waiting.planner.draft.changes.add(new Change.PutStack(
-                Revisions.replaced(release.stack(), release.revision().withRest(Optional.empty()))));
+                Revisions.replaceCurrent(release.stack(), release.revision().withRest(Optional.empty()))));
         return waiting.checked();
     }
 
     /** Starts the {@link PreDeployDependencies} that are due; the plan is empty when none is. */
-    public static Planned dependencies(Release release, Instant now, Birth born) {
-        var waiting = new WaitingRevision(release, false, now, born);
+    public static Planned dependencies(Release release, Instant now, Birth rolloutStart) {
+        var waiting = new WaitingRevision(release, false, now, rolloutStart);
         for (var key : new PreDeployDependencies(release).due()) {
             if (PreDeployDependencies.isNew(release, key)) {
                 waiting.apply(key);
@@ -91,7 +92,7 @@ public final class WaitingRevision {
         if (found.isEmpty()) {
             if (PreDeployDependencies.awaitsCreation(release, key)) {
                 planner.draft.put(
-                        PlannedService.created(planner.draft.newService(key, spec, move.rolling(spec)), spec));
+                        PlannedService.created(planner.draft.newService(key, spec, transition.rolling(spec)), spec));
             }
             return;
         }
@@ -104,21 +105,28 @@ public final class WaitingRevision {
             startOrResume(live);
             return;
         }
-        var moved = move.moved(live, running, wanted, scaled ? planner.draft.nextVersion(live) : key.version());
+        var updated =
+                transition.updated(live, running, wanted, scaled ? planner.draft.nextVersion(live) : key.version());
         planner.draft.put(PlannedService.changed(
-                state, live, staysStopped(live) ? ServiceOperations.stopped(moved, move.now()) : moved, wanted));
+                state,
+                live,
+                staysStopped(live) ? ServiceOperations.stopped(updated, transition.now()) : updated,
+                wanted));
     }
 
     private void startOrResume(Service live) {
         var spec = state.spec(live);
         boolean ended = EndedSlots.count(state, live, spec, release.revision().at()) > 0;
-        if (ended && !move.resumes(live, spec)) {
-            planner.draft.put(PlannedService.changed(state, live, move.restarted(live, spec), spec));
-        } else if (staysStopped(live) || !(move.starts(live) || move.resumes(live, spec))) {
+        if (ended && !transition.resumes(live, spec)) {
+            planner.draft.put(PlannedService.changed(state, live, transition.restarted(live, spec), spec));
+        } else if (staysStopped(live) || !(transition.starts(live) || transition.resumes(live, spec))) {
             planner.draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         } else {
             planner.draft.put(PlannedService.changed(
-                    state, live, move.starts(live) ? move.started(live, spec) : move.resumed(live, spec), spec));
+                    state,
+                    live,
+                    transition.starts(live) ? transition.started(live, spec) : transition.resumed(live, spec),
+                    spec));
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 
 /** Checks a mount on its node, where templates are expanded and the engine knows what an existing volume really is. */
 record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Permission> allowed) {
-    List<Violation> of(MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
+    List<Violation> check(MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
         var found = new ArrayList<>(HostAccess.of(service, expanded));
         if (written instanceof MountSpec.Volume asWritten
                 && expanded instanceof MountSpec.Volume volume
@@ -18,20 +18,21 @@ record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Per
                 && !isAllowed(volume)) {
             volume.name()
                     .filter(name -> Ownership.prefixLength(name, permitted) == 0
-                            || existing.filter(this::ofOutsideStack).isPresent())
+                            || existing.filter(this::belongsToOutsideStack).isPresent())
                     .ifPresent(name ->
                             found.add(Violation.ofService(service, "volumes", volume.target(), Kind.VOLUME, name)));
-            existing.ifPresent(there -> found.addAll(HostAccess.of(service, volume, there.maker())));
+            existing.ifPresent(onNode -> found.addAll(HostAccess.of(service, volume, onNode.maker())));
         }
         var templates = HostAccess.of(service, written).stream()
                 .map(Violation::needs)
-                .filter(needs -> needs.value().contains(HostAccess.PLACEHOLDER) && allowed.test(needs))
+                .filter(permission -> permission.value().contains(HostAccess.PLACEHOLDER) && allowed.test(permission))
                 .toList();
         var expansions = HostAccess.of(service, expanded);
         // An admin who allowed a template has allowed its expansions, unless one climbs out of the directory.
         found.removeIf(violation -> expansions.contains(violation)
                 && templates.stream()
-                        .anyMatch(needs -> needs.kind() == violation.needs().kind())
+                        .anyMatch(permission ->
+                                permission.kind() == violation.needs().kind())
                 && !HostAccess.hasParentComponent(violation.needs().value().replace(Permission.READ_ONLY, "")));
         return found;
     }
@@ -42,7 +43,7 @@ record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Per
                 .isPresent();
     }
 
-    private boolean ofOutsideStack(MountSpec.Volume existing) {
+    private boolean belongsToOutsideStack(MountSpec.Volume existing) {
         return Optional.ofNullable(existing.labels().get(Namespace.LABEL))
                 .filter(permitted.negate())
                 .isPresent();

@@ -18,7 +18,7 @@ final class HostAccess {
     /** Starts a placeholder. The agent expands it after this check, so it can stand for any text. */
     static final String PLACEHOLDER = "{{";
 
-    private static final List<String> OWN_NAMESPACES = List.of("", "private", "shareable", "none");
+    private static final List<String> PRIVATE_NAMESPACES = List.of("", "private", "shareable", "none");
     private static final List<String> SECURITY_OPTIONS =
             List.of("no-new-privileges", "no-new-privileges:true", "no-new-privileges=true");
     /** The engine runs the other drivers as root, with sockets and files that their options name. */
@@ -26,7 +26,7 @@ final class HostAccess {
 
     private static final List<String> FILE_SYSTEMS = List.of("tmpfs", "nfs", "nfs4", "cifs");
     /** With these mount options, the kernel ignores the file system type and treats the device as a host path. */
-    private static final List<String> BINDING = List.of("bind", "rbind", "move", "remount");
+    private static final List<String> BIND_OPTIONS = List.of("bind", "rbind", "move", "remount");
 
     private static final List<String> PROPAGATIONS =
             List.of("private", "rprivate", "shared", "rshared", "slave", "rslave");
@@ -139,7 +139,7 @@ final class HostAccess {
     }
 
     private void namespace(String key, String namespace, Optional<String> mode) {
-        mode.filter(value -> !OWN_NAMESPACES.contains(value))
+        mode.filter(value -> !PRIVATE_NAMESPACES.contains(value))
                 .ifPresent(value -> add(key, "", Kind.NAMESPACE, namespace + ":" + value));
     }
 
@@ -172,7 +172,7 @@ final class HostAccess {
         var device = driver.options().getOrDefault("device", "");
         var flags = List.of(options.split(",", -1));
         boolean templated = options.contains(PLACEHOLDER);
-        if (templated || flags.stream().map(String::strip).anyMatch(BINDING::contains)) {
+        if (templated || flags.stream().map(String::strip).anyMatch(BIND_OPTIONS::contains)) {
             // The engine keeps the options with the volume's name, and a later mount of that name can be writable.
             hostPath(volume, device, false);
             // Unless the options certainly bind, the kernel may use the type after all.

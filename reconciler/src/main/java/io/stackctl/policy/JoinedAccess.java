@@ -23,7 +23,7 @@ final class JoinedAccess {
     private JoinedAccess() {}
 
     /** The specs that the services of the spec's stack have, or that their tasks still run. */
-    static List<ServiceSpec> ofStack(ClusterState state, ServiceSpec spec) {
+    static List<ServiceSpec> stackSpecs(ClusterState state, ServiceSpec spec) {
         return Namespace.of(spec).stream()
                 .flatMap(stack -> state.services()
                         .values()
@@ -62,13 +62,13 @@ final class JoinedAccess {
 
     private static List<ServiceSpec> connected(ServiceSpec spec, List<ServiceSpec> others, Kind kind) {
         var found = new LinkedHashSet<ServiceSpec>();
-        var open = new ArrayDeque<>(List.of(spec));
-        while (!open.isEmpty()) {
-            var next = open.remove();
+        var queue = new ArrayDeque<>(List.of(spec));
+        while (!queue.isEmpty()) {
+            var next = queue.remove();
             others.stream()
                     .filter(other -> joins(next, other, kind) || (kind != Kind.NETWORK && joins(other, next, kind)))
                     .filter(other -> !other.name().equals(spec.name()) && found.add(other))
-                    .forEach(open::add);
+                    .forEach(queue::add);
         }
         return List.copyOf(found);
     }

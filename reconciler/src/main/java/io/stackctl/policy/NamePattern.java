@@ -20,11 +20,11 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
     private static final String ID = DIGITS + "abcdefghijklmnopqrstuvwxyz";
 
     /** Bounds the cost of {@link #overlaps}. No file system accepts a longer volume name. */
-    private static final int LONGEST = 255;
+    private static final int MAX_LENGTH = 255;
 
     /** One of the {@code characters}, or any number of them if it {@code repeats}. The empty text stands for all characters. */
     record Step(String characters, boolean repeats) {
-        boolean meets(Step other) {
+        boolean intersects(Step other) {
             return characters.isEmpty()
                     || other.characters.isEmpty()
                     || characters.chars().anyMatch(character -> other.characters.indexOf(character) >= 0);
@@ -41,31 +41,31 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
             var before = template.substring(position, action);
             if (!placeholder.region(action, template.length()).lookingAt()) {
                 // An action that starts with "{{-" removes the white space before it.
-                return builder.text(before.stripTrailing()).open();
+                return builder.text(before.stripTrailing()).buildPrefix();
             }
             builder.text(before);
             var slot = spec.mode().onEachNode() ? ID : DIGITS;
             switch (placeholder.group(1)) {
                 case "Service.Name" -> builder.text(spec.name());
-                case "Task.Slot" -> builder.some(slot);
+                case "Task.Slot" -> builder.oneOrMore(slot);
                 case "Task.Name" ->
-                    builder.text(spec.name() + ".").some(slot).text(".").some(ID);
-                case "Task.ID", "Service.ID", "Node.ID" -> builder.some(ID);
+                    builder.text(spec.name() + ".").oneOrMore(slot).text(".").oneOrMore(ID);
+                case "Task.ID", "Service.ID", "Node.ID" -> builder.oneOrMore(ID);
                 default -> {
-                    return builder.open();
+                    return builder.buildPrefix();
                 }
             }
             position = placeholder.end();
         }
-        return builder.text(template.substring(position)).closed();
+        return builder.text(template.substring(position)).build();
     }
 
     static NamePattern literal(String name) {
-        return new Builder().text(name).closed();
+        return new Builder().text(name).build();
     }
 
     static NamePattern startingWith(String prefix) {
-        return new Builder().text(prefix).open();
+        return new Builder().text(prefix).buildPrefix();
     }
 
     NamePattern lowerCase() {
@@ -80,25 +80,25 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
         if (!fixed.startsWith(other.fixed) && !other.fixed.startsWith(fixed)) {
             return false;
         }
-        int own = steps.size();
-        int others = other.steps.size();
+        int length = steps.size();
+        int otherLength = other.steps.size();
         // reached[i][j]: some text matches the first i steps of this pattern and the first j steps of the other.
-        var reached = new boolean[own + 2][others + 2];
+        var reached = new boolean[length + 2][otherLength + 2];
         reached[0][0] = true;
-        for (int i = 0; i <= own; i++) {
-            for (int j = 0; j <= others; j++) {
+        for (int i = 0; i <= length; i++) {
+            for (int j = 0; j <= otherLength; j++) {
                 if (reached[i][j]) {
-                    boolean stays = i < own && steps.get(i).repeats();
-                    boolean otherStays = j < others && other.steps.get(j).repeats();
-                    reached[i + 1][j] |= stays;
-                    reached[i][j + 1] |= otherStays;
-                    if (i < own && j < others && steps.get(i).meets(other.steps.get(j))) {
-                        reached[stays ? i : i + 1][otherStays ? j : j + 1] = true;
+                    boolean repeats = i < length && steps.get(i).repeats();
+                    boolean otherRepeats = j < otherLength && other.steps.get(j).repeats();
+                    reached[i + 1][j] |= repeats;
+                    reached[i][j + 1] |= otherRepeats;
+                    if (i < length && j < otherLength && steps.get(i).intersects(other.steps.get(j))) {
+                        reached[repeats ? i : i + 1][otherRepeats ? j : j + 1] = true;
                     }
                 }
             }
         }
-        return reached[own][others];
+        return reached[length][otherLength];
     }
 
     private static final class Builder {
@@ -107,7 +107,7 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
         private boolean varies;
 
         Builder text(String text) {
-            for (int i = 0; i < text.length() && steps.size() <= LONGEST; i++) {
+            for (int i = 0; i < text.length() && steps.size() <= MAX_LENGTH; i++) {
                 steps.add(new Step(String.valueOf(text.charAt(i)), false));
                 if (!varies) {
                     fixed.append(text.charAt(i));
@@ -116,19 +116,21 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
             return this;
         }
 
-        Builder some(String characters) {
+        Builder oneOrMore(String characters) {
             varies = true;
             steps.add(new Step(characters, false));
             steps.add(new Step(characters, true));
             return this;
         }
 
-        NamePattern closed() {
-            return steps.size() > LONGEST ? open() : new NamePattern(fixed.toString(), List.copyOf(steps), false);
+        NamePattern build() {
+            return steps.size() > MAX_LENGTH
+                    ? buildPrefix()
+                    : new NamePattern(fixed.toString(), List.copyOf(steps), false);
         }
 
-        NamePattern open() {
-            var all = new ArrayList<>(steps.subList(0, Math.min(steps.size(), LONGEST)));
+        NamePattern buildPrefix() {
+            var all = new ArrayList<>(steps.subList(0, Math.min(steps.size(), MAX_LENGTH)));
             all.add(new Step(ANY, true));
             return new NamePattern(fixed.toString(), List.copyOf(all), true);
         }

@@ -18,23 +18,23 @@ import java.util.stream.Stream;
  * that stack fail. A name without an underscore is not the default name of any stack's object.
  */
 record NewNames(Ownership before) {
-    List<Violation> of(Change change) {
+    List<Violation> check(Change change) {
         return switch (change) {
             case Change.PutNetwork(var network)
             when !before.state().networks().contains(network.id()) && isNew(networks(), network.name()) ->
-                prefix("networks", network.name());
+                checkPrefix("networks", network.name());
             case Change.PutSecret(var secret)
             when !before.state().secrets().contains(secret.id()) && isNew(secrets(), secret.name()) ->
-                prefix("secrets", secret.name());
+                checkPrefix("secrets", secret.name());
             case Change.PutConfig(var config)
             when !before.state().configs().contains(config.id()) && isNew(configs(), config.name()) ->
-                prefix("configs", config.name());
+                checkPrefix("configs", config.name());
             default -> List.of();
         };
     }
 
     /** Checks the spec and not the service, which a revision that waits for pre-deploy commands creates later. */
-    List<Violation> of(ServiceSpec spec) {
+    List<Violation> check(ServiceSpec spec) {
         var name = spec.name();
         if (!isNew(services(), name)) {
             return List.of();
@@ -50,11 +50,11 @@ record NewNames(Ownership before) {
                 .filter(source -> name.startsWith(source + "-") && name.indexOf('_', source.length()) < 0)
                 .filter(source -> !isNew(services(), source))
                 .isPresent();
-        return derived ? List.of() : prefix(Violation.SERVICES, name);
+        return derived ? List.of() : checkPrefix(Violation.SERVICES, name);
     }
 
     /** Checks a name as if the object did not exist yet. */
-    List<Violation> prefix(String section, String name) {
+    List<Violation> checkPrefix(String section, String name) {
         return before.outsideStackOf(name).or(() -> unusedPrefix(name)).stream()
                 .map(prefix -> new Violation(section, name, "", "", new Permission(Kind.PREFIX, prefix)))
                 .toList();
@@ -69,13 +69,13 @@ record NewNames(Ownership before) {
         boolean used = Stream.of(services(), networks(), secrets(), configs())
                 .flatMap(Function.identity())
                 // The objects of stack shop_admin say nothing about the prefix shop.
-                .filter(own -> !before.hasOwnPrefix(own))
-                .anyMatch(own -> own.regionMatches(0, name, 0, end + 1));
+                .filter(ownedName -> !before.hasOwnPrefix(ownedName))
+                .anyMatch(ownedName -> ownedName.regionMatches(0, name, 0, end + 1));
         return used ? Optional.empty() : Optional.of(name.substring(0, end));
     }
 
-    private static boolean isNew(Stream<String> own, String name) {
-        return own.noneMatch(name::equals);
+    private static boolean isNew(Stream<String> ownedNames, String name) {
+        return ownedNames.noneMatch(name::equals);
     }
 
     private Stream<String> services() {

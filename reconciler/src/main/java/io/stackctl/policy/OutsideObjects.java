@@ -199,7 +199,7 @@ final class OutsideObjects {
                         && before.state()
                                 .stacks()
                                 .values()
-                                .noneMatch(own -> own.name().equals(stack)));
+                                .noneMatch(existing -> existing.name().equals(stack)));
     }
 
     private void secret(FileReference file) {

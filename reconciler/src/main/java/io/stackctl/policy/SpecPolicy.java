@@ -48,44 +48,44 @@ public final class SpecPolicy {
         var found = new ArrayList<Violation>();
         var specs = new TreeSet<SpecKey>();
         for (var change : changes) {
-            found.addAll(names.of(change));
+            found.addAll(names.check(change));
             switch (change) {
                 case Change.PutSpec(var key, var _) -> specs.add(key);
                 case Change.PutService(var service) when !service.removing() -> specs.add(service.spec());
-                case Change.PutStack(var stack) -> specs.addAll(added(before, stack));
+                case Change.PutStack(var stack) -> specs.addAll(addedSpecs(before, stack));
                 case Change.PutNetwork(var network) -> {
                     if (before.networks()
                             .get(network.id())
                             .filter(old -> old.spec().equals(network.spec()))
                             .isEmpty()) {
                         found.addAll(HostAccess.of(network.spec()));
-                        found.addAll(asPredefined(after, network));
+                        found.addAll(checkPredefinedName(after, network));
                     }
                 }
                 default -> {}
             }
         }
         found.addAll(Takeovers.of(earlier, ownership, changes));
-        var ofJobs = new ArrayList<Violation>();
+        var jobViolations = new ArrayList<Violation>();
         for (var key : specs) {
             var target = after.services()
                             .get(key.service())
                             .filter(Service::preDeploy)
                             .isPresent()
-                    ? ofJobs
+                    ? jobViolations
                     : found;
             after.specs()
                     .get(key)
                     .filter(spec -> !alreadyRuns(before, key, spec))
                     .ifPresent(spec -> {
                         target.addAll(violations(earlier, ownership, spec));
-                        target.addAll(names.of(spec));
+                        target.addAll(names.check(spec));
                     });
         }
         // A pre-deploy job repeats the settings of its service, which is the one that the user wrote.
-        ofJobs.removeIf(
-                ofJob -> found.stream().anyMatch(violation -> violation.needs().equals(ofJob.needs())));
-        found.addAll(ofJobs);
+        jobViolations.removeIf(jobViolation ->
+                found.stream().anyMatch(violation -> violation.needs().equals(jobViolation.needs())));
+        found.addAll(jobViolations);
         return refused(found);
     }
 
@@ -97,7 +97,7 @@ public final class SpecPolicy {
 
     /** Returns what would be refused if the spec that already runs were deployed now as a new service. */
     public List<Violation> checkAsNew(ClusterState state, ServiceSpec spec) {
-        var name = new NewNames(new Ownership(state, permitted)).prefix(Violation.SERVICES, spec.name());
+        var name = new NewNames(new Ownership(state, permitted)).checkPrefix(Violation.SERVICES, spec.name());
         return Stream.concat(check(state, spec).stream(), refused(name).stream())
                 .toList();
     }
@@ -110,7 +110,7 @@ public final class SpecPolicy {
      */
     public List<Violation> checkMount(
             String service, MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
-        return refused(new ExpandedMounts(service, permitted, this::allows).of(written, expanded, existing));
+        return refused(new ExpandedMounts(service, permitted, this::allows).check(written, expanded, existing));
     }
 
     /** Returns the violations that a task would gain from the tasks on its node, which may be newer than the check of its spec. */
@@ -153,7 +153,7 @@ public final class SpecPolicy {
     }
 
     /** The specs that the stack's current revision gains. A revision that waits for pre-deploy commands applies them without another request. */
-    static List<SpecKey> added(ClusterState before, Stack stack) {
+    static List<SpecKey> addedSpecs(ClusterState before, Stack stack) {
         var known = before.stacks().get(stack.id()).flatMap(Stack::current);
         return stack.current().stream()
                 .flatMap(revision -> revision.services().values().stream()
@@ -169,16 +169,16 @@ public final class SpecPolicy {
                 .get(key.service())
                 .map(Service::spec)
                 .map(before::spec)
-                .filter(running -> runsTheSame(spec, running))
+                .filter(running -> equalIgnoringScale(spec, running))
                 .isPresent();
     }
 
-    static boolean runsTheSame(ServiceSpec spec, ServiceSpec other) {
+    static boolean equalIgnoringScale(ServiceSpec spec, ServiceSpec other) {
         return spec.withMode(other.mode()).withForceUpdate(other.forceUpdate()).equals(other);
     }
 
     /** Other stacks' services are attached to the ingress network and to the engine's networks by their names. */
-    private static List<Violation> asPredefined(ClusterState state, Network network) {
+    private static List<Violation> checkPredefinedName(ClusterState state, Network network) {
         return !OwningStack.of(state, network).isEmpty() && PREDEFINED_NETWORKS.contains(network.name())
                 ? List.of(new Violation(
                         "networks", network.name(), "", "", new Permission(Permission.Kind.NETWORK, network.name())))
@@ -187,12 +187,14 @@ public final class SpecPolicy {
 
     private static List<Violation> violations(Ownership before, Ownership ownership, ServiceSpec spec) {
         var joined = JoinedAccess.of(
-                spec, JoinedAccess.ofStack(ownership.state(), spec), other -> direct(before, ownership, other));
-        return Stream.concat(direct(before, ownership, spec).stream(), joined.stream())
+                spec,
+                JoinedAccess.stackSpecs(ownership.state(), spec),
+                other -> directViolations(before, ownership, other));
+        return Stream.concat(directViolations(before, ownership, spec).stream(), joined.stream())
                 .toList();
     }
 
-    private static List<Violation> direct(Ownership before, Ownership ownership, ServiceSpec spec) {
+    private static List<Violation> directViolations(Ownership before, Ownership ownership, ServiceSpec spec) {
         return Stream.concat(HostAccess.of(spec).stream(), OutsideObjects.of(before, ownership, spec).stream())
                 .toList();
     }

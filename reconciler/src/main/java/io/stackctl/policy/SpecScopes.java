@@ -23,7 +23,7 @@ record SpecScopes(Grant grant, ClusterState before) {
             switch (change) {
                 case Change.PutSpec(var key, var _) -> stored.add(key);
                 case Change.PutService(var service) when !service.removing() -> used.add(service.spec());
-                case Change.PutStack(var stack) -> used.addAll(SpecPolicy.added(before, stack));
+                case Change.PutStack(var stack) -> used.addAll(SpecPolicy.addedSpecs(before, stack));
                 default -> {}
             }
             recorded.add(
@@ -38,7 +38,7 @@ record SpecScopes(Grant grant, ClusterState before) {
                             && spec.submitted().scope().isEmpty()
                             && !SpecPolicy.alreadyRuns(before, key, spec)
                             && writtenByDeployRole(key, spec))
-                    .ifPresent(spec -> recorded.add(put(key, spec, own())));
+                    .ifPresent(spec -> recorded.add(put(key, spec, callerScope())));
         }
         return List.copyOf(recorded);
     }
@@ -47,19 +47,19 @@ record SpecScopes(Grant grant, ClusterState before) {
         return new Change.PutSpec(key, spec.withSubmitted(spec.submitted().withScope(scope)));
     }
 
-    private Optional<DeployScope> own() {
+    private Optional<DeployScope> callerScope() {
         return Optional.of(new DeployScope(grant.stacks(), grant.allowances())).filter(_ -> !grant.isAdmin());
     }
 
     /** Scaling or restarting is not checked by the policy, so it can only widen a scope. It neither adds nor lifts one. */
     private Optional<DeployScope> scope(SpecKey key, ServiceSpec spec) {
         if (!SpecPolicy.alreadyRuns(before, key, spec)) {
-            return own().or(spec.submitted()::scope);
+            return callerScope().or(spec.submitted()::scope);
         }
         return before.spec(before.services().get(key.service()).orElseThrow())
                 .submitted()
                 .scope()
-                .map(old -> own().filter(_ -> covers(old)).orElse(old));
+                .map(old -> callerScope().filter(_ -> covers(old)).orElse(old));
     }
 
     /** A pattern that matches the text of another pattern matches all its names, because only a wildcard matches a wildcard. */
@@ -75,18 +75,18 @@ record SpecScopes(Grant grant, ClusterState before) {
     private boolean writtenByDeployRole(SpecKey key, ServiceSpec spec) {
         return before.stacks()
                 .values()
-                .anyMatch(stack -> introduction(stack, key, spec)
+                .anyMatch(stack -> firstRevisionWith(stack, key, spec)
                         .filter(revision -> !RunningViolations.isAdmin(before, revision.caller()))
                         .isPresent());
     }
 
     /** The revision that first had the spec, at any scale. Empty if that may be a revision which is no longer retained. */
-    private Optional<StackRevision> introduction(Stack stack, SpecKey key, ServiceSpec spec) {
+    private Optional<StackRevision> firstRevisionWith(Stack stack, SpecKey key, ServiceSpec spec) {
         return stack.revisions().stream()
                 .filter(revision -> revision.services().values().stream()
                         .filter(other -> other.service().equals(key.service()))
                         .flatMap(other -> before.specs().get(other).stream())
-                        .anyMatch(other -> SpecPolicy.runsTheSame(spec, other)))
+                        .anyMatch(other -> SpecPolicy.equalIgnoringScale(spec, other)))
                 .findFirst()
                 .filter(revision -> revision.number() == 1
                         || stack.revisions().stream().anyMatch(earlier -> earlier.number() == revision.number() - 1));

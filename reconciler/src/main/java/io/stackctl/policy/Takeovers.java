@@ -20,26 +20,26 @@ final class Takeovers {
         var state = before.state();
         return switch (change) {
             case Change.PutService(var service)
-            when outside(state.services().get(service.id()), before::owns) && after.owns(service) ->
-                taken(Violation.SERVICES, Kind.SERVICE, service.name());
+            when isOutside(state.services().get(service.id()), before::owns) && after.owns(service) ->
+                violation(Violation.SERVICES, Kind.SERVICE, service.name());
             case Change.PutNetwork(var network)
-            when outside(state.networks().get(network.id()), before::owns) && after.owns(network) ->
-                taken("networks", Kind.NETWORK, network.name());
+            when isOutside(state.networks().get(network.id()), before::owns) && after.owns(network) ->
+                violation("networks", Kind.NETWORK, network.name());
             case Change.PutSecret(var secret)
-            when outside(state.secrets().get(secret.id()), before::owns) && after.owns(secret) ->
-                taken("secrets", Kind.SECRET, secret.name());
+            when isOutside(state.secrets().get(secret.id()), before::owns) && after.owns(secret) ->
+                violation("secrets", Kind.SECRET, secret.name());
             case Change.PutConfig(var config)
-            when outside(state.configs().get(config.id()), before::owns) && after.owns(config) ->
-                taken("configs", Kind.CONFIG, config.name());
+            when isOutside(state.configs().get(config.id()), before::owns) && after.owns(config) ->
+                violation("configs", Kind.CONFIG, config.name());
             default -> Optional.empty();
         };
     }
 
-    private static <T> boolean outside(Optional<T> existing, Predicate<T> owned) {
+    private static <T> boolean isOutside(Optional<T> existing, Predicate<T> owned) {
         return existing.filter(owned.negate()).isPresent();
     }
 
-    private static Optional<Violation> taken(String section, Kind kind, String name) {
+    private static Optional<Violation> violation(String section, Kind kind, String name) {
         return Optional.of(new Violation(section, name, "", "", new Permission(kind, name)));
     }
 }

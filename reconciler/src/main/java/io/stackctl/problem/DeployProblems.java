@@ -37,7 +37,7 @@ final class DeployProblems {
         if (revision.restores().isPresent() && revision.message().startsWith("revision " + before + " failed")) {
             var message = revision.message();
             for (var service : release.services().toList()) {
-                message = explained(release.cluster(), service, message);
+                message = withTaskError(release.cluster(), service, message);
             }
             found.add(KIND, id, before, name, name, message);
         } else if (revision.result() != StackRevision.Result.SETTLED) {
@@ -47,8 +47,8 @@ final class DeployProblems {
                     .flatMap(service -> (failed
                                     ? failure(service)
                                     : Release.failure(service).map(Progress.Paused::why))
-                                    .map(why -> ": service " + service.name() + ": "
-                                            + explained(release.cluster(), service, why))
+                                    .map(reason -> ": service " + service.name() + ": "
+                                            + withTaskError(release.cluster(), service, reason))
                                     .stream())
                     .findFirst();
             if (failed || cause.isPresent()) {
@@ -66,7 +66,7 @@ final class DeployProblems {
     }
 
     private static void find(ClusterState state, Service service, Problems found) {
-        // Whoever started a one-off command gets its exit code.
+        // The client that started a one-off command gets its exit code.
         if (state.specs().get(service.spec()).flatMap(RunOnce::source).isPresent()) {
             return;
         }
@@ -92,7 +92,7 @@ final class DeployProblems {
                     service.updatedAt().toEpochMilli(),
                     service.name(),
                     OwningStack.of(state, service),
-                    explained(state, service, failure.get()));
+                    withTaskError(state, service, failure.get()));
         } else if (inRelease || !(service.progress() instanceof Progress.RolledBack)) {
             found.addUnresolved(KIND, id);
         }
@@ -101,20 +101,21 @@ final class DeployProblems {
     private static Optional<String> failure(Service service) {
         return switch (service.progress()) {
             case Progress.Paused _ -> Release.failure(service).map(Progress.Paused::why);
-            case Progress.Rolling rolling -> rolling.why().filter(why -> !why.endsWith(Progress.RolledBack.ON_REQUEST));
-            case Progress.RolledBack back -> Optional.of(back.why()).filter(_ -> back.failed());
+            case Progress.Rolling rolling ->
+                rolling.why().filter(reason -> !reason.endsWith(Progress.RolledBack.ON_REQUEST));
+            case Progress.RolledBack rolledBack -> Optional.of(rolledBack.why()).filter(_ -> rolledBack.failed());
             case Progress.Settled _ -> Optional.empty();
         };
     }
 
     /** A rollout's message names the failed task, but not its error. */
-    private static String explained(ClusterState state, Service service, String why) {
-        return why
+    private static String withTaskError(ClusterState state, Service service, String reason) {
+        return reason
                 + state.tasks()
                         .of(service.id())
                         .values()
                         .filter(task -> task.phase().failure()
-                                && why.contains("task " + task.id().value()))
+                                && reason.contains("task " + task.id().value()))
                         .max(Comparator.comparing(Task::born))
                         .map(task -> " (" + TaskFailureCause.of(task) + ")")
                         .orElse("");

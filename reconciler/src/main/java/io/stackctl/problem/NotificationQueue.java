@@ -13,7 +13,7 @@ public final class NotificationQueue {
     private NotificationQueue() {}
 
     /** Why an attempt to deliver a notification failed. {@code temporary} is true if a retry can succeed. */
-    public record Failure(String why, boolean temporary) {}
+    public record Failure(String reason, boolean temporary) {}
 
     /**
      * Queues a notification for each problem that has begun or ended. A change that does not fit is not recorded either, so a later call
@@ -23,7 +23,7 @@ public final class NotificationQueue {
         var open = new LinkedHashMap<String, ClusterProblem>();
         var queue = new ArrayList<>(webhook.queue());
         for (var problem : webhook.open()) {
-            if (problems.ended(problem) && queue.size() < ProblemLimits.QUEUE) {
+            if (problems.ended(problem) && queue.size() < ProblemLimits.MAX_QUEUE_SIZE) {
                 queue.add(new Webhook.Notification(ids.next(), true, problem, now));
             } else {
                 open.put(problem.key(), problem);
@@ -31,9 +31,10 @@ public final class NotificationQueue {
         }
         for (var problem : problems.active()) {
             var known = open.get(problem.key());
-            boolean begins =
-                    known == null ? open.size() < ProblemLimits.OPEN : known.occurrence() != problem.occurrence();
-            if (begins && queue.size() < ProblemLimits.QUEUE) {
+            boolean begins = known == null
+                    ? open.size() < ProblemLimits.MAX_OPEN_PROBLEMS
+                    : known.occurrence() != problem.occurrence();
+            if (begins && queue.size() < ProblemLimits.MAX_QUEUE_SIZE) {
                 queue.add(new Webhook.Notification(ids.next(), false, problem, now));
                 open.put(problem.key(), problem);
             }
@@ -54,10 +55,10 @@ public final class NotificationQueue {
             return webhook;
         }
         int failures = webhook.deliveries().failures() + 1;
-        boolean retries = failure.filter(Failure::temporary).isPresent() && failures < ProblemLimits.ATTEMPTS;
+        boolean retries = failure.filter(Failure::temporary).isPresent() && failures < ProblemLimits.MAX_ATTEMPTS;
         var deliveries = new Webhook.Deliveries(
                 Optional.of(now),
-                failure.map(Failure::why).orElse(""),
+                failure.map(Failure::reason).orElse(""),
                 retries ? failures : 0,
                 webhook.deliveries().dropped() + (failure.isPresent() && !retries ? 1 : 0));
         return new Webhook(

@@ -8,19 +8,19 @@ public final class ProblemLimits {
     static final int CRASH_LOOP_RESTARTS = 3;
 
     /** How long a task must run after repeated crashes until its service counts as healthy again. */
-    public static final Duration RECOVERY = Duration.ofMinutes(1);
+    public static final Duration RECOVERY_PERIOD = Duration.ofMinutes(1);
 
-    static final int MESSAGE_LENGTH = 500;
-    static final int SUBJECT_LENGTH = 100;
+    static final int MAX_MESSAGE_LENGTH = 500;
+    static final int MAX_SUBJECT_LENGTH = 100;
 
     /** The open problems of one webhook. Further problems are reported when others have ended. */
-    static final int OPEN = 500;
+    static final int MAX_OPEN_PROBLEMS = 500;
 
     /** The queued notifications of one webhook. Further changes are reported if they still apply when there is room. */
-    static final int QUEUE = 100;
+    static final int MAX_QUEUE_SIZE = 100;
 
     /** The attempts to deliver one notification. */
-    public static final int ATTEMPTS = 20;
+    public static final int MAX_ATTEMPTS = 20;
 
     private ProblemLimits() {}
 }

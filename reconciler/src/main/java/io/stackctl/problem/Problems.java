@@ -79,10 +79,10 @@ public final class Problems {
                 kind,
                 key(kind, id),
                 occurrence,
-                line(subject, ProblemLimits.SUBJECT_LENGTH),
-                line(stack, ProblemLimits.SUBJECT_LENGTH),
+                line(subject, ProblemLimits.MAX_SUBJECT_LENGTH),
+                line(stack, ProblemLimits.MAX_SUBJECT_LENGTH),
                 // A health check can print anything, including secrets, and notifications leave the cluster.
-                line(TaskFailureCause.withoutProbe(message), ProblemLimits.MESSAGE_LENGTH)));
+                line(TaskFailureCause.withoutProbeOutput(message), ProblemLimits.MAX_MESSAGE_LENGTH)));
     }
 
     void addUnresolved(String kind, String id) {

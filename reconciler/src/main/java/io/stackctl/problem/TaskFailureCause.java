@@ -15,18 +15,18 @@ public final class TaskFailureCause {
     /** One line, such as {@code exit 137: unhealthy}. */
     public static String of(Task task) {
         var status = task.status();
-        String why = status.error()
-                .map(error -> oneLine(withoutProbe(error)))
+        String cause = status.error()
+                .map(error -> oneLine(withoutProbeOutput(error)))
                 .filter(error -> !error.isEmpty())
                 .or(() -> status.exitCode().map(code -> "exit " + code))
                 .orElseGet(() -> oneLine(status.message()));
-        return NON_ZERO.matcher(why).replaceFirst("exit $1");
+        return NON_ZERO.matcher(cause).replaceFirst("exit $1");
     }
 
     /** Cuts a text at the output of a health check. */
-    static String withoutProbe(String error) {
-        int at = error.indexOf(UNHEALTHY);
-        return at < 0 ? error : error.substring(0, at) + "unhealthy";
+    static String withoutProbeOutput(String error) {
+        int index = error.indexOf(UNHEALTHY);
+        return index < 0 ? error : error.substring(0, index) + "unhealthy";
     }
 
     /** Replaces control characters with spaces. */

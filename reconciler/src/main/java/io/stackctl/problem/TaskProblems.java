@@ -73,7 +73,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         for (var task : slots.values()) {
             if (fillsSlot(task)) {
                 int restarts = task.attempts().consecutive();
-                if (restarts >= ProblemLimits.CRASH_LOOP_RESTARTS && !hasRunFor(task, ProblemLimits.RECOVERY)) {
+                if (restarts >= ProblemLimits.CRASH_LOOP_RESTARTS && !hasRunFor(task, ProblemLimits.RECOVERY_PERIOD)) {
                     var cause = newest(other -> other.slot().equals(task.slot()) && exited(other))
                             .map(last -> ": " + TaskFailureCause.of(last));
                     add(
@@ -85,7 +85,7 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                 }
                 // A replacement proves the fix by running for a while; a task with restarts, by outlasting their
                 // backoff.
-                if (!hasRunFor(task, restarts > 0 ? Limits.RESTARTS_FORGIVEN_AFTER : ProblemLimits.RECOVERY)
+                if (!hasRunFor(task, restarts > 0 ? Limits.RESTARTS_FORGIVEN_AFTER : ProblemLimits.RECOVERY_PERIOD)
                         && !task.rests(now)) {
                     found.addUnresolved(CRASH_LOOP, service.id().value());
                 }
@@ -136,8 +136,8 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                 .isPresent();
     }
 
-    private Optional<Task> newest(Predicate<Task> wanted) {
-        return tasks.stream().filter(wanted).max(Comparator.comparing(Task::born));
+    private Optional<Task> newest(Predicate<Task> filter) {
+        return tasks.stream().filter(filter).max(Comparator.comparing(Task::born));
     }
 
     private static boolean fillsSlot(Task task) {

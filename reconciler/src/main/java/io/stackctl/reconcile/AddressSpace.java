@@ -9,41 +9,41 @@ import java.util.stream.Stream;
 
 /** Tracks the IPv4 ranges in use. It is queried for every subnet of a pool, and a pool can have tens of thousands. */
 final class AddressSpace {
-    private static final int NEIGHBORHOOD = 16;
+    private static final int NEIGHBORHOOD_PREFIX = 16;
 
     /** Maps the first address of each used range to its last address. The ranges do not overlap. */
     private final TreeMap<Long, Long> taken = new TreeMap<>();
 
     static AddressSpace of(Collection<Subnet> subnets) {
         var space = new AddressSpace();
-        subnets.forEach(space::take);
+        subnets.forEach(space::markUsed);
         return space;
     }
 
     /** The subnets of all cluster networks, plus the data path range. */
     static AddressSpace ofNetworks(ClusterState state) {
         var space = new AddressSpace();
-        space.take(state.settings().dataPathRange());
-        state.networks().forEach(network -> network.subnet().ifPresent(space::take));
+        space.markUsed(state.settings().dataPathRange());
+        state.networks().forEach(network -> network.subnet().ifPresent(space::markUsed));
         return space;
     }
 
     /**
      * Marks the hosts' own addresses and routes as used.
      *
-     * @param whole whether to include routes that cover an entire pool. Such routes are common in corporate networks
+     * @param wholePools whether to include routes that cover an entire pool. Such routes are common in corporate networks
      *     and do not show which subnets are in use
      */
-    AddressSpace withNodes(ClusterState state, boolean whole) {
+    AddressSpace withNodes(ClusterState state, boolean wholePools) {
         var pools = state.settings().addressPools();
         for (var node : state.nodes()) {
             var networks = node.description().networks();
-            networks.addresses().forEach(address -> take(new Subnet(address, Integer.SIZE)));
+            networks.addresses().forEach(address -> markUsed(new Subnet(address, Integer.SIZE)));
             for (var route : networks.routes()) {
                 boolean isDefaultRoute =
                         pools.stream().anyMatch(pool -> route.prefix() <= pool.prefix() && route.contains(pool.base()));
-                if (whole || !isDefaultRoute) {
-                    take(route);
+                if (wholePools || !isDefaultRoute) {
+                    markUsed(route);
                 }
             }
         }
@@ -58,12 +58,12 @@ final class AddressSpace {
         for (var node : state.nodes()) {
             var advertised = Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""));
             Stream.concat(advertised.stream(), node.description().networks().addresses().stream())
-                    .forEach(address -> take(new Subnet(address, NEIGHBORHOOD)));
+                    .forEach(address -> markUsed(new Subnet(address, NEIGHBORHOOD_PREFIX)));
         }
         return this;
     }
 
-    private void take(Subnet subnet) {
+    private void markUsed(Subnet subnet) {
         long first = subnet.base().unsigned();
         long last = subnet.broadcast().unsigned();
         var before = taken.floorEntry(first);

@@ -26,12 +26,12 @@ final class AddressUsage {
      * The prefix length up to which a subnet counts as large, and the prefix lengths of a node's range in large and
      * small subnets.
      */
-    private static final int LARGE = 22;
+    private static final int MAX_LARGE_SUBNET_PREFIX = 22;
 
-    private static final int LARGE_PART = 27;
-    private static final int SMALL_PART = 28;
+    private static final int LARGE_RANGE_PREFIX = 27;
+    private static final int SMALL_RANGE_PREFIX = 28;
 
-    private final TreeMap<NetworkId, BitSet> held = new TreeMap<>();
+    private final TreeMap<NetworkId, BitSet> used = new TreeMap<>();
 
     /** The fixed addresses of current specs, which are never allocated dynamically. */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> reserved = new TreeMap<>();
@@ -43,40 +43,40 @@ final class AddressUsage {
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
 
     /** Loads the networks that are not tracked yet, in one pass over all tasks. */
-    void learn(ClusterState state, Collection<NetworkId> networks) {
-        var wanted = new TreeSet<>(networks);
-        wanted.removeAll(held.keySet());
-        if (wanted.isEmpty()) {
+    void load(ClusterState state, Collection<NetworkId> networks) {
+        var toLoad = new TreeSet<>(networks);
+        toLoad.removeAll(used.keySet());
+        if (toLoad.isEmpty()) {
             return;
         }
         var names = new TreeMap<String, NetworkId>();
-        for (var id : wanted) {
-            held.put(id, new BitSet());
+        for (var id : toLoad) {
+            used.put(id, new BitSet());
             state.networks().get(id).ifPresent(network -> names.put(network.name(), id));
             state.networks().get(id).ifPresent(network -> {
-                network.gateways().values().forEach(address -> hold(network, address));
-                network.ranges().values().forEach(range -> hold(network, range));
+                network.gateways().values().forEach(address -> markUsed(network, address));
+                network.ranges().values().forEach(range -> markUsed(network, range));
             });
         }
         for (var service : state.services()) {
             service.addresses().forEach((id, address) -> {
-                if (wanted.contains(id)) {
-                    state.networks().get(id).ifPresent(network -> hold(network, address));
+                if (toLoad.contains(id)) {
+                    state.networks().get(id).ifPresent(network -> markUsed(network, address));
                 }
             });
-            noteFixed(state.spec(service), names, reserved);
+            collectFixed(state.spec(service), names, reserved);
         }
-        state.specs().forEach(spec -> noteFixed(spec, names, avoided));
+        state.specs().forEach(spec -> collectFixed(spec, names, avoided));
         for (var tasks : state.tasks().byService()) {
             for (var task : tasks) {
                 if (task.alive()) {
-                    learn(state, wanted, task);
+                    load(state, toLoad, task);
                 }
             }
         }
     }
 
-    private static void noteFixed(
+    private static void collectFixed(
             ServiceSpec spec,
             SortedMap<String, NetworkId> networks,
             SortedMap<NetworkId, SortedSet<Ipv4Address>> into) {
@@ -91,32 +91,37 @@ final class AddressUsage {
         }
     }
 
-    private static SortedSet<Ipv4Address> on(Network network, SortedMap<NetworkId, SortedSet<Ipv4Address>> fixed) {
+    private static SortedSet<Ipv4Address> addressesOn(
+            Network network, SortedMap<NetworkId, SortedSet<Ipv4Address>> fixed) {
         return fixed.getOrDefault(network.id(), Collections.emptySortedSet());
     }
 
-    private void learn(ClusterState state, SortedSet<NetworkId> wanted, Task task) {
-        for (var given : task.addresses()) {
-            if (wanted.contains(given.network())) {
-                state.networks().get(given.network()).ifPresent(network -> hold(network, given.address()));
+    private void load(ClusterState state, SortedSet<NetworkId> toLoad, Task task) {
+        for (var taskAddress : task.addresses()) {
+            if (toLoad.contains(taskAddress.network())) {
+                state.networks()
+                        .get(taskAddress.network())
+                        .ifPresent(network -> markUsed(network, taskAddress.address()));
             }
         }
     }
 
-    void hold(Network network, Ipv4Address address) {
-        offset(network, address).ifPresent(offset -> of(network).set(offset));
+    void markUsed(Network network, Ipv4Address address) {
+        offset(network, address).ifPresent(offset -> usedOffsets(network).set(offset));
     }
 
-    void hold(Network network, Subnet range) {
-        offset(network, range.base()).ifPresent(first -> of(network).set(first, first + (int) range.size()));
+    void markUsed(Network network, Subnet range) {
+        offset(network, range.base()).ifPresent(first -> usedOffsets(network).set(first, first + (int) range.size()));
     }
 
-    boolean free(Network network, Ipv4Address address) {
-        return offset(network, address).map(offset -> !of(network).get(offset)).orElse(false);
+    boolean isFree(Network network, Ipv4Address address) {
+        return offset(network, address)
+                .map(offset -> !usedOffsets(network).get(offset))
+                .orElse(false);
     }
 
     int count(Network network) {
-        return of(network).cardinality();
+        return usedOffsets(network).cardinality();
     }
 
     /**
@@ -124,7 +129,7 @@ final class AddressUsage {
      * addresses, the address reserved for a gateway, and fixed addresses of services.
      */
     Optional<Ipv4Address> next(Network network) {
-        return next(network, on(network, avoided)).or(() -> next(network, on(network, reserved)));
+        return next(network, addressesOn(network, avoided)).or(() -> next(network, addressesOn(network, reserved)));
     }
 
     /**
@@ -132,32 +137,34 @@ final class AddressUsage {
      * address.
      */
     Optional<Ipv4Address> gateway(Network network) {
-        var kept = keptForGateway(network);
-        return free(network, kept) && !on(network, avoided).contains(kept) ? Optional.of(kept) : next(network);
+        var preferred = reservedGateway(network);
+        return isFree(network, preferred) && !addressesOn(network, avoided).contains(preferred)
+                ? Optional.of(preferred)
+                : next(network);
     }
 
     /**
      * Returns a free range for one node's standalone containers, searching from the end of the subnet. The lower half
      * is reserved for tasks.
      */
-    Optional<Subnet> part(Network network) {
+    Optional<Subnet> freeRange(Network network) {
         var subnet = subnet(network);
-        int prefix = subnet.prefix() <= LARGE ? LARGE_PART : SMALL_PART;
+        int prefix = subnet.prefix() <= MAX_LARGE_SUBNET_PREFIX ? LARGE_RANGE_PREFIX : SMALL_RANGE_PREFIX;
         long size = 1L << (Integer.SIZE - prefix);
-        var taken = of(network);
+        var taken = usedOffsets(network);
         for (long first = subnet.size() - size; first >= Math.max(size, subnet.size() / 2); first -= size) {
-            int held = taken.nextSetBit((int) first);
+            int nextUsed = taken.nextSetBit((int) first);
             var part = new Subnet(subnet.base().plus(first), prefix);
-            if ((held < 0 || held >= first + size)
-                    && !part.contains(keptForGateway(network))
-                    && on(network, avoided).stream().noneMatch(part::contains)) {
+            if ((nextUsed < 0 || nextUsed >= first + size)
+                    && !part.contains(reservedGateway(network))
+                    && addressesOn(network, avoided).stream().noneMatch(part::contains)) {
                 return Optional.of(part);
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Ipv4Address> next(Network network, SortedSet<Ipv4Address> but) {
+    private Optional<Ipv4Address> next(Network network, SortedSet<Ipv4Address> excluded) {
         var subnet = network.subnet().orElseThrow();
         var range = pool(network).flatMap(NetworkSpec.Pool::range).filter(part -> subnet.contains(part.base()));
         long first = range.map(part -> part.base().unsigned() - subnet.base().unsigned())
@@ -167,25 +174,25 @@ final class AddressUsage {
         int to = (int) Math.min(Math.min(subnet.size() - 2, last), Integer.MAX_VALUE - 1);
         int half = (int) (subnet.size() / 2) - 1;
         return network.spec().attachable() && half > from && half < to
-                ? inTurn(network, from, half, but).or(() -> inTurn(network, half + 1, to, but))
-                : inTurn(network, from, to, but);
+                ? nextInRange(network, from, half, excluded).or(() -> nextInRange(network, half + 1, to, excluded))
+                : nextInRange(network, from, to, excluded);
     }
 
-    private Optional<Ipv4Address> inTurn(Network network, int from, int to, SortedSet<Ipv4Address> but) {
+    private Optional<Ipv4Address> nextInRange(Network network, int from, int to, SortedSet<Ipv4Address> excluded) {
         int start = network.lastGiven()
                 .flatMap(address -> offset(network, address))
                 .map(offset -> offset + 1)
                 .filter(offset -> offset >= from && offset <= to)
                 .orElse(from);
-        return free(network, start, to, but).or(() -> free(network, from, start - 1, but));
+        return firstFree(network, start, to, excluded).or(() -> firstFree(network, from, start - 1, excluded));
     }
 
-    private Optional<Ipv4Address> free(Network network, int from, int to, SortedSet<Ipv4Address> but) {
-        var taken = of(network);
+    private Optional<Ipv4Address> firstFree(Network network, int from, int to, SortedSet<Ipv4Address> excluded) {
+        var taken = usedOffsets(network);
         var base = network.subnet().orElseThrow().base();
         for (int offset = taken.nextClearBit(from); offset <= to; offset = taken.nextClearBit(offset + 1)) {
             var address = base.plus(offset);
-            if (!address.equals(keptForGateway(network)) && !but.contains(address)) {
+            if (!address.equals(reservedGateway(network)) && !excluded.contains(address)) {
                 return Optional.of(address);
             }
         }
@@ -196,7 +203,7 @@ final class AddressUsage {
      * The configured gateway address, or the subnet's first address. It goes to the first node that needs a gateway,
      * never to a task.
      */
-    static Ipv4Address keptForGateway(Network network) {
+    static Ipv4Address reservedGateway(Network network) {
         return pool(network)
                 .flatMap(NetworkSpec.Pool::gateway)
                 .orElseGet(() -> subnet(network).first());
@@ -210,8 +217,8 @@ final class AddressUsage {
         return network.subnet().orElseThrow();
     }
 
-    private BitSet of(Network network) {
-        var taken = held.get(network.id());
+    private BitSet usedOffsets(Network network) {
+        var taken = used.get(network.id());
         if (taken == null) {
             throw new IllegalStateException("the addresses of network " + network.name() + " have not been loaded");
         }

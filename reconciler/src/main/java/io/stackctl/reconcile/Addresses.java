@@ -16,20 +16,20 @@ import java.util.TreeMap;
 /** Allocates the addresses of tasks and of node gateways on cluster networks. */
 final class Addresses {
     /** The result of an allocation: the changes to apply together, or the reason that it is not possible now. */
-    sealed interface Given {
-        record Changes(List<Change> changes) implements Given {}
+    sealed interface Allocation {
+        record Allocated(List<Change> changes) implements Allocation {}
 
         /** {@code network} is the network that has no available address, if that is the reason. */
-        record Missing(String why, Optional<NetworkId> network) implements Given {}
+        record Unavailable(String reason, Optional<NetworkId> network) implements Allocation {}
     }
 
     private Addresses() {}
 
     /** Whether the task has an address on each network of its spec. */
-    static boolean complete(Draft draft, Task task) {
+    static boolean isAllocated(Draft draft, Task task) {
         for (var attachment : draft.spec(task).networks()) {
-            if (!draft.networks().needsNone(attachment)
-                    && held(draft, task, attachment).isEmpty()) {
+            if (!draft.networks().needsNoAddress(attachment)
+                    && addressOn(draft, task, attachment).isEmpty()) {
                 return false;
             }
         }
@@ -37,49 +37,50 @@ final class Addresses {
     }
 
     /** Whether the new task can get its addresses only after the old task releases its own. */
-    static boolean waitFor(Draft draft, Task next, Task old) {
+    static boolean mustWaitFor(Draft draft, Task next, Task old) {
         for (var attachment : draft.spec(next).networks()) {
             var network = draft.networks().find(attachment.network());
             if (network.isPresent()
-                    && held(draft, next, attachment).isEmpty()
+                    && addressOn(draft, next, attachment).isEmpty()
                     && old.addresses().stream()
-                            .anyMatch(given ->
-                                    given.network().equals(network.get().id()))) {
+                            .anyMatch(taskAddress ->
+                                    taskAddress.network().equals(network.get().id()))) {
                 return true;
             }
         }
         return false;
     }
 
-    private static Optional<TaskAddress> held(Draft draft, Task task, NetworkAttachment attachment) {
+    private static Optional<TaskAddress> addressOn(Draft draft, Task task, NetworkAttachment attachment) {
         var network = draft.networks().find(attachment.network());
         return task.addresses().stream()
-                .filter(given ->
-                        network.map(it -> it.id().equals(given.network())).orElse(false))
+                .filter(taskAddress -> network.map(found -> found.id().equals(taskAddress.network()))
+                        .orElse(false))
                 .findFirst();
     }
 
     /** Allocates the task's missing addresses, on all networks or on none. */
-    static Given give(Draft draft, Task task) {
+    static Allocation allocate(Draft draft, Task task) {
         var addresses = new ArrayList<TaskAddress>();
         var touched = new TreeMap<NetworkId, Network>();
         for (var attachment : draft.spec(task).networks()) {
-            if (draft.networks().needsNone(attachment)) {
+            if (draft.networks().needsNoAddress(attachment)) {
                 continue;
             }
             var found = draft.networks().find(attachment.network());
             if (found.isEmpty()) {
-                return new Given.Missing("network " + attachment.network() + " does not exist", Optional.empty());
+                return new Allocation.Unavailable(
+                        "network " + attachment.network() + " does not exist", Optional.empty());
             }
             var network = touched.getOrDefault(found.get().id(), found.get());
-            var has = held(draft, task, attachment);
-            if (has.isPresent()) {
-                addresses.add(has.get());
+            var existing = addressOn(draft, task, attachment);
+            if (existing.isPresent()) {
+                addresses.add(existing.get());
                 continue;
             }
             var address = pick(draft, network, attachment.address());
             if (address.isEmpty()) {
-                return missing(draft, network, attachment.address());
+                return unavailable(draft, network, attachment.address());
             }
             addresses.add(new TaskAddress(network.id(), address.get()));
             if (attachment.address().isEmpty()) {
@@ -89,73 +90,74 @@ final class Addresses {
         var changes = new ArrayList<Change>();
         changes.add(new Change.PutTask(task.addressed(addresses)));
         touched.values().forEach(network -> changes.add(new Change.PutNetwork(network)));
-        return new Given.Changes(changes);
+        return new Allocation.Allocated(changes);
     }
 
     /** Allocates a gateway for the node on each of the task's networks where it has none. */
-    static Given gateways(Draft draft, Task task, NodeId node) {
+    static Allocation allocateGateways(Draft draft, Task task, NodeId node) {
         var changes = new ArrayList<Change>();
-        for (var given : task.addresses()) {
-            var network = draft.state().networks().get(given.network()).orElseThrow();
+        for (var taskAddress : task.addresses()) {
+            var network = draft.state().networks().get(taskAddress.network()).orElseThrow();
             if (network.gateways().containsKey(node)) {
                 continue;
             }
-            draft.addresses().learn(draft.state(), List.of(network.id()));
-            var kept = AddressUsage.keptForGateway(network);
+            draft.addresses().load(draft.state(), List.of(network.id()));
+            var reserved = AddressUsage.reservedGateway(network);
             var address = draft.addresses().gateway(network);
             if (address.isEmpty()) {
-                return new Given.Missing(full(draft, network), Optional.of(network.id()));
+                return new Allocation.Unavailable(exhaustedMessage(draft, network), Optional.of(network.id()));
             }
-            var all = new TreeMap<>(network.gateways());
-            all.put(node, address.get());
-            var last = address.get().equals(kept) ? network.lastGiven() : address;
-            changes.add(new Change.PutNetwork(network.with(all, last)));
+            var gateways = new TreeMap<>(network.gateways());
+            gateways.put(node, address.get());
+            var last = address.get().equals(reserved) ? network.lastGiven() : address;
+            changes.add(new Change.PutNetwork(network.with(gateways, last)));
         }
-        return new Given.Changes(changes);
+        return new Allocation.Allocated(changes);
     }
 
     private static Optional<Ipv4Address> pick(Draft draft, Network network, Optional<Ipv4Address> fixed) {
         if (network.subnet().isEmpty()) {
             return Optional.empty();
         }
-        draft.addresses().learn(draft.state(), List.of(network.id()));
+        draft.addresses().load(draft.state(), List.of(network.id()));
         return fixed.isPresent()
-                ? fixed.filter(address -> draft.addresses().free(network, address))
+                ? fixed.filter(address -> draft.addresses().isFree(network, address))
                 : draft.addresses().next(network);
     }
 
-    private static Given missing(Draft draft, Network network, Optional<Ipv4Address> fixed) {
+    private static Allocation unavailable(Draft draft, Network network, Optional<Ipv4Address> fixed) {
         if (network.subnet().isEmpty()) {
-            return new Given.Missing(
-                    "network " + network.name() + " has no subnet yet: " + Subnets.whyNone(draft.state(), network),
+            return new Allocation.Unavailable(
+                    "network " + network.name() + " has no subnet yet: " + Subnets.waitReason(draft.state(), network),
                     Optional.empty());
         }
         var subnet = network.subnet().get();
         if (fixed.isPresent() && !subnet.contains(fixed.get())) {
-            return new Given.Missing(
+            return new Allocation.Unavailable(
                     "address " + fixed.get() + " is not in network " + network.name() + " (" + subnet + ")",
                     Optional.empty());
         }
-        var why = fixed.map(address -> "address " + address + " of network " + network.name() + " is in use")
-                .orElseGet(() -> full(draft, network));
-        return new Given.Missing(why, Optional.of(network.id()));
+        var reason = fixed.map(address -> "address " + address + " of network " + network.name() + " is in use")
+                .orElseGet(() -> exhaustedMessage(draft, network));
+        return new Allocation.Unavailable(reason, Optional.of(network.id()));
     }
 
-    private static String full(Draft draft, Network network) {
+    private static String exhaustedMessage(Draft draft, Network network) {
         return "no free address in network " + network.name() + " ("
                 + network.subnet().orElseThrow() + ": " + draft.addresses().count(network) + " in use)";
     }
 
-    /** Records the allocated addresses in the tick's address book. */
-    static void hold(Draft draft, List<Change> changes) {
+    /** Records the allocated addresses in the tick's {@link AddressUsage}. */
+    static void markUsed(Draft draft, List<Change> changes) {
         for (var change : changes) {
             if (change instanceof Change.PutTask(var task)) {
-                for (var given : task.addresses()) {
-                    var network = draft.state().networks().get(given.network()).orElseThrow();
-                    draft.addresses().hold(network, given.address());
+                for (var taskAddress : task.addresses()) {
+                    var network =
+                            draft.state().networks().get(taskAddress.network()).orElseThrow();
+                    draft.addresses().markUsed(network, taskAddress.address());
                 }
             } else if (change instanceof Change.PutNetwork(var network)) {
-                network.gateways().values().forEach(address -> draft.addresses().hold(network, address));
+                network.gateways().values().forEach(address -> draft.addresses().markUsed(network, address));
             }
         }
     }

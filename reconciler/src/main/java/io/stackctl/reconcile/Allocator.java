@@ -19,68 +19,70 @@ final class Allocator implements Stage {
 
     @Override
     public void run(Draft draft) {
-        Subnets.give(draft);
-        VxlanIds.give(draft);
-        AttachedRanges.give(draft);
+        Subnets.allocate(draft);
+        VxlanIds.allocate(draft);
+        AttachedRanges.allocate(draft);
         var transit = new TransitPorts(draft);
         var withoutAddress = new ArrayList<TaskWithoutAddresses>();
         for (var service : draft.services()) {
             if (!service.removing()) {
-                Ports.give(draft, service);
-                draft.state().services().get(service.id()).ifPresent(transit::give);
+                Ports.allocate(draft, service);
+                draft.state().services().get(service.id()).ifPresent(transit::allocate);
                 collect(draft, service, withoutAddress);
             }
         }
-        if (draft.full()) {
+        if (draft.isFull()) {
             // The next tick follows immediately. This one could only compute changes that no longer fit.
             return;
         }
         if (!withoutAddress.isEmpty()) {
-            draft.addresses().learn(draft.state(), networks(draft, withoutAddress));
-            withoutAddress.stream().takeWhile(_ -> !draft.full()).forEach(it -> serve(draft, it.service(), it.task()));
+            draft.addresses().load(draft.state(), networks(draft, withoutAddress));
+            withoutAddress.stream()
+                    .takeWhile(_ -> !draft.isFull())
+                    .forEach(pending -> allocateAddresses(draft, pending.service(), pending.task()));
         }
-        VirtualIpAllocator.give(draft);
+        VirtualIpAllocator.allocate(draft);
     }
 
     private static void collect(Draft draft, Service service, List<TaskWithoutAddresses> withoutAddress) {
-        for (var place : draft.roster(service).places()) {
+        for (var place : draft.slotIndex(service).places()) {
             for (var task : place.tasks()) {
-                if (unplaced(task) && !Addresses.complete(draft, task)) {
+                if (isUnscheduled(task) && !Addresses.isAllocated(draft, task)) {
                     withoutAddress.add(new TaskWithoutAddresses(service, task));
                 }
             }
         }
     }
 
-    static boolean unplaced(Task task) {
+    static boolean isUnscheduled(Task task) {
         return task.node().isEmpty() && task.staying() && task.alive();
     }
 
     private static SortedSet<NetworkId> networks(Draft draft, List<TaskWithoutAddresses> withoutAddress) {
         var ids = new TreeSet<NetworkId>();
-        for (var it : withoutAddress) {
-            for (var attachment : draft.spec(it.task()).networks()) {
+        for (var pending : withoutAddress) {
+            for (var attachment : draft.spec(pending.task()).networks()) {
                 draft.networks().find(attachment.network()).ifPresent(network -> ids.add(network.id()));
             }
         }
         return ids;
     }
 
-    private static void serve(Draft draft, Service service, Task task) {
-        switch (Addresses.give(draft, task)) {
-            case Addresses.Given.Changes(var changes) -> {
+    private static void allocateAddresses(Draft draft, Service service, Task task) {
+        switch (Addresses.allocate(draft, task)) {
+            case Addresses.Allocation.Allocated(var changes) -> {
                 if (draft.put(changes)) {
-                    Addresses.hold(draft, changes);
+                    Addresses.markUsed(draft, changes);
                 }
             }
-            case Addresses.Given.Missing(var why, var network) -> {
-                var waits = network.flatMap(id -> holder(draft, service, task, id))
+            case Addresses.Allocation.Unavailable(var reason, var network) -> {
+                var waitingTask = network.flatMap(id -> holder(draft, service, task, id))
                         .filter(_ -> task.after().isEmpty())
                         .map(old -> task.following(old.id()))
                         .orElse(task)
-                        .waitingFor(Optional.of(why));
-                if (!waits.equals(task)) {
-                    draft.put(waits);
+                        .waitingFor(Optional.of(reason));
+                if (!waitingTask.equals(task)) {
+                    draft.put(waitingTask);
                 }
                 draft.keepAwake(service);
             }
@@ -92,11 +94,11 @@ final class Allocator implements Stage {
      * instead of running alongside the new task.
      */
     private static Optional<Task> holder(Draft draft, Service service, Task task, NetworkId network) {
-        return draft.roster(service).place(task.slot()).stream()
+        return draft.slotIndex(service).place(task.slot()).stream()
                 .flatMap(place -> place.staying().stream())
                 .filter(old -> old.born().compareTo(task.born()) < 0)
                 .filter(old -> old.addresses().stream()
-                        .anyMatch(given -> given.network().equals(network)))
+                        .anyMatch(address -> address.network().equals(network)))
                 .findFirst();
     }
 }

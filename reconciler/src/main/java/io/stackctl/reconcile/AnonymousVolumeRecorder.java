@@ -58,12 +58,12 @@ final class AnonymousVolumeRecorder implements Stage {
     private static ServiceSpec amended(ServiceSpec spec, int generation, Set<String> paths) {
         var kept = AnonymousVolumes.generation(spec) > 0
                 ? spec
-                : AnonymousVolumes.kept(spec, AnonymousVolumes.FIRST, List.of());
+                : AnonymousVolumes.withGeneration(spec, AnonymousVolumes.FIRST_GENERATION, List.of());
         return generation(spec) == generation && !paths.isEmpty() ? AnonymousVolumes.withImagePaths(kept, paths) : kept;
     }
 
     /** The first generation takes over the volumes of a spec from before they were kept. */
     private static int generation(ServiceSpec spec) {
-        return Math.max(AnonymousVolumes.FIRST, AnonymousVolumes.generation(spec));
+        return Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(spec));
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class AttachedRanges {
     private AttachedRanges() {}
 
-    static void give(Draft draft) {
+    static void allocate(Draft draft) {
         if (!draft.state().settings().letsAttach()) {
             return;
         }
@@ -30,7 +30,7 @@ final class AttachedRanges {
                 if (node.transit().isPresent()
                         && reachesAll(draft, network, node)
                         && !network.ranges().containsKey(node.id())
-                        && !give(draft, network, node)) {
+                        && !allocate(draft, network, node)) {
                     break;
                 }
             }
@@ -45,10 +45,10 @@ final class AttachedRanges {
     }
 
     /** Returns false if the network has no free range or the tick is full. */
-    private static boolean give(Draft draft, Network found, Node node) {
-        draft.addresses().learn(draft.state(), List.of(found.id()));
+    private static boolean allocate(Draft draft, Network found, Node node) {
+        draft.addresses().load(draft.state(), List.of(found.id()));
         var network = draft.state().networks().get(found.id()).orElseThrow();
-        var range = draft.addresses().part(network);
+        var range = draft.addresses().freeRange(network);
         var gateway = Optional.ofNullable(network.gateways().get(node.id()))
                 .or(() -> draft.addresses().gateway(network));
         if (range.isEmpty() || gateway.isEmpty()) {
@@ -62,8 +62,8 @@ final class AttachedRanges {
         if (!draft.put(new Change.PutNetwork(next))) {
             return false;
         }
-        draft.addresses().hold(next, gateway.get());
-        draft.addresses().hold(next, range.get());
+        draft.addresses().markUsed(next, gateway.get());
+        draft.addresses().markUsed(next, range.get());
         return true;
     }
 }

@@ -9,19 +9,19 @@ final class Canary {
     private Canary() {}
 
     /** How many more slots may get the service's spec. */
-    static int room(Draft draft, Service service) {
+    static int remainingSlots(Draft draft, Service service) {
         if (!applies(draft, service)) {
             return Integer.MAX_VALUE;
         }
         int taken = 0;
-        for (var place : draft.roster(service).places()) {
-            taken += place.inUse() && has(draft, service, place) ? 1 : 0;
+        for (var place : draft.slotIndex(service).places()) {
+            taken += place.inUse() && hasCurrentSpec(draft, service, place) ? 1 : 0;
         }
         return Math.max(0, service.canary().get() - taken);
     }
 
     /** Whether a slot that is filled beyond the canary size can use the previous spec. */
-    static boolean holds(Draft draft, Service service) {
+    static boolean canUsePreviousSpec(Draft draft, Service service) {
         return applies(draft, service)
                 && service.previous()
                         .filter(version -> draft.state().specs().contains(new SpecKey(service.id(), version)))
@@ -33,10 +33,10 @@ final class Canary {
         return service.canary().isPresent() && !draft.spec(service).mode().job();
     }
 
-    private static boolean has(Draft draft, Service service, Place place) {
-        return place.staying().stream().anyMatch(task -> !OutdatedTasks.is(draft, service, task))
+    private static boolean hasCurrentSpec(Draft draft, Service service, Place place) {
+        return place.staying().stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task))
                 || place.givenUp()
-                        .filter(task -> !OutdatedTasks.is(draft, service, task))
+                        .filter(task -> !OutdatedTasks.isOutdated(draft, service, task))
                         .isPresent();
     }
 }

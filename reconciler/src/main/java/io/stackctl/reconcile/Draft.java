@@ -39,17 +39,17 @@ final class Draft {
     private final TickWork work;
     private final Edits edits = new Edits();
     private final WakeConditions wakes = new WakeConditions();
-    private final TreeMap<ServiceId, SlotIndex> rosters = new TreeMap<>();
+    private final TreeMap<ServiceId, SlotIndex> slotIndexes = new TreeMap<>();
     private Optional<Revision> applied = Optional.empty();
     private final AddressUsage addresses = new AddressUsage();
     private final NetworkNames networks;
     private final VolumeScheduler volumes;
     private ClusterState state;
-    private int births;
+    private int nextOrdinal;
     private int characters;
     private boolean full;
     private boolean sweepsAgain;
-    private Optional<Boolean> steady = Optional.empty();
+    private Optional<Boolean> allNodesKeepTasks = Optional.empty();
 
     Draft(ClusterState state, Observed observed, Ids ids, TickWork work) {
         this.before = state;
@@ -80,7 +80,7 @@ final class Draft {
     }
 
     /** The wall-clock time of a schedule's first run after the given one. */
-    Optional<Instant> next(Schedule schedule, Instant after) {
+    Optional<Instant> nextRun(Schedule schedule, Instant after) {
         return observed.timetable().next(schedule, after);
     }
 
@@ -106,7 +106,7 @@ final class Draft {
     }
 
     Birth nextBirth() {
-        return new Birth(revision(), births++);
+        return new Birth(revision(), nextOrdinal++);
     }
 
     /** Whether this tick examines the service or, for a deleted service, its leftovers. */
@@ -124,13 +124,13 @@ final class Draft {
 
     /** The current state without the skipped stacks, for helpers that iterate over all stacks of a state. */
     ClusterState withoutSkippedStacks() {
-        var rest = state;
+        var remaining = state;
         for (var workload : observed.skipped()) {
             if (workload instanceof Workload.OfStack(var id)) {
-                rest = rest.with(new Change.RemoveStack(id));
+                remaining = remaining.with(new Change.RemoveStack(id));
             }
         }
-        return rest;
+        return remaining;
     }
 
     /** Whether this tick may change a network, secret or config with the given owner. */
@@ -162,7 +162,7 @@ final class Draft {
 
     /** The services to examine, including the changes of earlier stages. None once the tick has no room for changes. */
     List<Service> services() {
-        if (exhausted()) {
+        if (isExhausted()) {
             return List.of();
         }
         var services = new ArrayList<Service>(work.awake().size());
@@ -172,8 +172,8 @@ final class Draft {
         return services;
     }
 
-    SlotIndex roster(Service service) {
-        return rosters.computeIfAbsent(
+    SlotIndex slotIndex(Service service) {
+        return slotIndexes.computeIfAbsent(
                 service.id(), id -> SlotIndex.of(state.tasks().of(id)));
     }
 
@@ -186,11 +186,11 @@ final class Draft {
     }
 
     /** Whether the node is down or does not exist. Its tasks neither receive updates nor report their status. */
-    boolean lost(Optional<NodeId> node) {
+    boolean isLost(Optional<NodeId> node) {
         return node.isPresent()
                 && state.nodes()
                         .get(node.get())
-                        .map(it -> it.status().state() == Node.State.DOWN)
+                        .map(found -> found.status().state() == Node.State.DOWN)
                         .orElse(true);
     }
 
@@ -200,15 +200,15 @@ final class Draft {
     }
 
     /** Whether no node is down or drained, so that all tasks can stay where they are. */
-    boolean steady() {
-        if (steady.isEmpty()) {
+    boolean allNodesKeepTasks() {
+        if (allNodesKeepTasks.isEmpty()) {
             boolean all = true;
             for (var node : state.nodes()) {
                 all &= node.keepsTasks();
             }
-            steady = Optional.of(all);
+            allNodesKeepTasks = Optional.of(all);
         }
-        return steady.get();
+        return allNodesKeepTasks.get();
     }
 
     /**
@@ -226,7 +226,7 @@ final class Draft {
      */
     boolean hasApplied(NodeId node, Revision revision) {
         var observation = observed.nodes().get(node);
-        return lost(Optional.of(node))
+        return isLost(Optional.of(node))
                 || (observation != null && observation.applied().compareTo(revision) >= 0);
     }
 
@@ -242,21 +242,21 @@ final class Draft {
     }
 
     /** Adds all of the changes, or none if they do not fit in this tick. */
-    boolean put(Change... together) {
-        return put(List.of(together));
+    boolean put(Change... changes) {
+        return put(List.of(changes));
     }
 
-    boolean put(List<Change> together) {
-        int words = together.stream().mapToInt(Draft::characters).sum();
-        boolean tooLong = edits.size() > 0 && characters + words > Limits.CHARACTERS_PER_TICK;
-        if (tooLong || edits.size() + together.size() > Limits.CHANGES_PER_TICK) {
+    boolean put(List<Change> changes) {
+        int addedCharacters = changes.stream().mapToInt(Draft::characters).sum();
+        boolean tooLong = edits.size() > 0 && characters + addedCharacters > Limits.CHARACTERS_PER_TICK;
+        if (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK) {
             full = true;
             return false;
         }
-        characters += words;
-        for (var change : together) {
+        characters += addedCharacters;
+        for (var change : changes) {
             edits.touch(change);
-            updateRosters(change);
+            updateSlotIndexes(change);
             state = state.with(change);
         }
         return true;
@@ -267,14 +267,14 @@ final class Draft {
         return change instanceof Change.PutTask(var task) ? task.status().characters() : 0;
     }
 
-    /** Updates the cached rosters. Must be called before {@code change} is applied to the state. */
-    private void updateRosters(Change change) {
+    /** Updates the cached slot indexes. Must be called before {@code change} is applied to the state. */
+    private void updateSlotIndexes(Change change) {
         switch (change) {
             case Change.PutTask(var task) ->
-                Optional.ofNullable(rosters.get(task.service())).ifPresent(roster -> roster.put(task));
+                Optional.ofNullable(slotIndexes.get(task.service())).ifPresent(index -> index.put(task));
             case Change.RemoveTask(var key) ->
-                Optional.ofNullable(rosters.get(key.service()))
-                        .ifPresent(roster -> state.tasks().get(key).ifPresent(roster::remove));
+                Optional.ofNullable(slotIndexes.get(key.service()))
+                        .ifPresent(index -> state.tasks().get(key).ifPresent(index::remove));
             default -> {}
         }
     }
@@ -285,12 +285,12 @@ final class Draft {
 
     /** Schedules a tick for the service at the given time. */
     void wakeAt(Service service, Instant when) {
-        wakes.at(service.id(), when);
+        wakes.wakeAt(service.id(), when);
     }
 
     /** Schedules a cluster-wide tick at the given time. */
     void wakeAt(Instant when) {
-        wakes.at(when);
+        wakes.wakeAt(when);
     }
 
     /** Examines the service in every tick, because it waits for something external such as capacity on a node. */
@@ -302,12 +302,12 @@ final class Draft {
         return wakes;
     }
 
-    boolean full() {
+    boolean isFull() {
         return full;
     }
 
     /** Whether further work can be left to the next tick: this one is full, and has made progress. */
-    boolean exhausted() {
+    boolean isExhausted() {
         return full && edits.size() > 0;
     }
 

@@ -80,7 +80,7 @@ final class Edits {
             case Change.RemoveSpec(var key) -> specs.add(key);
             case Change.RemoveSecret(var id) -> secrets.add(id);
             case Change.RemoveConfig(var id) -> configs.add(id);
-            case Change.PutLogins(var left) -> logins.add(left.service());
+            case Change.PutLogins(var credentials) -> logins.add(credentials.service());
             case Change.RemoveLogins(var service) -> logins.add(service);
             case Change.PutVolume(var volume) -> volumes.add(volume.name());
             case Change.RemoveVolume(var name) -> volumes.add(name);

@@ -24,13 +24,13 @@ final class Handover {
         }
         var next = staying.getLast();
         for (var old : staying.subList(0, staying.size() - 1)) {
-            if (next.alive() && takenOver(draft, service, old, next)) {
-                draft.put(TaskShutdown.of(draft, old, Desired.SHUTDOWN));
+            if (next.alive() && canStopOld(draft, service, old, next)) {
+                draft.put(TaskShutdown.begin(draft, old, Desired.SHUTDOWN));
             }
         }
     }
 
-    private static boolean takenOver(Draft draft, Service service, Task old, Task next) {
+    private static boolean canStopOld(Draft draft, Service service, Task old, Task next) {
         if (old.node().isEmpty() || old.desired() == Desired.READY) {
             return true; // It never ran.
         }
@@ -44,10 +44,10 @@ final class Handover {
             return false;
         }
         if (next.node().isEmpty()) {
-            return Addresses.waitFor(draft, next, old);
+            return Addresses.mustWaitFor(draft, next, old);
         }
-        return draft.lost(old.node())
-                ? !Leases.hold(draft, service, old)
+        return draft.isLost(old.node())
+                ? !Leases.isHeldOnLostNode(draft, service, old)
                 : next.phase().compareTo(Phase.READY) >= 0;
     }
 }

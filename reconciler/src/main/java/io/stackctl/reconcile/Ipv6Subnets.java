@@ -14,30 +14,31 @@ final class Ipv6Subnets {
     private static final int PREFIX = 64;
 
     /** The prefix of unique local addresses (RFC 4193). The bits after it are random. */
-    private static final long LOCAL = 0xfdL << 56;
+    private static final long UNIQUE_LOCAL_PREFIX = 0xfdL << 56;
 
-    private static final long CHANCE = -1L >>> 8;
+    private static final long RANDOM_BITS_MASK = -1L >>> 8;
 
     /** Constants of the FNV-1a hash function. */
-    private static final long SEED = 0xcbf29ce484222325L;
+    private static final long FNV_OFFSET_BASIS = 0xcbf29ce484222325L;
 
-    private static final long FACTOR = 0x100000001b3L;
+    private static final long FNV_PRIME = 0x100000001b3L;
 
     private Ipv6Subnets() {}
 
     /** Returns empty while another network overlaps the configured subnet. */
-    static Optional<Ipv6Subnet> free(ClusterState state, Network network) {
+    static Optional<Ipv6Subnet> findFree(ClusterState state, Network network) {
         var requested = network.spec().ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet);
         return requested.isPresent()
-                ? requested.filter(subnet -> user(state, subnet).isEmpty())
+                ? requested.filter(subnet -> overlappingNetwork(state, subnet).isEmpty())
                 : LongStream.iterate(hash(network.id().value()), number -> number + 1)
-                        .mapToObj(number -> new Ipv6Subnet(new Ipv6Address(LOCAL | (number & CHANCE), 0), PREFIX))
-                        .filter(subnet -> user(state, subnet).isEmpty())
+                        .mapToObj(number -> new Ipv6Subnet(
+                                new Ipv6Address(UNIQUE_LOCAL_PREFIX | (number & RANDOM_BITS_MASK), 0), PREFIX))
+                        .filter(subnet -> overlappingNetwork(state, subnet).isEmpty())
                         .findFirst();
     }
 
     /** Returns a network that overlaps the subnet. */
-    static Optional<Network> user(ClusterState state, Ipv6Subnet subnet) {
+    static Optional<Network> overlappingNetwork(ClusterState state, Ipv6Subnet subnet) {
         return state.networks()
                 .values()
                 .filter(other -> other.ipv6().filter(subnet::overlaps).isPresent())
@@ -46,9 +47,9 @@ final class Ipv6Subnets {
 
     /** IDs are random, so networks get different subnets, even the networks of two clusters on one host. */
     private static long hash(String id) {
-        long hash = SEED;
+        long hash = FNV_OFFSET_BASIS;
         for (int i = 0; i < id.length(); i++) {
-            hash = (hash ^ id.charAt(i)) * FACTOR;
+            hash = (hash ^ id.charAt(i)) * FNV_PRIME;
         }
         return hash ^ (hash >>> Integer.SIZE);
     }

@@ -15,10 +15,10 @@ final class Jobs {
     }
 
     /** Removes the tasks of the previous run, because a new spec starts a new run. */
-    static void dropOlder(Draft draft, Service service) {
-        for (var place : draft.roster(service).places()) {
-            if (place.tasks().stream().allMatch(task -> OutdatedTasks.is(draft, service, task))) {
-                Replicator.empty(draft, place);
+    static void removePreviousRun(Draft draft, Service service) {
+        for (var place : draft.slotIndex(service).places()) {
+            if (place.tasks().stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task))) {
+                Replicator.clearSlot(draft, place);
             }
         }
     }

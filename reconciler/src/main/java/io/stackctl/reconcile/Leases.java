@@ -14,45 +14,49 @@ final class Leases {
     private Leases() {}
 
     /** Whether the task is on a lost node and its lease has not expired. Keeps the service awake until it does. */
-    static boolean hold(Draft draft, Service service, Task task) {
+    static boolean isHeldOnLostNode(Draft draft, Service service, Task task) {
         var lease = draft.spec(task).pace().lease();
-        if (lease.isEmpty() || !mayRun(task) || !draft.lost(task.node())) {
+        if (lease.isEmpty() || !mayRun(task) || !draft.isLost(task.node())) {
             return false;
         }
-        if (survivesItsLease(draft, task)) {
+        if (outlivesLease(draft, task)) {
             return true;
         }
-        var end = draft.lastContact(task.node().orElseThrow()).plus(lease.get().replacedAfter());
-        if (!draft.now().isBefore(end)) {
+        var expiry =
+                draft.lastContact(task.node().orElseThrow()).plus(lease.get().replacedAfter());
+        if (!draft.now().isBefore(expiry)) {
             return false;
         }
-        draft.wakeAt(service, end);
+        draft.wakeAt(service, expiry);
         draft.keepAwake(service);
         return true;
     }
 
     /** Returns the slot's older leased task that must end before the given task starts, if any. */
-    static Optional<Task> holding(Draft draft, Service service, Place place, Task task) {
+    static Optional<Task> blockingTask(Draft draft, Service service, Place place, Task task) {
         for (var other : place.tasks()) {
             boolean older = other.born().compareTo(task.born()) < 0;
             boolean leased = draft.spec(other).pace().lease().isPresent();
-            if (older && leased && mayRun(other) && (!draft.lost(other.node()) || hold(draft, service, other))) {
+            if (older
+                    && leased
+                    && mayRun(other)
+                    && (!draft.isLost(other.node()) || isHeldOnLostNode(draft, service, other))) {
                 return Optional.of(other);
             }
         }
         return Optional.empty();
     }
 
-    static String describe(Draft draft, Task holding) {
-        return "task " + holding.id() + " may still run on node "
-                + holding.node().orElseThrow()
-                + (survivesItsLease(draft, holding)
+    static String describe(Draft draft, Task holder) {
+        return "task " + holder.id() + " may still run on node "
+                + holder.node().orElseThrow()
+                + (outlivesLease(draft, holder)
                         ? ", which could not stop its container; restart the node, or remove it if it is off"
                         : " until its lease expires");
     }
 
     /** A node that has failed to kill a container cannot enforce its lease either. Removing the node overrides this. */
-    private static boolean survivesItsLease(Draft draft, Task task) {
+    private static boolean outlivesLease(Draft draft, Task task) {
         return task.stopFailure().isPresent()
                 && task.node().flatMap(id -> draft.state().nodes().get(id)).isPresent();
     }

@@ -42,15 +42,15 @@ public final class Memo {
      * A service that needed no changes. {@code applied} is empty if the service does not depend on the nodes' applied
      * revisions.
      */
-    private record Quiet(
+    private record IdleService(
             Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, Optional<Revision> applied) {}
 
     /** The conditions of all sleeping services together, so that a write that concerns no service visits none. */
-    private record AllQuiet(Optional<Instant> wakeAt, Optional<Revision> applied) {}
+    private record AllIdle(Optional<Instant> wakeAt, Optional<Revision> applied) {}
 
-    private List<Quiet> quiet = List.of();
+    private List<IdleService> idle = List.of();
     /** Present while every service of {@link #examined} is asleep. */
-    private Optional<AllQuiet> allQuiet = Optional.empty();
+    private Optional<AllIdle> allIdle = Optional.empty();
 
     private Optional<ClusterState> examined = Optional.empty();
     private Optional<ClusterState> swept = Optional.empty();
@@ -58,11 +58,11 @@ public final class Memo {
     private SortedSet<Workload> skipped = Collections.emptySortedSet();
 
     private Duration wallOffset = Duration.ZERO;
-    private final Optional<Rounds> rounds;
+    private final Optional<TickBatches> batches;
 
     /** Creates an empty memo. The first tick that uses it examines everything. */
     public Memo() {
-        this.rounds = Optional.empty();
+        this.batches = Optional.empty();
     }
 
     /**
@@ -73,14 +73,14 @@ public final class Memo {
         if (tasksPerTick < 1) {
             throw new IllegalArgumentException("a tick must examine at least one task: " + tasksPerTick);
         }
-        this.rounds = Optional.of(new Rounds(tasksPerTick));
+        this.batches = Optional.of(new TickBatches(tasksPerTick));
     }
 
     /** Returns the work for this tick, without that of skipped workloads. */
     TickWork workFor(ClusterState state, Observed observed) {
         boolean first = examined.isEmpty();
-        var whole = allWork(state, observed).without(observed.skipped(), state);
-        return first || rounds.isEmpty() ? whole : rounds.get().next(whole, state, observed);
+        var work = allWork(state, observed).without(observed.skipped(), state);
+        return first || batches.isEmpty() ? work : batches.get().next(work, state, observed);
     }
 
     /** Keeps only the services that are still asleep in the memo. */
@@ -91,11 +91,11 @@ public final class Memo {
             swept = Optional.empty();
         }
         // Setting the wall clock invalidates the wake-up times of scheduled services.
-        boolean same = wallOffset.equals(observed.wallOffset())
+        boolean sameInputs = wallOffset.equals(observed.wallOffset())
                 && examined.map(before -> sameClusterInputs(before, state)).orElse(false);
         wallOffset = observed.wallOffset();
         // Every write stores a request result, which must not trigger a sweep by itself.
-        var resultsExpireAt = RequestExpiry.due(state.requests());
+        var resultsExpireAt = RequestExpiry.nextExpiry(state.requests());
         boolean sweeps = !swept.map(before -> sameObjects(before, state)).orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
                 || resultsExpireAt.map(when -> !observed.now().isBefore(when)).orElse(false);
@@ -103,54 +103,54 @@ public final class Memo {
             // Keeps the next comparison as small as the next transaction.
             swept = Optional.of(state);
         }
-        var clusterAt = sweeps ? Optional.<Instant>empty() : WakeConditions.earliest(sweepAt, resultsExpireAt);
-        var still = allQuiet.filter(all -> same && allSleep(all, state, observed));
-        if (still.isPresent()) {
+        var clusterWakeAt = sweeps ? Optional.<Instant>empty() : WakeConditions.earliest(sweepAt, resultsExpireAt);
+        var stillIdle = allIdle.filter(all -> sameInputs && allStayIdle(all, state, observed));
+        if (stillIdle.isPresent()) {
             return new TickWork(
                     List.of(),
                     sweeps,
-                    WakeConditions.earliest(clusterAt, still.get().wakeAt()));
+                    WakeConditions.earliest(clusterWakeAt, stillIdle.get().wakeAt()));
         }
-        allQuiet = Optional.empty();
-        if (!same) {
-            quiet = List.of();
+        allIdle = Optional.empty();
+        if (!sameInputs) {
+            idle = List.of();
             return new TickWork(state.services().keys().toList(), sweeps, Optional.empty());
         }
         var applied = NodeSyncProgress.of(state, observed).applied();
-        var restated = changedStacks(examined.orElseThrow(), state);
+        var changedStacks = changedStacks(examined.orElseThrow(), state);
         var changedNodes = changedNodes(examined.orElseThrow(), state);
         var awake = new ArrayList<ServiceId>();
-        var sleeping = new ArrayList<Quiet>(quiet.size());
+        var sleeping = new ArrayList<IdleService>(idle.size());
         var wakeAt = Optional.<Instant>empty();
-        boolean isSuccessor = false;
+        boolean dependsOnNodeSync = false;
         var tasks = new TasksInOrder(state);
         int next = 0;
         for (var service : state.services()) {
-            var own = tasks.of(service.id());
-            while (next < quiet.size() && quiet.get(next).service().id().compareTo(service.id()) < 0) {
+            var serviceTasks = tasks.of(service.id());
+            while (next < idle.size() && idle.get(next).service().id().compareTo(service.id()) < 0) {
                 next++;
             }
-            if (next < quiet.size()
-                    && sleeps(quiet.get(next), service, own, applied, observed.now())
-                    && service.stack().filter(restated::contains).isEmpty()
-                    && !dependsOnAny(changedNodes, state, service, own)) {
-                sleeping.add(quiet.get(next));
-                wakeAt = WakeConditions.earliest(wakeAt, quiet.get(next).wakeAt());
-                isSuccessor |= quiet.get(next).applied().isPresent();
+            if (next < idle.size()
+                    && staysIdle(idle.get(next), service, serviceTasks, applied, observed.now())
+                    && service.stack().filter(changedStacks::contains).isEmpty()
+                    && !dependsOnAny(changedNodes, state, service, serviceTasks)) {
+                sleeping.add(idle.get(next));
+                wakeAt = WakeConditions.earliest(wakeAt, idle.get(next).wakeAt());
+                dependsOnNodeSync |= idle.get(next).applied().isPresent();
             } else {
                 awake.add(service.id());
             }
         }
-        quiet = sleeping;
+        idle = sleeping;
         examined = Optional.of(state);
         if (awake.isEmpty()) {
-            allQuiet = Optional.of(new AllQuiet(wakeAt, isSuccessor ? Optional.of(applied) : Optional.empty()));
+            allIdle = Optional.of(new AllIdle(wakeAt, dependsOnNodeSync ? Optional.of(applied) : Optional.empty()));
         }
-        return new TickWork(awake, sweeps, WakeConditions.earliest(clusterAt, wakeAt));
+        return new TickWork(awake, sweeps, WakeConditions.earliest(clusterWakeAt, wakeAt));
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
-    private boolean allSleep(AllQuiet all, ClusterState state, Observed observed) {
+    private boolean allStayIdle(AllIdle all, ClusterState state, Observed observed) {
         var before = examined.orElseThrow();
         return before.services() == state.services()
                 && before.nodes() == state.nodes()
@@ -163,9 +163,9 @@ public final class Memo {
                         .orElse(true);
     }
 
-    private static Set<NodeId> changedNodes(ClusterState before, ClusterState now) {
+    private static Set<NodeId> changedNodes(ClusterState before, ClusterState after) {
         var changed = new TreeSet<NodeId>();
-        before.nodes().forEachChange(now.nodes(), (id, _) -> changed.add(id), changed::add);
+        before.nodes().forEachChange(after.nodes(), (id, _) -> changed.add(id), changed::add);
         return changed;
     }
 
@@ -184,46 +184,46 @@ public final class Memo {
                         .anyMatch(task -> task.node().filter(nodes::contains).isPresent());
     }
 
-    private static Set<StackId> changedStacks(ClusterState before, ClusterState now) {
+    private static Set<StackId> changedStacks(ClusterState before, ClusterState after) {
         var changed = new TreeSet<StackId>();
-        before.stacks().forEachChange(now.stacks(), (id, _) -> changed.add(id), changed::add);
+        before.stacks().forEachChange(after.stacks(), (id, _) -> changed.add(id), changed::add);
         return changed;
     }
 
     @SuppressWarnings("ReferenceEquality") // Anything but the identical objects from the last tick is examined again.
-    private static boolean sleeps(
-            Quiet quiet, Service service, Table<TaskId, Task> tasks, Revision applied, Instant now) {
-        return quiet.service() == service
-                && quiet.tasks() == tasks
-                && quiet.wakeAt().map(now::isBefore).orElse(true)
-                && quiet.applied().map(applied::equals).orElse(true);
+    private static boolean staysIdle(
+            IdleService idle, Service service, Table<TaskId, Task> tasks, Revision applied, Instant now) {
+        return idle.service() == service
+                && idle.tasks() == tasks
+                && idle.wakeAt().map(now::isBefore).orElse(true)
+                && idle.applied().map(applied::equals).orElse(true);
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
-    private static boolean sameClusterInputs(ClusterState before, ClusterState now) {
-        return before.settings().equalsExceptLastSubnet(now.settings()) && before.volumes() == now.volumes();
+    private static boolean sameClusterInputs(ClusterState before, ClusterState after) {
+        return before.settings().equalsExceptLastSubnet(after.settings()) && before.volumes() == after.volumes();
     }
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
-    private static boolean sameObjects(ClusterState before, ClusterState now) {
-        return sameClusterInputs(before, now)
-                && before.nodes() == now.nodes()
-                && before.settings() == now.settings()
-                && before.stacks() == now.stacks()
-                && before.services() == now.services()
-                && before.specs() == now.specs()
-                && before.networks() == now.networks()
-                && onlyGainedStandalone(before.secrets(), now.secrets(), StoredSecret::stack)
-                && onlyGainedStandalone(before.configs(), now.configs(), StoredConfig::stack)
-                && before.logins() == now.logins();
+    private static boolean sameObjects(ClusterState before, ClusterState after) {
+        return sameClusterInputs(before, after)
+                && before.nodes() == after.nodes()
+                && before.settings() == after.settings()
+                && before.stacks() == after.stacks()
+                && before.services() == after.services()
+                && before.specs() == after.specs()
+                && before.networks() == after.networks()
+                && onlyGainedStandalone(before.secrets(), after.secrets(), StoredSecret::stack)
+                && onlyGainedStandalone(before.configs(), after.configs(), StoredConfig::stack)
+                && before.logins() == after.logins();
     }
 
     /** A sweep removes only the secrets and configs of stacks, so a new standalone one gives it no work. */
     private static <K extends Comparable<K>, V> boolean onlyGainedStandalone(
-            Table<K, V> before, Table<K, V> now, Function<V, Optional<StackId>> owner) {
+            Table<K, V> before, Table<K, V> after, Function<V, Optional<StackId>> owner) {
         var others = new ArrayList<K>();
         before.forEachChange(
-                now,
+                after,
                 (key, row) -> {
                     if (owner.apply(row).isPresent() || before.contains(key)) {
                         others.add(key);
@@ -234,31 +234,31 @@ public final class Memo {
     }
 
     /** Records the services for which the finished draft had no work. */
-    void learn(ClusterState state, TickWork work, Draft draft) {
+    void recordIdle(ClusterState state, TickWork work, Draft draft) {
         examined = Optional.of(state);
-        rounds.ifPresent(current -> current.finish(draft));
+        batches.ifPresent(current -> current.finish(draft));
         if (work.sweeps()) {
-            swept = draft.full() || draft.sweepsAgain() ? Optional.empty() : Optional.of(state);
-            sweepAt = draft.wakes().ofCluster();
+            swept = draft.isFull() || draft.sweepsAgain() ? Optional.empty() : Optional.of(state);
+            sweepAt = draft.wakes().clusterTimer();
         }
-        if (draft.full()) {
+        if (draft.isFull()) {
             return; // Work that did not fit in the tick is indistinguishable from no work.
         }
-        var learned = new ArrayList<>(quiet);
+        var updated = new ArrayList<>(idle);
         for (var id : work.awake()) {
             if (!draft.touched(id) && !draft.wakes().staysAwake(id)) {
                 var applied = draft.wakes().dependsOnNodeSync(id)
                         ? Optional.of(draft.appliedRevision())
                         : Optional.<Revision>empty();
-                learned.add(new Quiet(
+                updated.add(new IdleService(
                         state.services().get(id).orElseThrow(),
                         state.tasks().of(id),
-                        draft.wakes().of(id),
+                        draft.wakes().serviceTimer(id),
                         applied));
             }
         }
-        learned.sort(Comparator.comparing(it -> it.service().id()));
-        quiet = learned;
+        updated.sort(Comparator.comparing(entry -> entry.service().id()));
+        idle = updated;
     }
 
     /** Looks up the task tables of services, which must be requested in ID order. */

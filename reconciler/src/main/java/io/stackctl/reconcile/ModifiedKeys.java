@@ -39,10 +39,10 @@ final class ModifiedKeys<K extends Comparable<K>, V> {
     /** Adds a change for each row that differs. A row that was added and removed again, or restored, produces none. */
     void collect(Function<K, Optional<V>> before, Function<K, Optional<V>> after, List<Change> changes) {
         for (var key : keys) {
-            var was = before.apply(key);
-            var is = after.apply(key);
-            if (!was.equals(is)) {
-                changes.add(is.map(row -> put.apply(key, row)).orElseGet(() -> remove.apply(key)));
+            var oldRow = before.apply(key);
+            var newRow = after.apply(key);
+            if (!oldRow.equals(newRow)) {
+                changes.add(newRow.map(row -> put.apply(key, row)).orElseGet(() -> remove.apply(key)));
             }
         }
     }

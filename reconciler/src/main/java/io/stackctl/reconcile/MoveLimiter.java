@@ -14,7 +14,7 @@ import java.util.OptionalInt;
 final class MoveLimiter {
     private final Draft draft;
     private final Service service;
-    private OptionalInt room = OptionalInt.empty();
+    private OptionalInt permits = OptionalInt.empty();
 
     MoveLimiter(Draft draft, Service service) {
         this.draft = draft;
@@ -22,27 +22,27 @@ final class MoveLimiter {
     }
 
     /** Whether the task may move now. A serving task counts against the limit. */
-    boolean begin(Task task) {
+    boolean tryAcquire(Task task) {
         // One node that lags, such as a new one, does not mean that the task has no traffic.
-        if (draft.lost(task.node()) || !(task.serving() instanceof Serving.In)) {
+        if (draft.isLost(task.node()) || !(task.serving() instanceof Serving.In)) {
             return true;
         }
-        int left = room.orElseGet(this::room);
-        room = OptionalInt.of(left - 1);
-        return left > 0;
+        int remaining = permits.orElseGet(this::availablePermits);
+        permits = OptionalInt.of(remaining - 1);
+        return remaining > 0;
     }
 
-    private int room() {
+    private int availablePermits() {
         var spec = draft.spec(service);
         int parallelism = spec.update().parallelism();
         if (parallelism == 0 || spec.mode().job()) {
             return Integer.MAX_VALUE;
         }
-        int left = parallelism;
-        for (var place : draft.roster(service).places()) {
-            left -= place.slot() instanceof Slot.Replica && isMoving(place) ? 1 : 0;
+        int remaining = parallelism;
+        for (var place : draft.slotIndex(service).places()) {
+            remaining -= place.slot() instanceof Slot.Replica && isMoving(place) ? 1 : 0;
         }
-        return left;
+        return remaining;
     }
 
     private boolean isMoving(Place place) {
@@ -53,12 +53,13 @@ final class MoveLimiter {
         var newest = staying.getLast();
         if (staying.size() > 1) {
             // A replacement that waits for its data moves nothing, and must not keep the other slots from trying.
-            return !draft.lost(staying.getFirst().node()) && newest.volumeWait().isEmpty();
+            return !draft.isLost(staying.getFirst().node())
+                    && newest.volumeWait().isEmpty();
         }
         // A task that is pending or keeps failing must not block the others.
         return newest.alive()
                 && newest.node().isPresent()
-                && !draft.lost(newest.node())
+                && !draft.isLost(newest.node())
                 && newest.attempts().consecutive() == 0
                 && !serves(newest);
     }

@@ -17,7 +17,7 @@ import java.util.Optional;
  */
 /** Replaces a task when the container whose namespaces it joined is stopped or replaced, whatever its restart policy. */
 final class NamespaceJoins implements Stage {
-    private static final String WAIT = "waiting to join the namespaces of ";
+    private static final String WAIT_PREFIX = "waiting to join the namespaces of ";
 
     @Override
     public void run(Draft draft) {
@@ -25,13 +25,13 @@ final class NamespaceJoins implements Stage {
             if (service.removing()) {
                 continue;
             }
-            if (Colocation.any(draft.spec(service))) {
+            if (Colocation.hasPeers(draft.spec(service))) {
                 // Its node depends on the tasks of other services.
                 draft.keepAwake(service);
             }
             // A job must not run twice.
             if (!draft.spec(service).mode().job()) {
-                for (var place : draft.roster(service).places()) {
+                for (var place : draft.slotIndex(service).places()) {
                     Replacement.suspend(draft, service, place, task -> lostOwner(draft, service, task));
                 }
             }
@@ -45,26 +45,28 @@ final class NamespaceJoins implements Stage {
         }
         draft.keepAwake(service);
         // The tasks of a lost node are replaced, or left to finish, as their restart policy says.
-        return !draft.lost(task.node())
+        return !draft.isLost(task.node())
                 && SharedNamespaces.owners(draft.spec(task)).stream()
                         .anyMatch(name -> owner(draft, task, name)
-                                .filter(owner -> started(draft, owner, task).size() == 1)
+                                .filter(owner ->
+                                        startedTasks(draft, owner, task).size() == 1)
                                 .isEmpty());
     }
 
     /** Why the task may not start yet; empty if it may. */
     static Optional<String> obstacle(Draft draft, Task task) {
-        return awaited(draft, task).map(name -> WAIT + name + ", which needs one running task on this node");
+        return awaitedOwner(draft, task)
+                .map(name -> WAIT_PREFIX + name + ", which needs one running task on this node");
     }
 
     /** Whether the task waits for an owner. */
     static boolean waits(Task task) {
-        return task.waiting().filter(why -> why.startsWith(WAIT)).isPresent();
+        return task.waiting().filter(reason -> reason.startsWith(WAIT_PREFIX)).isPresent();
     }
 
     /** Whether the owner that the task waits for is still rolling out, or has come up since the last check. */
     static boolean ownerMayComeUp(Draft draft, Task task) {
-        return awaited(draft, task)
+        return awaitedOwner(draft, task)
                 .map(name -> owner(draft, task, name)
                         .filter(owner -> owner.progress() instanceof Progress.Rolling
                                 // Otherwise two services that join each other would wait forever.
@@ -73,7 +75,7 @@ final class NamespaceJoins implements Stage {
                 .orElse(true);
     }
 
-    private static Optional<String> awaited(Draft draft, Task task) {
+    private static Optional<String> awaitedOwner(Draft draft, Task task) {
         return SharedNamespaces.owners(draft.spec(task)).stream()
                 .filter(name -> owner(draft, task, name)
                         .filter(owner -> isJoinable(draft, owner, task))
@@ -83,13 +85,13 @@ final class NamespaceJoins implements Stage {
 
     /** An owner that an update is about to replace is not joined, so that the task starts only once. */
     private static boolean isJoinable(Draft draft, Service owner, Task task) {
-        var started = started(draft, owner, task);
+        var started = startedTasks(draft, owner, task);
         if (started.size() != 1) {
             return false;
         }
         var current = started.getFirst();
         boolean replaced = owner.progress() instanceof Progress.Rolling
-                && draft.roster(owner)
+                && draft.slotIndex(owner)
                         .place(current.slot())
                         .filter(place -> place.staying().size() > 1)
                         .isPresent();
@@ -106,7 +108,7 @@ final class NamespaceJoins implements Stage {
     }
 
     /** The owner's tasks on the task's node that were allowed to run, and were not told to stop. */
-    private static List<Task> started(Draft draft, Service owner, Task task) {
+    private static List<Task> startedTasks(Draft draft, Service owner, Task task) {
         return draft.state()
                 .tasks()
                 .of(owner.id())

@@ -29,9 +29,9 @@ final class NetworkNames {
     }
 
     /** Whether the attachment is to a node-local network, on which the cluster allocates no addresses. */
-    boolean needsNone(NetworkAttachment attachment) {
+    boolean needsNoAddress(NetworkAttachment attachment) {
         var network = find(attachment.network());
-        return switch (network.map(it -> it.spec().driver()).orElse(attachment.network())) {
+        return switch (network.map(found -> found.spec().driver()).orElse(attachment.network())) {
             case "host", "none", "null" -> true;
             case "bridge" -> network.isEmpty();
             default -> false;

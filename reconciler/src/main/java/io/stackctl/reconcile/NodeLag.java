@@ -41,38 +41,38 @@ public final class NodeLag {
     /**
      * The revision that a node must reach next.
      *
-     * @param left the remaining time, which elapses only while the node has a session; a disconnected daemon has a
+     * @param remaining the remaining time, which elapses only while the node has a session; a disconnected daemon has a
      *     separate timeout
-     * @param since when {@code left} was measured; empty without a session
+     * @param since when {@code remaining} was measured; empty without a session
      * @param missedBefore whether the node reached its previous goal late
      */
-    private record Goal(Revision revision, Duration left, Optional<Instant> since, boolean missedBefore) {
+    private record Goal(Revision revision, Duration remaining, Optional<Instant> since, boolean missedBefore) {
 
-        Goal at(Instant now, boolean connected) {
-            var passed = since.map(then -> Duration.between(then, now)).orElse(Duration.ZERO);
+        Goal advanceTo(Instant now, boolean connected) {
+            var elapsed = since.map(start -> Duration.between(start, now)).orElse(Duration.ZERO);
             return new Goal(
-                    revision, left.minus(passed), connected ? Optional.of(now) : Optional.empty(), missedBefore);
+                    revision, remaining.minus(elapsed), connected ? Optional.of(now) : Optional.empty(), missedBefore);
         }
 
         boolean missed() {
-            return !left.isPositive();
+            return !remaining.isPositive();
         }
     }
 
-    /** Returns status updates for up to {@code most} nodes whose sync state differs from the stored state. */
-    public List<Change> changes(ClusterState state, Instant now, int most) {
+    /** Returns status updates for up to {@code limit} nodes whose sync state differs from the stored state. */
+    public List<Change> changes(ClusterState state, Instant now, int limit) {
         update(state, now);
-        var present = state.nodes()
+        var connected = state.nodes()
                 .values()
                 .filter(node -> node.status().state() == Node.State.READY
                         && applied.apply(node.id()).isPresent())
                 .toList();
         boolean othersInSync =
-                present.stream().anyMatch(node -> !late(node) && node.availability() == Node.Availability.ACTIVE);
+                connected.stream().anyMatch(node -> !isLate(node) && node.availability() == Node.Availability.ACTIVE);
         var changes = new ArrayList<Change>();
-        for (var node : present) {
-            var lag = !late(node) ? Lag.NONE : othersInSync ? Lag.BEHIND : Lag.AWAITED;
-            if (lag != Lag.of(node) && changes.size() < most) {
+        for (var node : connected) {
+            var lag = !isLate(node) ? Lag.NONE : othersInSync ? Lag.BEHIND : Lag.AWAITED;
+            if (lag != Lag.of(node) && changes.size() < limit) {
                 var status = new Node.NodeStatus(
                         Node.State.READY, lag.message(), node.status().address());
                 changes.add(new Change.PutNode(node.with(status, now)));
@@ -87,28 +87,30 @@ public final class NodeLag {
                 node,
                 (_, goal) -> goal.missed()
                         ? goal
-                        : new Goal(goal.revision(), goal.left().plus(delay), goal.since(), goal.missedBefore()));
+                        : new Goal(goal.revision(), goal.remaining().plus(delay), goal.since(), goal.missedBefore()));
     }
 
     /** When to call {@link #changes} again if no node reports earlier. {@code state} must be the newest state. */
     public Optional<Instant> wakeAt(ClusterState state, Instant now) {
         return state.nodes()
                 .values()
-                .flatMap(node -> due(node.id(), state, now).stream())
+                .flatMap(node -> deadline(node.id(), state, now).stream())
                 .min(Instant::compareTo);
     }
 
-    private Optional<Instant> due(NodeId node, ClusterState state, Instant now) {
+    private Optional<Instant> deadline(NodeId node, ClusterState state, Instant now) {
         var newest = state.revision();
         var goal = goals.get(node);
         if (goal == null
-                && applied.apply(node).filter(at -> at.compareTo(newest) < 0).isPresent()) {
-            goal = new Goal(newest, within(state), Optional.of(now), false);
+                && applied.apply(node)
+                        .filter(appliedRevision -> appliedRevision.compareTo(newest) < 0)
+                        .isPresent()) {
+            goal = new Goal(newest, syncTimeout(state), Optional.of(now), false);
             goals.put(node, goal);
         }
         return Optional.ofNullable(goal)
-                .filter(open -> !open.missed())
-                .flatMap(open -> open.since().map(since -> since.plus(open.left())));
+                .filter(pending -> !pending.missed())
+                .flatMap(pending -> pending.since().map(since -> since.plus(pending.remaining())));
     }
 
     private void update(ClusterState state, Instant now) {
@@ -118,27 +120,28 @@ public final class NodeLag {
                         .filter(node -> node.status().state() != Node.State.DOWN)
                         .isEmpty());
         for (var node : state.nodes()) {
-            var at = applied.apply(node.id());
-            var goal = Optional.ofNullable(goals.get(node.id())).map(known -> known.at(now, at.isPresent()));
-            if (at.isEmpty()
-                    || goal.filter(open -> at.get().compareTo(open.revision()) < 0)
+            var appliedRevision = applied.apply(node.id());
+            var goal = Optional.ofNullable(goals.get(node.id()))
+                    .map(known -> known.advanceTo(now, appliedRevision.isPresent()));
+            if (appliedRevision.isEmpty()
+                    || goal.filter(pending -> appliedRevision.get().compareTo(pending.revision()) < 0)
                             .isPresent()) {
-                goal.ifPresent(open -> goals.put(node.id(), open));
-            } else if (at.get().compareTo(state.revision()) >= 0) {
+                goal.ifPresent(pending -> goals.put(node.id(), pending));
+            } else if (appliedRevision.get().compareTo(state.revision()) >= 0) {
                 goals.remove(node.id());
             } else {
                 boolean missed = goal.map(Goal::missed).orElse(Lag.of(node) != Lag.NONE);
-                goals.put(node.id(), new Goal(state.revision(), within(state), Optional.of(now), missed));
+                goals.put(node.id(), new Goal(state.revision(), syncTimeout(state), Optional.of(now), missed));
             }
         }
     }
 
     /** Updates and acknowledgements are batched more in a large cluster, and queue behind those of more nodes. */
-    private static Duration within(ClusterState state) {
+    private static Duration syncTimeout(ClusterState state) {
         return Limits.ACKNOWLEDGE_WITHIN.multipliedBy(1 + state.nodes().size() / NODES_PER_STEP);
     }
 
-    private boolean late(Node node) {
+    private boolean isLate(Node node) {
         var goal = goals.get(node.id());
         return goal != null && (goal.missed() || goal.missedBefore());
     }

@@ -7,7 +7,7 @@ import io.stackctl.cluster.Revision;
 /** The revision that all nodes have applied. */
 record NodeSyncProgress(Revision applied) {
     /**
-     * {@code followed} is the revision applied by the slowest node. Nodes that are down or out of sync are ignored. A
+     * {@code applied} is the revision applied by the slowest node. Nodes that are down or out of sync are ignored. A
      * node that has not yet contacted this leader counts as having applied nothing.
      */
     static NodeSyncProgress of(ClusterState state, Observed observed) {

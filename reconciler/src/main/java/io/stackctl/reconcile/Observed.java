@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /**
  * The inputs of a tick that only the leader knows and that are never stored: the time, and each node's progress.
  *
- * @param now never before {@link io.stackctl.cluster.ClusterState#at()}
+ * @param now never before {@link io.stackctl.cluster.ClusterState#withRevision()}
  * @param since when this leader was elected
  * @param nodes the nodes that have a session; a missing node has not been in contact since the election
  * @param timetable evaluates the cron schedules of services
@@ -64,8 +64,8 @@ public record Observed(
                 : Collections.unmodifiableSortedSet(new TreeSet<>(skipped));
     }
 
-    public Observed with(Timetable known) {
-        return new Observed(now, since, nodes, known, skipped, wallOffset);
+    public Observed with(Timetable newTimetable) {
+        return new Observed(now, since, nodes, newTimetable, skipped, wallOffset);
     }
 
     public Observed skipping(SortedSet<Workload> workloads) {

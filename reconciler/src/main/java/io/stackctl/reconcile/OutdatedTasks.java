@@ -10,17 +10,17 @@ import io.stackctl.schedule.Constraints;
 final class OutdatedTasks {
     private OutdatedTasks() {}
 
-    static boolean is(Draft draft, Service service, Task task) {
+    static boolean isOutdated(Draft draft, Service service, Task task) {
         if (task.version().equals(service.version())) {
             return false;
         }
-        var wanted = draft.spec(service);
-        var has = draft.spec(task);
+        var desired = draft.spec(service);
+        var actual = draft.spec(task);
         // The scheduler places a task by its own spec, so one that still waits for a node must not keep the old
         // placement.
-        return !wanted.keepsTasksOf(has)
-                || (task.node().isEmpty() && !wanted.placement().equals(has.placement()))
-                || (!wanted.placement().constraints().equals(has.placement().constraints())
+        return !desired.keepsTasksOf(actual)
+                || (task.node().isEmpty() && !desired.placement().equals(actual.placement()))
+                || (!desired.placement().constraints().equals(actual.placement().constraints())
                         && misplaced(draft, service, task));
     }
 

@@ -28,11 +28,11 @@ import java.util.stream.Collectors;
 /** Assigns tasks to nodes, and records the reason on each task that cannot be scheduled. */
 final class Placer implements Stage {
     /** An unscheduled task, with the older tasks of its slot whose resources are released by the time it starts. */
-    private record Candidate(Service service, Task task, List<Task> forerunners, Optional<Task> beside) {}
+    private record Candidate(Service service, Task task, List<Task> predecessors, Optional<Task> overlapping) {}
 
     @Override
     public void run(Draft draft) {
-        if (draft.full()) {
+        if (draft.isFull()) {
             return;
         }
         var candidates = candidates(draft);
@@ -40,20 +40,21 @@ final class Placer implements Stage {
             return;
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
-        draft.addresses().learn(draft.state(), mayNeedGateways(draft, candidates));
+        draft.addresses().load(draft.state(), mayNeedGateways(draft, candidates));
         // Tasks with data or a group go first: they have the least choice.
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || draft.volumes().isGrouped(draft.state(), draft.spec(candidate.service()))));
         byVolumes.getOrDefault(true, List.of()).stream()
                 .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
-                .takeWhile(_ -> !draft.full())
+                .takeWhile(_ -> !draft.isFull())
                 .forEach(candidate -> placeWithVolumes(draft, loads, candidate));
         var others = byVolumes.getOrDefault(false, List.of());
-        placeTogether(draft, loads, others);
+        placeBatch(draft, loads, others);
         for (var candidate : others) {
-            if (!draft.full()
-                    && (!candidate.forerunners().isEmpty() || candidate.beside().isPresent())) {
+            if (!draft.isFull()
+                    && (!candidate.predecessors().isEmpty()
+                            || candidate.overlapping().isPresent())) {
                 placeAlone(draft, loads, candidate);
             }
         }
@@ -62,7 +63,8 @@ final class Placer implements Stage {
     /** Loading the addresses of a network visits every task of the cluster, so all networks are loaded together. */
     private static SortedSet<NetworkId> mayNeedGateways(Draft draft, List<Candidate> candidates) {
         var networks = new TreeSet<NetworkId>();
-        candidates.forEach(candidate -> candidate.task().addresses().forEach(given -> networks.add(given.network())));
+        candidates.forEach(
+                candidate -> candidate.task().addresses().forEach(address -> networks.add(address.network())));
         networks.removeIf(id -> draft.state()
                 .networks()
                 .get(id)
@@ -78,15 +80,15 @@ final class Placer implements Stage {
             if (service.removing()) {
                 continue;
             }
-            var noPort = Ports.whyNone(service);
-            for (var place : draft.roster(service).places()) {
+            var noPort = Ports.waitReason(service);
+            for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
                     // Preparation also counts as an attempt: an unavailable image must not be pulled again without a
                     // delay.
                     boolean due = !draft.now().isBefore(task.notBefore());
-                    if (due && Allocator.unplaced(task) && Addresses.complete(draft, task)) {
+                    if (due && Allocator.isUnscheduled(task) && Addresses.isAllocated(draft, task)) {
                         if (noPort.isPresent()) {
-                            refuse(draft, service, task, noPort.get());
+                            markPending(draft, service, task, noPort.get());
                         } else {
                             candidates.add(candidate(service, place, task));
                         }
@@ -113,14 +115,14 @@ final class Placer implements Stage {
                         older.stream().filter(Task::staying).findFirst());
     }
 
-    private static void placeTogether(Draft draft, NodeLoads loads, List<Candidate> candidates) {
+    private static void placeBatch(Draft draft, NodeLoads loads, List<Candidate> candidates) {
         var bySpec = new TreeMap<SpecKey, List<Task>>();
-        var services = new TreeMap<TaskKey, Candidate>();
+        var byTask = new TreeMap<TaskKey, Candidate>();
         for (var candidate : candidates) {
-            if (candidate.forerunners().isEmpty() && candidate.beside().isEmpty()) {
+            if (candidate.predecessors().isEmpty() && candidate.overlapping().isEmpty()) {
                 bySpec.computeIfAbsent(candidate.task().spec(), _ -> new ArrayList<>())
                         .add(candidate.task());
-                services.put(candidate.task().key(), candidate);
+                byTask.put(candidate.task().key(), candidate);
             }
         }
         var groups = new ArrayList<Group>();
@@ -129,54 +131,56 @@ final class Placer implements Stage {
         groups.sort(
                 Comparator.comparing(group -> group.tasks().getFirst().bound().isEmpty()));
         for (var group : groups) {
-            if (draft.full()) {
+            if (draft.isFull()) {
                 return;
             }
             var placements = Scheduler.place(loads, List.of(group));
             group.tasks().stream()
                     .map(Group.Wanted::task)
                     .sorted()
-                    .forEach(key -> settle(draft, Objects.requireNonNull(services.get(key)), placements));
+                    .forEach(key -> applyPlacement(draft, Objects.requireNonNull(byTask.get(key)), placements));
         }
     }
 
     private static void placeAlone(Draft draft, NodeLoads loads, Candidate candidate) {
         // The replaced tasks hold their resources only until this task starts.
-        candidate.forerunners().forEach(loads::remove);
+        candidate.predecessors().forEach(loads::remove);
         var task = candidate.task();
         var placements =
                 Scheduler.place(loads, List.of(Group.of(task.spec(), loads.demand(task.spec()), List.of(task))));
-        candidate.forerunners().forEach(loads::add);
+        candidate.predecessors().forEach(loads::add);
         if (!placements.nodes().isEmpty()
-                || !waitsForRoom(draft, loads, candidate, Group.Wanted.of(task).bound())) {
-            settle(draft, candidate, placements);
+                || !fallBackToStopFirst(
+                        draft, loads, candidate, Group.Wanted.of(task).bound())) {
+            applyPlacement(draft, candidate, placements);
         }
     }
 
     private static void placeWithVolumes(Draft draft, NodeLoads loads, Candidate candidate) {
         var task = candidate.task();
-        candidate.forerunners().forEach(loads::remove);
+        candidate.predecessors().forEach(loads::remove);
         var decision = draft.volumes().place(draft.state(), loads, task.spec(), task.slot());
-        candidate.forerunners().forEach(loads::add);
+        candidate.predecessors().forEach(loads::add);
         switch (decision) {
             case VolumeScheduler.Decision.Placed(var node, var records) ->
                 place(draft, candidate.service(), task, node, records);
             case VolumeScheduler.Decision.Waiting(var reason) -> {
-                if (!waitsForRoom(
+                if (!fallBackToStopFirst(
                         draft,
                         loads,
                         candidate,
                         draft.volumes().onlyNode(draft.state(), draft.spec(task), task.slot()))) {
-                    refuse(draft, candidate.service(), task, reason);
+                    markPending(draft, candidate.service(), task, reason);
                 }
             }
         }
     }
 
     /** Switches the slot to stop-first if only the old task keeps the new one from fitting. */
-    private static boolean waitsForRoom(Draft draft, NodeLoads loads, Candidate candidate, Optional<NodeId> bound) {
+    private static boolean fallBackToStopFirst(
+            Draft draft, NodeLoads loads, Candidate candidate, Optional<NodeId> bound) {
         var task = candidate.task();
-        var blocker = candidate.beside().filter(old -> Scheduler.needsRoomOf(loads, task.spec(), bound, old));
+        var blocker = candidate.overlapping().filter(old -> Scheduler.needsRoomOf(loads, task.spec(), bound, old));
         blocker.ifPresent(old -> {
             draft.put(task.following(old.id()));
             draft.keepAwake(candidate.service());
@@ -184,33 +188,38 @@ final class Placer implements Stage {
         return blocker.isPresent();
     }
 
-    private static void settle(Draft draft, Candidate candidate, Placements placements) {
+    private static void applyPlacement(Draft draft, Candidate candidate, Placements placements) {
         var task = candidate.task();
         var node = placements.nodes().get(task.key());
         if (node == null) {
-            refuse(draft, candidate.service(), task, placements.reasons().getOrDefault(task.key(), "no suitable node"));
+            markPending(
+                    draft,
+                    candidate.service(),
+                    task,
+                    placements.reasons().getOrDefault(task.key(), "no suitable node"));
         } else {
             place(draft, candidate.service(), task, node, List.of());
         }
     }
 
     private static void place(Draft draft, Service service, Task task, NodeId node, List<Change> volumes) {
-        switch (Addresses.gateways(draft, task, node)) {
-            case Addresses.Given.Missing(var why, var _) -> refuse(draft, service, task, why);
-            case Addresses.Given.Changes(var gateways) -> {
+        switch (Addresses.allocateGateways(draft, task, node)) {
+            case Addresses.Allocation.Unavailable(var reason, var _) -> markPending(draft, service, task, reason);
+            case Addresses.Allocation.Allocated(var gateways) -> {
                 var changes = new ArrayList<Change>(gateways);
                 changes.addAll(volumes);
-                changes.add(new Change.PutTask(task.on(node, draft.now(), ReachabilityGate.placedIn(draft, task))));
+                changes.add(new Change.PutTask(
+                        task.on(node, draft.now(), ReachabilityGate.placementRevision(draft, task))));
                 if (draft.put(changes)) {
-                    Addresses.hold(draft, gateways);
+                    Addresses.markUsed(draft, gateways);
                 }
             }
         }
     }
 
-    private static void refuse(Draft draft, Service service, Task task, String why) {
-        if (!task.waiting().equals(Optional.of(why))) {
-            draft.put(task.waitingFor(Optional.of(why)));
+    private static void markPending(Draft draft, Service service, Task task, String reason) {
+        if (!task.waiting().equals(Optional.of(reason))) {
+            draft.put(task.waitingFor(Optional.of(reason)));
         }
         draft.keepAwake(service);
     }

@@ -13,9 +13,9 @@ import java.util.TreeSet;
 
 /** Allocates the published ports of services, assigning a port number where the spec has none. */
 final class Ports {
-    private record Taken(PortSpec.Protocol protocol, int number) implements Comparable<Taken> {
+    private record PortKey(PortSpec.Protocol protocol, int number) implements Comparable<PortKey> {
         @Override
-        public int compareTo(Taken other) {
+        public int compareTo(PortKey other) {
             int byProtocol = protocol.compareTo(other.protocol);
             return byProtocol != 0 ? byProtocol : Integer.compare(number, other.number);
         }
@@ -23,14 +23,14 @@ final class Ports {
 
     private Ports() {}
 
-    static void give(Draft draft, Service service) {
+    static void allocate(Draft draft, Service service) {
         var spec = draft.spec(service).ports();
-        if (spec.equals(service.ports()) && spec.stream().noneMatch(Ports::chosen)) {
+        if (spec.equals(service.ports()) && spec.stream().noneMatch(Ports::needsNumber)) {
             return;
         }
-        var kept = kept(spec, service.ports());
-        if (kept.stream().anyMatch(Ports::chosen)) {
-            fill(kept, taken(draft, service));
+        var kept = keepAssigned(spec, service.ports());
+        if (kept.stream().anyMatch(Ports::needsNumber)) {
+            assignNumbers(kept, usedPorts(draft, service));
         }
         if (!kept.equals(service.ports())) {
             draft.put(new Change.PutService(service.withPorts(kept)));
@@ -38,37 +38,39 @@ final class Ports {
     }
 
     /** The reason that the service's tasks wait for a published port, or empty if they do not. */
-    static Optional<String> whyNone(Service service) {
-        return service.ports().stream().anyMatch(Ports::chosen)
+    static Optional<String> waitReason(Service service) {
+        return service.ports().stream().anyMatch(Ports::needsNumber)
                 ? Optional.of("no free published port (" + Limits.DYNAMIC_PORT_FIRST + "-" + Limits.DYNAMIC_PORT_LAST
                         + " are all in use)")
                 : Optional.empty();
     }
 
     /** Whether the cluster has yet to assign the port number. In host mode, the engine assigns it. */
-    private static boolean chosen(PortSpec port) {
+    private static boolean needsNumber(PortSpec port) {
         return port.mode() == PortSpec.PublishMode.INGRESS && port.published().isEmpty();
     }
 
     /** An assigned port number stays with its target port. */
-    private static List<PortSpec> kept(List<PortSpec> spec, List<PortSpec> before) {
-        if (spec.stream().noneMatch(Ports::chosen)) {
+    private static List<PortSpec> keepAssigned(List<PortSpec> spec, List<PortSpec> before) {
+        if (spec.stream().noneMatch(Ports::needsNumber)) {
             return spec;
         }
-        var left = new ArrayList<>(before);
-        left.removeAll(spec);
+        var assigned = new ArrayList<>(before);
+        assigned.removeAll(spec);
         var ports = new ArrayList<PortSpec>();
         for (var port : spec) {
-            var same = chosen(port)
-                    ? left.stream().filter(old -> sameButNumber(old, port)).findFirst()
+            var match = needsNumber(port)
+                    ? assigned.stream()
+                            .filter(old -> equalExceptNumber(old, port))
+                            .findFirst()
                     : Optional.<PortSpec>empty();
-            same.ifPresent(left::remove);
-            ports.add(same.map(old -> port.withPublished(old.published())).orElse(port));
+            match.ifPresent(assigned::remove);
+            ports.add(match.map(old -> port.withPublished(old.published())).orElse(port));
         }
         return ports;
     }
 
-    private static boolean sameButNumber(PortSpec old, PortSpec port) {
+    private static boolean equalExceptNumber(PortSpec old, PortSpec port) {
         return old.published().isPresent()
                 && old.target() == port.target()
                 && old.protocol() == port.protocol()
@@ -76,33 +78,33 @@ final class Ports {
                 && old.hostAddress().equals(port.hostAddress());
     }
 
-    private static SortedSet<Taken> taken(Draft draft, Service except) {
-        var taken = new TreeSet<Taken>();
+    private static SortedSet<PortKey> usedPorts(Draft draft, Service except) {
+        var taken = new TreeSet<PortKey>();
         for (var service : draft.state().services()) {
             if (!service.id().equals(except.id())) {
-                note(service.ports(), taken);
-                note(draft.spec(service).ports(), taken);
+                markUsed(service.ports(), taken);
+                markUsed(draft.spec(service).ports(), taken);
             }
         }
-        Claims.reserved(draft.state()).forEach(claim -> note(claim.spec().ports(), taken));
+        Claims.reserved(draft.state()).forEach(claim -> markUsed(claim.spec().ports(), taken));
         return taken;
     }
 
-    private static void note(List<PortSpec> ports, SortedSet<Taken> taken) {
+    private static void markUsed(List<PortSpec> ports, SortedSet<PortKey> taken) {
         for (var port : ports) {
-            port.published().ifPresent(number -> taken.add(new Taken(port.protocol(), number)));
+            port.published().ifPresent(number -> taken.add(new PortKey(port.protocol(), number)));
         }
     }
 
-    private static void fill(List<PortSpec> ports, SortedSet<Taken> taken) {
-        note(ports, taken);
+    private static void assignNumbers(List<PortSpec> ports, SortedSet<PortKey> taken) {
+        markUsed(ports, taken);
         for (int i = 0; i < ports.size(); i++) {
             var port = ports.get(i);
-            if (!chosen(port)) {
+            if (!needsNumber(port)) {
                 continue;
             }
             for (int number = Limits.DYNAMIC_PORT_FIRST; number <= Limits.DYNAMIC_PORT_LAST; number++) {
-                if (taken.add(new Taken(port.protocol(), number))) {
+                if (taken.add(new PortKey(port.protocol(), number))) {
                     ports.set(i, numbered(port, number));
                     break;
                 }

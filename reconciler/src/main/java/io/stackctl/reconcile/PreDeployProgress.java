@@ -26,10 +26,10 @@ final class PreDeployProgress {
                             + Release.failure(failed.get()).orElseThrow().why());
             return;
         }
-        var born = ReleaseTransitions.afterThisTick(draft);
+        var rolloutStart = ReleaseTransitions.afterThisTick(draft);
         var planned = release.jobs().allMatch(Release::succeeded)
-                ? WaitingRevision.plan(release, draft.now(), born)
-                : WaitingRevision.dependencies(release, draft.now(), born);
+                ? WaitingRevision.plan(release, draft.now(), rolloutStart)
+                : WaitingRevision.dependencies(release, draft.now(), rolloutStart);
         switch (planned) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) ->
@@ -37,7 +37,7 @@ final class PreDeployProgress {
         }
     }
 
-    private static void cancel(Draft draft, Release release, String why) {
-        draft.put(ReleaseCancellation.failed(release, why, draft.now(), draft.ids()));
+    private static void cancel(Draft draft, Release release, String reason) {
+        draft.put(ReleaseCancellation.failed(release, reason, draft.now(), draft.ids()));
     }
 }

@@ -7,7 +7,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.cluster.Slot;
 import io.stackctl.cluster.StackRevision;
 import io.stackctl.cluster.Task;
-import io.stackctl.reconcile.StartOrder.Unmet;
+import io.stackctl.reconcile.StartOrder.UnmetDependency;
 import io.stackctl.release.Release;
 import io.stackctl.schedule.Place;
 import io.stackctl.schedule.Slots;
@@ -45,32 +45,32 @@ final class ProjectOrder {
     }
 
     /** The nearest dependency that the service's rollout waits for. */
-    Optional<Unmet> unmet(Service service) {
-        boolean back = isRollingBack(service);
-        if (back && !(service.progress() instanceof Progress.Rolling rolling && !late(service, rolling))) {
+    Optional<UnmetDependency> unmet(Service service) {
+        boolean rollingBack = isRollingBack(service);
+        if (rollingBack && !(service.progress() instanceof Progress.Rolling rolling && !isOverdue(service, rolling))) {
             return Optional.empty();
         }
         var prefix = release.stack().name() + "_";
         var start = service.name().startsWith(prefix) ? service.name().substring(prefix.length()) : service.name();
         var seen = new TreeSet<>(List.of(start));
-        var open = new ArrayDeque<>(seen);
-        while (!open.isEmpty()) {
-            var from = open.remove();
-            for (var wanted : dependencies(from).entrySet()) {
-                var name = wanted.getKey();
+        var queue = new ArrayDeque<>(seen);
+        while (!queue.isEmpty()) {
+            var from = queue.remove();
+            for (var dependency : dependencies(from).entrySet()) {
+                var name = dependency.getKey();
                 var other = find(name);
                 if (other.isEmpty() || reachable(name).contains(from)) {
                     continue; // Dependencies in a cycle are ignored.
                 }
-                boolean holds = back
+                boolean blocks = rollingBack
                         ? other.get().progress() instanceof Progress.Rolling
-                                && !met(draft, other.get(), wanted.getValue())
-                        : rolledBackAlone(name, other.get()) || !met(draft, other.get(), wanted.getValue());
-                if (holds) {
-                    return Optional.of(new Unmet(other.get(), name, wanted.getValue()));
+                                && !isMet(draft, other.get(), dependency.getValue())
+                        : rolledBackAlone(name, other.get()) || !isMet(draft, other.get(), dependency.getValue());
+                if (blocks) {
+                    return Optional.of(new UnmetDependency(other.get(), name, dependency.getValue()));
                 }
                 if (seen.add(name)) {
-                    open.add(name);
+                    queue.add(name);
                 }
             }
         }
@@ -78,30 +78,30 @@ final class ProjectOrder {
     }
 
     /** Whether the rollout should give up. A dependency's own rollout decides how long that dependency may take. */
-    boolean cannotSucceed(Service service, Progress.Rolling rolling, Unmet unmet) {
+    boolean cannotSucceed(Service service, Progress.Rolling rolling, UnmetDependency unmet) {
         var other = unmet.service();
         // A failure in this tick may yet roll back the whole release, which must name that failure as its cause.
-        boolean rolled = draft.before()
+        boolean wasRolling = draft.before()
                 .services()
                 .get(other.id())
                 .filter(before -> before.progress() instanceof Progress.Rolling)
                 .isPresent();
-        if (isRollingBack(service) || rolled || other.progress() instanceof Progress.Rolling) {
+        if (isRollingBack(service) || wasRolling || other.progress() instanceof Progress.Rolling) {
             return false;
         }
         var slots = slots(draft, other);
-        Predicate<Place> over = place -> place.staying().stream().noneMatch(Task::alive);
+        Predicate<Place> ended = place -> place.staying().stream().noneMatch(Task::alive);
         return Release.failure(other).isPresent()
                 || rolledBackAlone(unmet.shortName(), other)
-                || (slots.missing().isEmpty() && slots.kept().stream().allMatch(over))
-                || late(service, rolling);
+                || (slots.missing().isEmpty() && slots.kept().stream().allMatch(ended))
+                || isOverdue(service, rolling);
     }
 
-    private boolean late(Service service, Progress.Rolling rolling) {
-        Instant limit = ProjectRollout.deadline(draft, service, rolling)
+    private boolean isOverdue(Service service, Progress.Rolling rolling) {
+        Instant deadline = ProjectRollout.deadline(draft, service, rolling)
                 .orElse(rolling.startedAt().plus(draft.spec(service).pace().progressDeadline()));
-        if (draft.now().isBefore(limit)) {
-            draft.wakeAt(service, limit);
+        if (draft.now().isBefore(deadline)) {
+            draft.wakeAt(service, deadline);
             return false;
         }
         return true;
@@ -125,7 +125,7 @@ final class ProjectOrder {
     }
 
     /** Every slot must meet the condition while the service is being updated, and one slot at other times. */
-    static boolean met(Draft draft, Service service, Condition condition) {
+    static boolean isMet(Draft draft, Service service, Condition condition) {
         if (draft.spec(service).schedule().isPresent()) {
             return true;
         }
@@ -140,14 +140,14 @@ final class ProjectOrder {
             case Progress.Settled _, Progress.RolledBack _ -> false;
         };
         Predicate<Place> meets = place -> meets(draft, service, place, condition);
-        boolean all = updating || places.isEmpty() || condition == Condition.COMPLETED;
-        return all
+        boolean requiresAll = updating || places.isEmpty() || condition == Condition.COMPLETED;
+        return requiresAll
                 ? slots.missing().isEmpty() && places.stream().allMatch(meets)
                 : places.stream().anyMatch(meets);
     }
 
     private static boolean meets(Draft draft, Service service, Place place, Condition condition) {
-        if (ProjectRollout.due(draft, service, place)) {
+        if (ProjectRollout.needsRestart(draft, service, place)) {
             return false;
         }
         // The last task of a service that always restarts is never a completed one.
@@ -157,7 +157,7 @@ final class ProjectOrder {
                 ? place.tasks()
                 : place.givenUp().map(List::of).orElse(place.staying());
         return tasks.stream()
-                .filter(task -> !OutdatedTasks.is(draft, service, task))
+                .filter(task -> !OutdatedTasks.isOutdated(draft, service, task))
                 .anyMatch(task -> task.phase() == Phase.COMPLETE
                         || switch (condition) {
                             case STARTED ->
@@ -171,18 +171,18 @@ final class ProjectOrder {
         return Slots.of(
                 service,
                 draft.spec(service),
-                draft.roster(service).places(),
+                draft.slotIndex(service).places(),
                 draft.state().nodes());
     }
 
     private SortedSet<String> reachable(String from) {
         return reachable.computeIfAbsent(from, _ -> {
             var reached = new TreeSet<>(List.of(from));
-            var open = new ArrayDeque<>(reached);
-            while (!open.isEmpty()) {
-                dependencies(open.remove()).keySet().stream()
+            var queue = new ArrayDeque<>(reached);
+            while (!queue.isEmpty()) {
+                dependencies(queue.remove()).keySet().stream()
                         .filter(reached::add)
-                        .forEach(open::add);
+                        .forEach(queue::add);
             }
             return reached;
         });

@@ -48,24 +48,24 @@ final class ProjectRollout {
                         && rolling.startedAt().isBefore(deadline));
     }
 
-    /** Gives a new task to each slot that is {@link #due}, and returns whether there was one. */
+    /** Gives a new task to each slot that is {@link #needsRestart}, and returns whether there was one. */
     static boolean restartEnded(Draft draft, Service service) {
-        boolean any = false;
-        for (var place : draft.roster(service).places()) {
-            if (due(draft, service, place)) {
-                any = true;
+        boolean restarted = false;
+        for (var place : draft.slotIndex(service).places()) {
+            if (needsRestart(draft, service, place)) {
+                restarted = true;
                 restart(draft, service, place);
             }
         }
-        return any;
+        return restarted;
     }
 
     /** Whether the slot's up-to-date task ended before the rollout began. The update replaces an outdated one. */
-    static boolean due(Draft draft, Service service, Place place) {
+    static boolean needsRestart(Draft draft, Service service, Place place) {
         return service.progress() instanceof Progress.Rolling rolling
                 && place.newest().born().compareTo(rolling.born()) < 0
                 && place.endedBy(rolling.startedAt())
-                && !OutdatedTasks.is(draft, service, place.givenUp().orElse(place.newest()))
+                && !OutdatedTasks.isOutdated(draft, service, place.givenUp().orElse(place.newest()))
                 && SlotRolloutStates.replaceable(draft, place);
     }
 
@@ -74,15 +74,15 @@ final class ProjectRollout {
         if (draft.spec(service).mode().job()) {
             // A job's completed tasks are its progress, so those of the previous run must go.
             place.tasks()
-                    .forEach(task -> changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.REMOVE))));
+                    .forEach(task -> changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.REMOVE))));
         }
         var after = Optional.of(place.newest().id());
-        changes.add(new Change.PutTask(TaskFactory.fresh(draft, service, place.slot(), after)));
+        changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after)));
         draft.put(changes);
     }
 
     /** Whether nothing runs in the slot or is about to run again, so that replacing its task interrupts nothing. */
-    static boolean idle(Draft draft, Service service, Place place) {
+    static boolean isIdle(Draft draft, Service service, Place place) {
         return place.staying().stream().allMatch(task -> !task.alive() || awaitsStart(draft, service, place, task));
     }
 
@@ -93,7 +93,7 @@ final class ProjectRollout {
         }
         boolean restarts = draft.spec(service).restart().condition() != Restart.Condition.NONE;
         return place.tasks().stream()
-                .filter(older -> older.born().compareTo(task.born()) < 0 && StartOrder.ran(older))
+                .filter(older -> older.born().compareTo(task.born()) < 0 && StartOrder.mayHaveStarted(older))
                 .filter(older -> older.desired() != Desired.REMOVE && (older.alive() || !older.going()))
                 .filter(older -> draft.spec(task).keepsTasksOf(draft.spec(older)))
                 .noneMatch(older -> older.alive()

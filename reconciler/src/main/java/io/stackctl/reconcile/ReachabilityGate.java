@@ -14,12 +14,12 @@ final class ReachabilityGate {
     private ReachabilityGate() {}
 
     /** The revision to record on a task that is scheduled now. */
-    static Revision placedIn(Draft draft, Task task) {
+    static Revision placementRevision(Draft draft, Task task) {
         return draft.state().settings().joinsNodes() && !task.addresses().isEmpty() ? draft.revision() : Revision.ZERO;
     }
 
     /** Whether those nodes have applied the revision that scheduled the task, or the timeout has passed. */
-    static boolean known(Draft draft, Service service, Task task) {
+    static boolean mayStart(Draft draft, Service service, Task task) {
         if (task.placed().equals(Revision.ZERO) || task.node().isEmpty()) {
             return true;
         }
@@ -34,9 +34,12 @@ final class ReachabilityGate {
 
     /** A network that exists on only one node affects no other node. */
     private static boolean isApplied(Draft draft, Task task) {
-        for (var given : task.addresses()) {
-            var gateways =
-                    draft.state().networks().get(given.network()).orElseThrow().gateways();
+        for (var address : task.addresses()) {
+            var gateways = draft.state()
+                    .networks()
+                    .get(address.network())
+                    .orElseThrow()
+                    .gateways();
             if (gateways.size() > 1) {
                 for (NodeId node : gateways.keySet()) {
                     if (!draft.hasApplied(node, task.placed()) && !draft.outOfSync(node)) {

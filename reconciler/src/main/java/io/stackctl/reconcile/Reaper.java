@@ -13,18 +13,18 @@ final class Reaper implements Stage {
     public void run(Draft draft) {
         for (var service : draft.services()) {
             int history = draft.state().settings().taskHistory();
-            for (var place : draft.roster(service).places()) {
+            for (var place : draft.slotIndex(service).places()) {
                 reap(draft, place, history);
             }
             if (service.removing() && draft.state().tasks().of(service.id()).isEmpty()) {
                 remove(draft, service);
             }
         }
-        UnreferencedObjects.specs(draft);
+        UnreferencedObjects.removeSpecs(draft);
         if (draft.sweeps()) {
-            UnreferencedObjects.networks(draft);
-            UnreferencedObjects.stacks(draft);
-            UnreferencedObjects.contents(draft);
+            UnreferencedObjects.removeNetworks(draft);
+            UnreferencedObjects.removeStacks(draft);
+            UnreferencedObjects.removeSecretsAndConfigs(draft);
             UnusedCredentials.run(draft);
             UnreferencedObjects.expireRequestResults(draft);
             ReleaseTransitions.run(draft);
@@ -43,9 +43,9 @@ final class Reaper implements Stage {
         var changes = new ArrayList<Change>();
         int excess = history < 0 ? 0 : place.tasks().size() - Math.max(1, history);
         for (var task : place.tasks()) {
-            boolean gone = over(task) && (task.desired() == Desired.REMOVE || task.alive());
-            boolean old = excess > 0 && over(task) && !task.equals(place.newest());
-            if (gone || old) {
+            boolean removable = isReapable(task) && (task.desired() == Desired.REMOVE || task.alive());
+            boolean beyondHistory = excess > 0 && isReapable(task) && !task.equals(place.newest());
+            if (removable || beyondHistory) {
                 changes.add(new Change.RemoveTask(task.key()));
                 excess--;
             }
@@ -56,7 +56,7 @@ final class Reaper implements Stage {
     }
 
     /** Whether the task is unwanted and no agent runs it. A task that was never scheduled leaves nothing behind. */
-    private static boolean over(Task task) {
+    private static boolean isReapable(Task task) {
         return !task.wanted() && (!task.alive() || task.node().isEmpty());
     }
 }

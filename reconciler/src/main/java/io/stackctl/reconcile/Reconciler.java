@@ -48,7 +48,7 @@ public final class Reconciler {
             return new Tick(List.of(), work.wakeAt());
         }
         var draft = run(new Draft(state, observed, ids, work));
-        memo.learn(state, work, draft);
+        memo.recordIdle(state, work, draft);
         return result(work, draft);
     }
 
@@ -64,8 +64,8 @@ public final class Reconciler {
     /** After any change, tick again immediately, because one change may enable the next. */
     static Tick result(TickWork work, Draft draft) {
         var changes = draft.changes();
-        var wakeAt = changes.isEmpty() && !draft.full()
-                ? WakeConditions.earliest(work.wakeAt(), draft.wakes().first())
+        var wakeAt = changes.isEmpty() && !draft.isFull()
+                ? WakeConditions.earliest(work.wakeAt(), draft.wakes().earliestTimer())
                 : Optional.of(draft.now());
         return new Tick(changes, wakeAt);
     }

@@ -31,12 +31,12 @@ final class References {
         this.draft = draft;
     }
 
-    boolean to(StoredSecret secret) {
+    boolean contains(StoredSecret secret) {
         collect();
         return secretIds.contains(secret.id()) || secrets.contains(new Content(secret.name(), secret.version()));
     }
 
-    boolean to(StoredConfig config) {
+    boolean contains(StoredConfig config) {
         collect();
         return configIds.contains(config.id()) || configs.contains(new Content(config.name(), config.version()));
     }
@@ -53,12 +53,12 @@ final class References {
             }
         }
         for (var spec : draft.state().specs()) {
-            note(spec.container().secrets(), secrets);
-            note(spec.container().configs(), configs);
+            addAll(spec.container().secrets(), secrets);
+            addAll(spec.container().configs(), configs);
         }
     }
 
-    private static void note(List<FileReference> files, SortedSet<Content> into) {
+    private static void addAll(List<FileReference> files, SortedSet<Content> into) {
         for (var file : files) {
             file.version().ifPresent(version -> into.add(new Content(file.name(), version)));
         }

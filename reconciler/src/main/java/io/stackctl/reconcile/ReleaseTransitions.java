@@ -53,10 +53,11 @@ final class ReleaseTransitions {
     }
 
     /** The changes that fail the release, because too many tasks of the service failed. */
-    static List<Change> failed(Draft draft, Release release, Service service, String why) {
+    static List<Change> failed(Draft draft, Release release, Service service, String reason) {
         return List.of(
-                new Change.PutService(service.with(new Progress.Paused(Progress.Direction.FORWARD, why, draft.now()))),
-                replaced(release, release.revision().with(StackRevision.Result.FAILED)));
+                new Change.PutService(
+                        service.with(new Progress.Paused(Progress.Direction.FORWARD, reason, draft.now()))),
+                replaceCurrent(release, release.revision().with(StackRevision.Result.FAILED)));
     }
 
     /**
@@ -78,7 +79,7 @@ final class ReleaseTransitions {
                                         paused.direction(),
                                         RolloutOutcome.cannotRollBack(paused.why(), reasons),
                                         paused.at()))))));
-                changes.add(replaced(release, release.revision().with(StackRevision.Result.PAUSED)));
+                changes.add(replaceCurrent(release, release.revision().with(StackRevision.Result.PAUSED)));
                 draft.put(changes);
             }
         }
@@ -102,8 +103,9 @@ final class ReleaseTransitions {
                     result == StackRevision.Result.PAUSED && partlyRolledBack(release)
                             ? failedCanaries(draft, release)
                             : List.<Change>of());
-            changes.add(replaced(
-                    release, (result == StackRevision.Result.SETTLED ? proved(release) : revision).with(result)));
+            changes.add(replaceCurrent(
+                    release,
+                    (result == StackRevision.Result.SETTLED ? withRunningSpecs(release) : revision).with(result)));
             draft.put(changes);
         }
     }
@@ -141,10 +143,10 @@ final class ReleaseTransitions {
 
     /**
      * Later releases roll back to a settled revision, so it must not reference a spec whose tasks never came up. That
-     * can happen when a service rolled itself back, and in state stored by b0a0f09, where a manual update created no
+     * can happen when a service rolled itself back, and in state stored by an earlier version, where a manual update created no
      * revision.
      */
-    private static StackRevision proved(Release release) {
+    private static StackRevision withRunningSpecs(Release release) {
         var services = new TreeMap<>(release.revision().services());
         services.replaceAll((_, key) -> release.service(key.service())
                 .filter(live -> !live.spec().equals(key) && release.changes(live.id()) && !release.drives(live))
@@ -153,7 +155,7 @@ final class ReleaseTransitions {
         return release.revision().withServices(services);
     }
 
-    private static Change replaced(Release release, StackRevision current) {
+    private static Change replaceCurrent(Release release, StackRevision current) {
         var revisions = new ArrayList<>(release.stack().revisions());
         revisions.set(revisions.size() - 1, current);
         return new Change.PutStack(release.stack().withRevisions(revisions));

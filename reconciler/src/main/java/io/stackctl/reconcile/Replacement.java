@@ -30,25 +30,25 @@ final class Replacement {
      * Atomically puts a new task into the slot. The best old task stays until the new task can take over; tasks that
      * are not running stop immediately.
      */
-    static void of(Draft draft, Service service, Place place, Rollout.Order order) {
-        var old = best(place);
-        boolean stays = old.filter(Replacement::runs).isPresent();
+    static void replace(Draft draft, Service service, Place place, Rollout.Order order) {
+        var old = bestTask(place);
+        boolean keepsOld = old.filter(Replacement::runs).isPresent();
         // A volume takes over the old task's writable copy when the new task starts, so the copy must be final by then.
-        boolean beside = order == Rollout.Order.START_FIRST
-                && stays
+        boolean startFirst = order == Rollout.Order.START_FIRST
+                && keepsOld
                 && !ArchiveConfigs.hasVolumeAtCopy(
                         draft.spec(service).container(),
                         draft.spec(old.orElseThrow()).container());
-        Optional<TaskId> after = beside
+        Optional<TaskId> after = startFirst
                 ? Optional.empty()
                 : Optional.of(old.orElse(place.newest()).id());
         var changes = new ArrayList<Change>();
         for (var task : place.staying()) {
-            if (!stays || !task.equals(old.get())) {
-                changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN)));
+            if (!keepsOld || !task.equals(old.get())) {
+                changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN)));
             }
         }
-        changes.add(new Change.PutTask(TaskFactory.fresh(draft, service, place.slot(), after)));
+        changes.add(new Change.PutTask(TaskFactory.create(draft, service, place.slot(), after)));
         draft.put(changes);
     }
 
@@ -58,7 +58,7 @@ final class Replacement {
         var changes = new ArrayList<Change>();
         for (var task : staying) {
             if (task.alive() && selected.test(task)) {
-                changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN)));
+                changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN)));
             }
         }
         if (changes.isEmpty()) {
@@ -66,8 +66,8 @@ final class Replacement {
         }
         if (changes.size() == staying.size()) {
             var last = staying.getLast();
-            changes.add(new Change.PutTask(
-                    TaskFactory.again(draft, service, last, Optional.of(last.id()), draft.now(), last.attempts())));
+            changes.add(new Change.PutTask(TaskFactory.nextAttempt(
+                    draft, service, last, Optional.of(last.id()), draft.now(), last.attempts())));
         }
         draft.put(changes);
     }
@@ -75,16 +75,18 @@ final class Replacement {
     /** The slot's new tasks that are not serving yet while an old task still serves. */
     static List<Task> notYetNeeded(Draft draft, Service service, Place place) {
         boolean served = place.staying().stream()
-                .anyMatch(task ->
-                        OutdatedTasks.is(draft, service, task) && task.alive() && task.serving() instanceof Serving.In);
+                .anyMatch(task -> OutdatedTasks.isOutdated(draft, service, task)
+                        && task.alive()
+                        && task.serving() instanceof Serving.In);
         return place.staying().stream()
-                .filter(task ->
-                        served && !OutdatedTasks.is(draft, service, task) && !(task.serving() instanceof Serving.In))
+                .filter(task -> served
+                        && !OutdatedTasks.isOutdated(draft, service, task)
+                        && !(task.serving() instanceof Serving.In))
                 .toList();
     }
 
     /** The most valuable task: serving before running before neither, and the oldest on a tie. */
-    private static Optional<Task> best(Place place) {
+    private static Optional<Task> bestTask(Place place) {
         return place.staying().stream()
                 .max(Comparator.comparingInt(Replacement::rank).thenComparing(Task::born, Comparator.reverseOrder()));
     }
@@ -106,17 +108,18 @@ final class Replacement {
      * the best task left by a superseded update.
      */
     static void dropUnneeded(Draft draft, Service service) {
-        for (var place : draft.roster(service).places()) {
+        for (var place : draft.slotIndex(service).places()) {
             var staying = place.staying();
-            boolean overtaken = staying.stream().allMatch(task -> OutdatedTasks.is(draft, service, task));
-            boolean right = !staying.isEmpty() && !OutdatedTasks.is(draft, service, staying.getFirst());
-            if (staying.size() < 2 || !(overtaken || right)) {
+            boolean allOutdated = staying.stream().allMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
+            boolean oldestIsCurrent =
+                    !staying.isEmpty() && !OutdatedTasks.isOutdated(draft, service, staying.getFirst());
+            if (staying.size() < 2 || !(allOutdated || oldestIsCurrent)) {
                 continue;
             }
-            var kept = overtaken ? best(place).orElseThrow() : staying.getFirst();
+            var kept = allOutdated ? bestTask(place).orElseThrow() : staying.getFirst();
             for (var task : staying) {
-                if (!task.equals(kept) && OutdatedTasks.is(draft, service, task)) {
-                    draft.put(TaskShutdown.of(draft, task, Desired.SHUTDOWN));
+                if (!task.equals(kept) && OutdatedTasks.isOutdated(draft, service, task)) {
+                    draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
                 }
             }
         }

@@ -19,27 +19,30 @@ final class Replicator implements Stage {
     public void run(Draft draft) {
         for (var service : draft.services()) {
             if (service.removing()) {
-                draft.roster(service).places().forEach(place -> empty(draft, place));
+                draft.slotIndex(service).places().forEach(place -> clearSlot(draft, place));
                 continue;
             }
             var spec = draft.spec(service);
             if (spec.mode().job() && spec.schedule().isEmpty()) {
-                Jobs.dropOlder(draft, service);
+                Jobs.removePreviousRun(draft, service);
             }
             var slots = Slots.of(
-                    service, spec, draft.roster(service).places(), draft.state().nodes());
-            var held = StopOrder.held(draft, service, slots.surplus());
-            slots.surplus().stream().filter(place -> !held.contains(place)).forEach(place -> empty(draft, place));
+                    service,
+                    spec,
+                    draft.slotIndex(service).places(),
+                    draft.state().nodes());
+            var held = StopOrder.deferredSlots(draft, service, slots.surplus());
+            slots.surplus().stream().filter(place -> !held.contains(place)).forEach(place -> clearSlot(draft, place));
             if (spec.schedule().isPresent()) {
-                ScheduledRuns.begin(draft, service, spec.schedule().get());
+                ScheduledRuns.startIfDue(draft, service, spec.schedule().get());
             } else {
-                fill(draft, service, slots.missing(), room(spec.mode(), slots));
+                fill(draft, service, slots.missing(), fillLimit(spec.mode(), slots));
             }
         }
     }
 
     /** The number of slots that may be filled now. A replicated job limits its concurrent tasks. */
-    private static int room(Mode mode, Slots slots) {
+    private static int fillLimit(Mode mode, Slots slots) {
         if (!(mode instanceof Mode.ReplicatedJob(int concurrent, int _))) {
             return Integer.MAX_VALUE;
         }
@@ -50,17 +53,18 @@ final class Replicator implements Stage {
         return concurrent - active;
     }
 
-    private static void fill(Draft draft, Service service, List<Slot> missing, int room) {
+    private static void fill(Draft draft, Service service, List<Slot> missing, int limit) {
         if (missing.isEmpty()) {
             return;
         }
-        int left = room;
-        int ofNewSpec = Canary.holds(draft, service) ? Canary.room(draft, service) : Integer.MAX_VALUE;
+        int remaining = limit;
+        int ofNewSpec =
+                Canary.canUsePreviousSpec(draft, service) ? Canary.remainingSlots(draft, service) : Integer.MAX_VALUE;
         for (var slot : missing) {
-            if (left <= 0 || !fill(draft, service, slot, ofNewSpec > 0)) {
+            if (remaining <= 0 || !fill(draft, service, slot, ofNewSpec > 0)) {
                 return;
             }
-            left--;
+            remaining--;
             ofNewSpec--;
         }
     }
@@ -70,24 +74,24 @@ final class Replicator implements Stage {
      * ended.
      */
     private static boolean fill(Draft draft, Service service, Slot slot, boolean ofNewSpec) {
-        var after = dying(draft.roster(service).place(slot));
+        var after = stoppingTask(draft.slotIndex(service).place(slot));
         return draft.put(
                 ofNewSpec
-                        ? TaskFactory.fresh(draft, service, slot, after)
-                        : TaskFactory.ofSpecBefore(draft, service, slot, after));
+                        ? TaskFactory.create(draft, service, slot, after)
+                        : TaskFactory.createWithPreviousSpec(draft, service, slot, after));
     }
 
-    private static Optional<TaskId> dying(Optional<Place> place) {
+    private static Optional<TaskId> stoppingTask(Optional<Place> place) {
         return place.map(Place::tasks)
                 .flatMap(tasks -> tasks.reversed().stream().filter(Task::alive).findFirst())
                 .map(Task::id);
     }
 
     /** Removes all tasks of the slot. */
-    static void empty(Draft draft, Place place) {
+    static void clearSlot(Draft draft, Place place) {
         var changes = new ArrayList<Change>();
         for (var task : place.tasks()) {
-            var leaving = TaskShutdown.of(draft, task, Desired.REMOVE);
+            var leaving = TaskShutdown.begin(draft, task, Desired.REMOVE);
             if (!leaving.equals(task)) {
                 changes.add(new Change.PutTask(leaving));
             }

@@ -17,7 +17,7 @@ final class RequestExpiry {
     private RequestExpiry() {}
 
     /** When the oldest results expire: immediately if there are too many, and empty if there are none. */
-    static Optional<Instant> due(Answers results) {
+    static Optional<Instant> nextExpiry(Answers results) {
         if (results.size() > Limits.REQUESTS + Limits.REQUESTS_AT_ONCE) {
             return Optional.of(Instant.MIN);
         }
@@ -29,25 +29,25 @@ final class RequestExpiry {
     }
 
     /** The newest revision whose results expire now, along with all earlier results. Empty if none are due. */
-    static Optional<Revision> through(Answers results, Instant now) {
-        if (due(results).filter(when -> !now.isBefore(when)).isEmpty()) {
+    static Optional<Revision> expiredThrough(Answers results, Instant now) {
+        if (nextExpiry(results).filter(when -> !now.isBefore(when)).isEmpty()) {
             return Optional.empty();
         }
         var through = Optional.<Revision>empty();
-        int left = results.size();
+        int remaining = results.size();
         for (var oldest : results.oldestFirst()) {
             var result = resultOf(results, oldest);
             boolean old = !now.isBefore(result.at().plus(Limits.REQUEST_AGE));
-            if (!old && left <= Limits.REQUESTS) {
+            if (!old && remaining <= Limits.REQUESTS) {
                 break;
             }
             through = Optional.of(result.revision());
-            left -= oldest.size();
+            remaining -= oldest.size();
         }
         return through;
     }
 
-    private static Answered resultOf(Answers results, List<RequestId> together) {
-        return results.get(together.getFirst()).orElseThrow();
+    private static Answered resultOf(Answers results, List<RequestId> requests) {
+        return results.get(requests.getFirst()).orElseThrow();
     }
 }

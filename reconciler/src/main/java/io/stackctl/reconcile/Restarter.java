@@ -20,7 +20,7 @@ final class Restarter implements Stage {
             if (service.removing()) {
                 continue;
             }
-            for (var place : draft.roster(service).places()) {
+            for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
                     if (!task.alive() && task.staying() && !Jobs.succeeded(task)) {
                         replaceEnded(draft, service, place, task);
@@ -31,14 +31,14 @@ final class Restarter implements Stage {
     }
 
     private static void replaceEnded(Draft draft, Service service, Place place, Task ended) {
-        var closed = new Change.PutTask(TaskShutdown.out(ended, Desired.SHUTDOWN));
-        var next = covered(place, ended) || superseded(draft, service, place, ended)
+        var shutdown = new Change.PutTask(TaskShutdown.markOutOfService(ended, Desired.SHUTDOWN));
+        var next = hasReplacement(place, ended) || superseded(draft, service, place, ended)
                 ? Optional.<Task>empty()
-                : next(draft, service, ended);
+                : nextAttempt(draft, service, ended);
         if (next.isPresent()) {
-            draft.put(closed, new Change.PutTask(next.get()));
+            draft.put(shutdown, new Change.PutTask(next.get()));
         } else {
-            draft.put(closed);
+            draft.put(shutdown);
             if (ranOnce(draft, service, ended)) {
                 stopOutdated(draft, service, place);
             }
@@ -49,7 +49,7 @@ final class Restarter implements Stage {
     private static boolean ranOnce(Draft draft, Service service, Task ended) {
         return ended.phase() == Phase.COMPLETE
                 && draft.spec(service).restart().condition() == Restart.Condition.NONE
-                && !OutdatedTasks.is(draft, service, ended);
+                && !OutdatedTasks.isOutdated(draft, service, ended);
     }
 
     /**
@@ -58,14 +58,14 @@ final class Restarter implements Stage {
      */
     private static void stopOutdated(Draft draft, Service service, Place place) {
         for (var task : place.tasks()) {
-            if (task.staying() && task.alive() && OutdatedTasks.is(draft, service, task)) {
-                draft.put(TaskShutdown.of(draft, task, Desired.SHUTDOWN));
+            if (task.staying() && task.alive() && OutdatedTasks.isOutdated(draft, service, task)) {
+                draft.put(TaskShutdown.begin(draft, task, Desired.SHUTDOWN));
             }
         }
     }
 
     /** Whether a replacement for the ended task already exists. */
-    private static boolean covered(Place place, Task ended) {
+    private static boolean hasReplacement(Place place, Task ended) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && task.born().compareTo(ended.born()) > 0) {
                 return true;
@@ -78,25 +78,25 @@ final class Restarter implements Stage {
     private static boolean superseded(Draft draft, Service service, Place place, Task ended) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && !task.id().equals(ended.id())) {
-                return OutdatedTasks.is(draft, service, ended);
+                return OutdatedTasks.isOutdated(draft, service, ended);
             }
         }
         return false;
     }
 
-    private static Optional<Task> next(Draft draft, Service service, Task ended) {
+    private static Optional<Task> nextAttempt(Draft draft, Service service, Task ended) {
         // If the ended task had to wait for a predecessor, its successor must wait too.
         Optional<TaskId> after = ended.after().map(_ -> ended.id());
-        var attempts = counted(draft, service, ended);
+        var attempts = countEarlyFailure(draft, service, ended);
         // Use the service's current restart policy, not that of the task's spec: the policy is updated in place.
         var spec = draft.spec(service);
         if (ended.phase() == Phase.ORPHANED) {
-            return Retry.elsewhere(spec.restart(), ended)
-                    ? Optional.of(TaskFactory.again(draft, service, ended, after, draft.now(), attempts))
+            return Retry.canReschedule(spec.restart(), ended)
+                    ? Optional.of(TaskFactory.nextAttempt(draft, service, ended, after, draft.now(), attempts))
                     : Optional.empty();
         }
         return Retry.of(spec.restart(), spec.mode().job(), ended)
-                .map(retry -> TaskFactory.again(
+                .map(retry -> TaskFactory.nextAttempt(
                         draft,
                         service,
                         ended,
@@ -108,12 +108,12 @@ final class Restarter implements Stage {
     /**
      * Returns the attempts with the current rollout's early failures counted, if that rollout created the ended task.
      */
-    private static Attempts counted(Draft draft, Service service, Task ended) {
+    private static Attempts countEarlyFailure(Draft draft, Service service, Task ended) {
         if (!(service.progress() instanceof Progress.Rolling rolling)
                 || ended.born().compareTo(rolling.born()) < 0) {
             return ended.attempts().early(0);
         }
-        int now = RolloutMonitor.endedEarly(draft, service, rolling, ended) ? 1 : 0;
-        return ended.attempts().early(ended.attempts().early() + now);
+        int increment = RolloutMonitor.endedEarly(draft, service, rolling, ended) ? 1 : 0;
+        return ended.attempts().early(ended.attempts().early() + increment);
     }
 }

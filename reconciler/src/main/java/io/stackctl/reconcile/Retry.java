@@ -21,7 +21,7 @@ record Retry(Instant notBefore, Attempts attempts) {
     /**
      * The minimum time that restarts are remembered. The scheduler avoids nodes where tasks failed within this period.
      */
-    private static final Duration REMEMBERED = Duration.ofMinutes(5);
+    private static final Duration MIN_HISTORY_WINDOW = Duration.ofMinutes(5);
 
     /**
      * Returns empty if the policy allows no further attempt. {@code job} is true if the task is meant to run to
@@ -32,19 +32,22 @@ record Retry(Instant notBefore, Attempts attempts) {
             return Optional.empty();
         }
         var before = ended.attempts();
-        var at = ended.status().at();
-        boolean asPlanned = ended.phase() == Phase.COMPLETE && policy.periodic();
-        int row = asPlanned ? 0 : (ranWell(ended.status()) ? 0 : before.consecutive()) + 1;
-        var attempts =
-                new Attempts(before.total() + 1, row, before.early(), remembered(before.recent(), at, policy.window()));
-        return Optional.of(new Retry(at.plus(delay(policy.delay(), row)), attempts));
+        var endedAt = ended.status().at();
+        boolean periodicSuccess = ended.phase() == Phase.COMPLETE && policy.periodic();
+        int consecutive = periodicSuccess ? 0 : (resetsBackoff(ended.status()) ? 0 : before.consecutive()) + 1;
+        var attempts = new Attempts(
+                before.total() + 1,
+                consecutive,
+                before.early(),
+                recentRestarts(before.recent(), endedAt, policy.window()));
+        return Optional.of(new Retry(endedAt.plus(delay(policy.delay(), consecutive)), attempts));
     }
 
     /**
      * Whether a task that was lost or must leave its node may be replaced, given that its progress is unknown. A task
      * that was never allowed to run can always be replaced.
      */
-    static boolean elsewhere(Restart policy, Task task) {
+    static boolean canReschedule(Restart policy, Task task) {
         return policy.condition() != Restart.Condition.NONE || task.desired() == Desired.READY;
     }
 
@@ -64,41 +67,41 @@ record Retry(Instant notBefore, Attempts attempts) {
             return ended.attempts().total() >= policy.maxAttempts();
         }
         var from = ended.status().at().minus(policy.window());
-        int inside = 0;
+        int inWindow = 0;
         for (var restart : ended.attempts().recent()) {
-            inside += restart.isAfter(from) ? 1 : 0;
+            inWindow += restart.isAfter(from) ? 1 : 0;
         }
-        return inside >= Math.min(policy.maxAttempts(), Limits.RECENT_RESTARTS);
+        return inWindow >= Math.min(policy.maxAttempts(), Limits.RECENT_RESTARTS);
     }
 
-    private static boolean ranWell(Status status) {
+    private static boolean resetsBackoff(Status status) {
         return status.runningSince()
                 .map(since -> !status.at().isBefore(since.plus(Limits.RESTARTS_FORGIVEN_AFTER)))
                 .orElse(false);
     }
 
     /** Returns the policy's delay for the first few consecutive restarts, then doubles it for each further restart. */
-    static Duration delay(Duration policy, int row) {
-        int doublings = row - Limits.RESTARTS_AT_POLICY_DELAY;
-        if (doublings <= 0 || policy.compareTo(Limits.RESTART_DELAY_MOST) >= 0) {
-            return policy;
+    static Duration delay(Duration baseDelay, int consecutive) {
+        int doublings = consecutive - Limits.RESTARTS_AT_POLICY_DELAY;
+        if (doublings <= 0 || baseDelay.compareTo(Limits.RESTART_DELAY_MOST) >= 0) {
+            return baseDelay;
         }
-        var delay = longer(policy, Limits.RESTART_DELAY_LEAST);
+        var delay = longer(baseDelay, Limits.RESTART_DELAY_LEAST);
         for (int i = 0; i < doublings && delay.compareTo(Limits.RESTART_DELAY_MOST) < 0; i++) {
             delay = delay.multipliedBy(2);
         }
         return delay.compareTo(Limits.RESTART_DELAY_MOST) < 0 ? delay : Limits.RESTART_DELAY_MOST;
     }
 
-    private static List<Instant> remembered(List<Instant> recent, Instant at, Duration window) {
-        var from = at.minus(longer(window, REMEMBERED));
+    private static List<Instant> recentRestarts(List<Instant> recent, Instant endedAt, Duration window) {
+        var from = endedAt.minus(longer(window, MIN_HISTORY_WINDOW));
         var kept = new ArrayList<Instant>();
         for (var restart : recent) {
             if (restart.isAfter(from)) {
                 kept.add(restart);
             }
         }
-        kept.add(at);
+        kept.add(endedAt);
         int excess = kept.size() - Limits.RECENT_RESTARTS;
         return excess > 0 ? kept.subList(excess, kept.size()) : kept;
     }

@@ -17,13 +17,14 @@ final class RolloutMonitor {
     /** The update or rollback configuration that applies to this rollout. */
     static Rollout policy(Draft draft, Service service, Progress.Rolling rolling) {
         return switch (rolling.direction()) {
-            case FORWARD -> asInTheDeploy(draft, service, draft.spec(service).update());
+            case FORWARD ->
+                withDeployOverride(draft, service, draft.spec(service).update());
             case BACK -> draft.spec(service).rollback();
         };
     }
 
     /** For rollouts that a deploy started, {@code deploy --on-failure} overrides the service's spec. */
-    private static Rollout asInTheDeploy(Draft draft, Service service, Rollout update) {
+    private static Rollout withDeployOverride(Draft draft, Service service, Rollout update) {
         return Release.of(draft.state(), service)
                 // Check the cheap conditions first: most deploys set no override, and a stack may have a thousand
                 // services to scan.
@@ -38,14 +39,14 @@ final class RolloutMonitor {
      * The release that a failure of this service rolls back. Empty if the rollout is not part of a release, or the
      * stack never settled.
      */
-    static Optional<Release> undoable(Draft draft, Service service) {
+    static Optional<Release> releaseToUndo(Draft draft, Service service) {
         return Release.of(draft.state(), service)
-                .filter(release ->
-                        release.fallback().isPresent() && (release.drives(service) || failedWith(release, service)));
+                .filter(release -> release.fallback().isPresent()
+                        && (release.drives(service) || isInFailedRelease(release, service)));
     }
 
     /** Another service failed the release in this tick. The undo covers this service too, so it must not roll back on its own. */
-    private static boolean failedWith(Release release, Service service) {
+    private static boolean isInFailedRelease(Release release, Service service) {
         return release.revision().result() == StackRevision.Result.FAILED
                 && release.key(service.id()).isPresent()
                 && release.changes(service.id());
@@ -53,7 +54,7 @@ final class RolloutMonitor {
 
     /** Whether the rollout created this task. */
     static boolean createdByRollout(Draft draft, Service service, Progress.Rolling rolling, Task task) {
-        return task.born().compareTo(rolling.born()) >= 0 && !OutdatedTasks.is(draft, service, task);
+        return task.born().compareTo(rolling.born()) >= 0 && !OutdatedTasks.isOutdated(draft, service, task);
     }
 
     /**
@@ -61,7 +62,7 @@ final class RolloutMonitor {
      * unless the restart policy lets tasks complete or runs them periodically.
      */
     static boolean endedEarly(Draft draft, Service service, Progress.Rolling rolling, Task task) {
-        if (!createdByRollout(draft, service, rolling, task) || !againstTheRollout(draft, task)) {
+        if (!createdByRollout(draft, service, rolling, task) || !countsAsFailure(draft, task)) {
             return false;
         }
         var monitor = policy(draft, service, rolling).monitor();
@@ -71,7 +72,7 @@ final class RolloutMonitor {
                 .orElse(true);
     }
 
-    private static boolean againstTheRollout(Draft draft, Task task) {
+    private static boolean countsAsFailure(Draft draft, Task task) {
         var spec = draft.spec(task);
         return task.phase().failure()
                 || (task.phase() == Phase.COMPLETE

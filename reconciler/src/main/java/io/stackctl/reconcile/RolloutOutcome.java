@@ -35,18 +35,18 @@ final class RolloutOutcome {
         if (rolling.direction() == Progress.Direction.BACK) {
             return paused(draft, service, rolling, slots, "rollback paused" + cause);
         }
-        var why = ROLLED_BACK + cause;
+        var message = ROLLED_BACK + cause;
         if (policy.onFailure() == Rollout.OnFailure.ROLLBACK) {
-            var release = RolloutMonitor.undoable(draft, service);
+            var release = RolloutMonitor.releaseToUndo(draft, service);
             if (release.isPresent()) {
-                return ReleaseTransitions.failed(draft, release.get(), service, why);
+                return ReleaseTransitions.failed(draft, release.get(), service, message);
             }
             if (service.previous().isPresent() && !ProjectRollout.onlyRestarts(draft, service)) {
-                var against = ServicePlans.againstRollback(draft.state(), service, draft.now());
-                return against.isEmpty()
+                var refusals = ServicePlans.againstRollback(draft.state(), service, draft.now());
+                return refusals.isEmpty()
                         ? List.of(new Change.PutService(
-                                back(draft, service, service.previous().get(), rolling.slots(), why)))
-                        : paused(draft, service, rolling, slots, cannotRollBack(why, against));
+                                startRollback(draft, service, service.previous().get(), rolling.slots(), message)))
+                        : paused(draft, service, rolling, slots, cannotRollBack(message, refusals));
             }
         }
         return paused(draft, service, rolling, slots, "update paused" + cause);
@@ -59,18 +59,19 @@ final class RolloutOutcome {
             Progress.Rolling rolling,
             Rollout policy,
             SlotRolloutStates slots,
-            StartOrder.Unmet unmet) {
-        var why = "held back by " + unmet.describe();
-        return RolloutMonitor.undoable(draft, service)
+            StartOrder.UnmetDependency unmet) {
+        var message = "held back by " + unmet.describe();
+        return RolloutMonitor.releaseToUndo(draft, service)
                 .filter(_ -> policy.onFailure() == Rollout.OnFailure.ROLLBACK)
-                .map(release -> ReleaseTransitions.failed(draft, release, service, why))
-                .orElseGet(() -> paused(draft, service, rolling, slots, why));
+                .map(release -> ReleaseTransitions.failed(draft, release, service, message))
+                .orElseGet(() -> paused(draft, service, rolling, slots, message));
     }
 
     /** The status message of a failed update whose rollback the planner refuses. */
-    static String cannotRollBack(String why, List<Refusal> reasons) {
+    static String cannotRollBack(String message, List<Refusal> reasons) {
         var refusal = "; cannot roll back: " + reasons.getFirst().sentence();
-        var failure = why.startsWith(ROLLED_BACK) ? "update paused" + why.substring(ROLLED_BACK.length()) : why;
+        var failure =
+                message.startsWith(ROLLED_BACK) ? "update paused" + message.substring(ROLLED_BACK.length()) : message;
         return failure.endsWith(refusal) ? failure : failure + refusal;
     }
 
@@ -79,31 +80,32 @@ final class RolloutOutcome {
      * stopped.
      */
     private static List<Change> paused(
-            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, String why) {
+            Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, String message) {
         var changes = new ArrayList<Change>();
-        changes.add(new Change.PutService(service.with(new Progress.Paused(rolling.direction(), why, draft.now()))));
+        changes.add(
+                new Change.PutService(service.with(new Progress.Paused(rolling.direction(), message, draft.now()))));
         for (var slotState : slots.all()) {
             if (slotState.stage() == SlotRolloutState.Stage.IN_WORK
                     && slotState.failure().isEmpty()) {
                 Replacement.notYetNeeded(draft, service, slotState.place())
                         .forEach(task ->
-                                changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
+                                changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN))));
             }
         }
         return changes;
     }
 
     /** Starts a rollback of the service to the given version. */
-    private static Service back(Draft draft, Service service, SpecVersion version, int slots, String why) {
-        var rollback =
-                new Progress.Rolling(Progress.Direction.BACK, draft.now(), draft.nextBirth(), slots, Optional.of(why));
+    private static Service startRollback(Draft draft, Service service, SpecVersion version, int slots, String message) {
+        var rollback = new Progress.Rolling(
+                Progress.Direction.BACK, draft.now(), draft.nextBirth(), slots, Optional.of(message));
         return service.back(version, rollback, draft.now());
     }
 
     /** Completes a rollout that replaces no tasks. Empty if no rollout is in progress. */
-    static Optional<Change> atOnce(Draft draft, Service service) {
+    static Optional<Change> completeImmediately(Draft draft, Service service) {
         return service.progress() instanceof Progress.Rolling rolling
-                ? Optional.of(new Change.PutService(service.with(end(draft, rolling))))
+                ? Optional.of(new Change.PutService(service.with(finalProgress(draft, rolling))))
                 : Optional.empty();
     }
 
@@ -113,23 +115,24 @@ final class RolloutOutcome {
      */
     static Optional<Progress> whenDone(
             Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
-        boolean watches = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
-        int failedForGood = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD);
+        boolean monitoring = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
+        int permanentFailures = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD);
         // A job starts its last slots only when others have completed, so they never appear if those are stuck.
-        boolean more = failedForGood == 0 && slots.all().size() < expected(draft, service);
-        if (watches || more || onlyOnUnusableNodes(draft, service)) {
+        boolean slotsMissing = permanentFailures == 0 && slots.all().size() < expectedSlots(draft, service);
+        if (monitoring || slotsMissing || onlyOnUnusableNodes(draft, service)) {
             return Optional.empty();
         }
-        if (failedForGood > 0) {
-            return Optional.of(new Progress.Paused(rolling.direction(), describe(failedForGood, slots), draft.now()));
+        if (permanentFailures > 0) {
+            return Optional.of(
+                    new Progress.Paused(rolling.direction(), describe(permanentFailures, slots), draft.now()));
         }
         int outdated = slots.count(SlotRolloutState.Stage.OUTDATED);
         if (outdated > 0) {
-            int all = slots.all().size();
-            var why = (all - outdated) + " of " + all + " tasks have the new version, as requested";
-            return Optional.of(new Progress.Paused(rolling.direction(), why, draft.now(), true));
+            int total = slots.all().size();
+            var message = (total - outdated) + " of " + total + " tasks have the new version, as requested";
+            return Optional.of(new Progress.Paused(rolling.direction(), message, draft.now(), true));
         }
-        return Optional.of(end(draft, rolling));
+        return Optional.of(finalProgress(draft, rolling));
     }
 
     /**
@@ -151,7 +154,7 @@ final class RolloutOutcome {
                 && nodes.stream().noneMatch(Node::takesNewTasks);
     }
 
-    private static Progress end(Draft draft, Progress.Rolling rolling) {
+    private static Progress finalProgress(Draft draft, Progress.Rolling rolling) {
         return switch (rolling.direction()) {
             case FORWARD -> Progress.SETTLED;
             case BACK ->
@@ -161,7 +164,7 @@ final class RolloutOutcome {
     }
 
     /** The number of slots that the spec requires, regardless of the available nodes. */
-    static int expected(Draft draft, Service service) {
+    static int expectedSlots(Draft draft, Service service) {
         if (service.stopped() || draft.spec(service).schedule().isPresent()) {
             return 0;
         }
@@ -172,18 +175,18 @@ final class RolloutOutcome {
         };
     }
 
-    private static String describe(int failedForGood, SlotRolloutStates slots) {
+    private static String describe(int permanentFailures, SlotRolloutStates slots) {
         var example = slots.all().stream()
                 .filter(slotState -> slotState.stage() == SlotRolloutState.Stage.FAILED_FOR_GOOD)
                 .findFirst()
                 .orElseThrow();
-        var count = failedForGood == 1 ? "1 task failed to start" : failedForGood + " tasks failed to start";
+        var count = permanentFailures == 1 ? "1 task failed to start" : permanentFailures + " tasks failed to start";
         // The newest task may just be waiting to restart, so prefer the failed task's error.
         return count
                 + example.failure()
                         .flatMap(RolloutOutcome::reason)
                         .or(() -> reason(example.place().newest()))
-                        .map(why -> ": " + why)
+                        .map(message -> ": " + message)
                         .orElse("");
     }
 

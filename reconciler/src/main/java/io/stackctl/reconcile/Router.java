@@ -17,7 +17,7 @@ final class Router implements Stage {
     @Override
     public void run(Draft draft) {
         for (var service : draft.services()) {
-            for (var place : draft.roster(service).places()) {
+            for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
                     route(draft, service, task);
                 }
@@ -31,14 +31,15 @@ final class Router implements Stage {
             case Serving.In _ -> suspend(draft, service, task);
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
-                    draft.put(TaskShutdown.out(task, end));
-                } else if (since.compareTo(draft.appliedEverywhere(service)) <= 0 || passed(draft, service, deadline)) {
+                    draft.put(TaskShutdown.markOutOfService(task, end));
+                } else if (since.compareTo(draft.appliedEverywhere(service)) <= 0
+                        || hasPassed(draft, service, deadline)) {
                     drain(draft, service, task, end);
                 }
             }
             case Serving.Draining(var until, var end) -> {
-                if (unreachable(draft, task) || passed(draft, service, until)) {
-                    draft.put(TaskShutdown.out(task, end));
+                if (unreachable(draft, task) || hasPassed(draft, service, until)) {
+                    draft.put(TaskShutdown.markOutOfService(task, end));
                 }
             }
             case Serving.Out _ -> {}
@@ -47,11 +48,11 @@ final class Router implements Stage {
 
     private static void admit(Draft draft, Service service, Task task, Serving.Pending pending) {
         boolean requested = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
-        if (!requested || task.phase() != Phase.RUNNING || unfit(task) || draft.lost(task.node())) {
+        if (!requested || task.phase() != Phase.RUNNING || cannotServe(task) || draft.isLost(task.node())) {
             if (pending.entering()) {
                 draft.put(task.serving(Serving.PENDING));
             }
-        } else if (!passedOn(draft, service, task)
+        } else if (!isForwarded(draft, service, task)
                 || (pending.entering() && draft.hasApplied(task.node().orElseThrow(), pending.since()))) {
             draft.put(task.serving(new Serving.In(draft.revision())));
         } else if (pending.entering()) {
@@ -62,7 +63,7 @@ final class Router implements Stage {
     }
 
     /** Whether other nodes will forward connections for the task to its node, which must be ready to accept them. */
-    private static boolean passedOn(Draft draft, Service service, Task task) {
+    private static boolean isForwarded(Draft draft, Service service, Task task) {
         return !service.transit().isEmpty()
                 && draft.state().nodes().size() > 1
                 && task.node()
@@ -78,21 +79,21 @@ final class Router implements Stage {
     private static void suspend(Draft draft, Service service, Task task) {
         if (!task.alive()) {
             draft.put(task.serving(Serving.OUT));
-        } else if (unfit(task)) {
+        } else if (cannotServe(task)) {
             draft.put(task.serving(Serving.PENDING));
-        } else if (!draft.steady() && draft.lost(task.node()) && othersServe(draft, service)) {
+        } else if (!draft.allNodesKeepTasks() && draft.isLost(task.node()) && othersServe(draft, service)) {
             draft.put(task.serving(Serving.PENDING));
         }
     }
 
-    private static boolean unfit(Task task) {
+    private static boolean cannotServe(Task task) {
         return task.status().halted() || task.status().unhealthy();
     }
 
     private static boolean othersServe(Draft draft, Service service) {
-        for (var place : draft.roster(service).places()) {
+        for (var place : draft.slotIndex(service).places()) {
             for (var task : place.tasks()) {
-                if (task.serving() instanceof Serving.In && task.alive() && !draft.lost(task.node())) {
+                if (task.serving() instanceof Serving.In && task.alive() && !draft.isLost(task.node())) {
                     return true;
                 }
             }
@@ -102,18 +103,18 @@ final class Router implements Stage {
 
     private static void drain(Draft draft, Service service, Task task, Desired end) {
         var until = draft.now().plus(draft.spec(task).pace().drain());
-        if (passed(draft, service, until)) {
-            draft.put(TaskShutdown.out(task, end));
+        if (hasPassed(draft, service, until)) {
+            draft.put(TaskShutdown.markOutOfService(task, end));
         } else {
             draft.put(new Change.PutTask(task.serving(new Serving.Draining(until, end))));
         }
     }
 
     private static boolean unreachable(Draft draft, Task task) {
-        return !task.alive() || draft.lost(task.node());
+        return !task.alive() || draft.isLost(task.node());
     }
 
-    private static boolean passed(Draft draft, Service service, Instant when) {
+    private static boolean hasPassed(Draft draft, Service service, Instant when) {
         if (draft.now().isBefore(when)) {
             draft.wakeAt(service, when);
             return false;

@@ -25,19 +25,19 @@ final class ScheduledRuns {
      * As in cron, a clock that is set back by more than this was wrong, and the schedule starts over. Otherwise a clock that was briefly
      * years ahead would suspend every schedule for years.
      */
-    private static final Duration LONGEST_REPEAT = Duration.ofHours(3);
+    private static final Duration MAX_CLOCK_SETBACK = Duration.ofHours(3);
 
     private ScheduledRuns() {}
 
-    static void begin(Draft draft, Service service, Schedule schedule) {
+    static void startIfDue(Draft draft, Service service, Schedule schedule) {
         if (service.stopped()) {
             service.due().ifPresent(_ -> draft.put(new Change.PutService(service.due(Optional.empty()))));
             return;
         }
-        var wall = wall(draft);
+        var wallTime = wallTime(draft);
         var due = service.due().filter(known -> known.timetable().equals(schedule.timetable()));
-        if (due.isPresent() && !wall.isBefore(due.get().at()) && !returnedToLastRun(draft, schedule, due.get())) {
-            begin(draft, service, schedule, draft.roster(service).places());
+        if (due.isPresent() && !wallTime.isBefore(due.get().at()) && !returnedToLastRun(draft, schedule, due.get())) {
+            startRun(draft, service, schedule, draft.slotIndex(service).places());
             return;
         }
         // If the clock was set back, an earlier time may be ahead again. It can be used only if it is known not to have
@@ -54,70 +54,73 @@ final class ScheduledRuns {
 
     /** Whether the schedule started over on a clock that was far behind, and the corrected clock shows a time that has had its run. */
     private static boolean returnedToLastRun(Draft draft, Schedule schedule, Due due) {
-        var wall = wall(draft);
+        var wallTime = wallTime(draft);
         return due.lastRun()
                 .filter(lastRun -> !due.at().isAfter(lastRun)
-                        && !wall.plus(LONGEST_REPEAT).isBefore(lastRun)
-                        && draft.next(schedule, lastRun).filter(wall::isBefore).isPresent())
+                        && !wallTime.plus(MAX_CLOCK_SETBACK).isBefore(lastRun)
+                        && draft.nextRun(schedule, lastRun)
+                                .filter(wallTime::isBefore)
+                                .isPresent())
                 .isPresent();
     }
 
-    private static Instant wall(Draft draft) {
+    private static Instant wallTime(Draft draft) {
         return draft.now().plus(draft.wallOffset());
     }
 
     private static Optional<Due> next(Draft draft, Schedule schedule, Instant lastRun) {
         var stored = Optional.of(lastRun).filter(_ -> draft.state().settings().format() >= Due.LAST_RUN_FORMAT);
-        return draft.next(schedule, wall(draft))
-                .flatMap(at -> hasRun(draft, schedule, at, lastRun) ? draft.next(schedule, lastRun) : Optional.of(at))
+        return draft.nextRun(schedule, wallTime(draft))
+                .flatMap(
+                        at -> hasRun(draft, schedule, at, lastRun) ? draft.nextRun(schedule, lastRun) : Optional.of(at))
                 .map(at -> new Due(at, schedule.timetable(), stored));
     }
 
     /** Whether the time was that of the last run, however late that started, or shortly before it. */
     private static boolean hasRun(Draft draft, Schedule schedule, Instant at, Instant lastRun) {
         return !at.isAfter(lastRun)
-                && (!at.plus(LONGEST_REPEAT).isBefore(lastRun)
-                        || draft.next(schedule, at).filter(lastRun::isBefore).isPresent());
+                && (!at.plus(MAX_CLOCK_SETBACK).isBefore(lastRun)
+                        || draft.nextRun(schedule, at).filter(lastRun::isBefore).isPresent());
     }
 
-    private static void begin(Draft draft, Service service, Schedule schedule, List<Place> places) {
+    private static void startRun(Draft draft, Service service, Schedule schedule, List<Place> places) {
         var changes = new ArrayList<Change>();
-        changes.add(new Change.PutService(service.due(next(draft, schedule, wall(draft)))));
-        var stopping = places.stream()
+        changes.add(new Change.PutService(service.due(next(draft, schedule, wallTime(draft)))));
+        var active = places.stream()
                 .flatMap(place -> place.staying().stream())
                 .filter(Task::alive)
                 .toList();
         switch (schedule.overlap()) {
             case SKIP -> {
-                if (stopping.isEmpty()) {
-                    changes.add(run(draft, service, places));
+                if (active.isEmpty()) {
+                    changes.add(newRun(draft, service, places));
                 }
             }
             case REPLACE -> {
-                stopping.forEach(
-                        task -> changes.add(new Change.PutTask(TaskShutdown.of(draft, task, Desired.SHUTDOWN))));
+                active.forEach(
+                        task -> changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN))));
                 // The new run takes the last run's slot and starts once that run has ended.
                 changes.add(
-                        stopping.isEmpty()
-                                ? run(draft, service, places)
-                                : new Change.PutTask(TaskFactory.fresh(
+                        active.isEmpty()
+                                ? newRun(draft, service, places)
+                                : new Change.PutTask(TaskFactory.create(
                                         draft,
                                         service,
-                                        stopping.getLast().slot(),
-                                        Optional.of(stopping.getLast().id()))));
+                                        active.getLast().slot(),
+                                        Optional.of(active.getLast().id()))));
             }
-            case ALLOW -> changes.add(run(draft, service, places));
+            case ALLOW -> changes.add(newRun(draft, service, places));
         }
         draft.put(changes);
     }
 
-    private static Change run(Draft draft, Service service, List<Place> places) {
+    private static Change newRun(Draft draft, Service service, List<Place> places) {
         int number = 1;
         for (var place : places) {
             if (place.slot() instanceof Slot.Replica(int taken)) {
                 number = Math.max(number, taken + 1);
             }
         }
-        return new Change.PutTask(TaskFactory.fresh(draft, service, new Slot.Replica(number), Optional.empty()));
+        return new Change.PutTask(TaskFactory.create(draft, service, new Slot.Replica(number), Optional.empty()));
     }
 }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
  * five thousand tasks would sort all of them again for each task.
  */
 final class SlotIndex {
-    private static final Comparator<Task> AGE = Comparator.comparing(Task::born);
+    private static final Comparator<Task> OLDEST_FIRST = Comparator.comparing(Task::born);
 
     private final TreeMap<Slot, Place> bySlot = new TreeMap<>();
     /** The cached list of all slots; cleared by every change. */
@@ -25,16 +25,16 @@ final class SlotIndex {
     private SlotIndex() {}
 
     static SlotIndex of(Table<TaskId, Task> table) {
-        var roster = new SlotIndex();
-        Place.all(table).forEach(place -> roster.bySlot.put(place.slot(), place));
-        return roster;
+        var index = new SlotIndex();
+        Place.all(table).forEach(place -> index.bySlot.put(place.slot(), place));
+        return index;
     }
 
     /** A snapshot of the slots, in order. It does not reflect later changes. */
     List<Place> places() {
-        var known = places.orElseGet(() -> List.copyOf(bySlot.values()));
-        places = Optional.of(known);
-        return known;
+        var snapshot = places.orElseGet(() -> List.copyOf(bySlot.values()));
+        places = Optional.of(snapshot);
+        return snapshot;
     }
 
     Optional<Place> place(Slot slot) {
@@ -43,18 +43,18 @@ final class SlotIndex {
 
     /** Adds or updates a task of the service. */
     void put(Task task) {
-        var tasks = others(task);
-        int at = 0;
-        while (at < tasks.size() && AGE.compare(tasks.get(at), task) < 0) {
-            at++;
+        var tasks = otherTasks(task);
+        int position = 0;
+        while (position < tasks.size() && OLDEST_FIRST.compare(tasks.get(position), task) < 0) {
+            position++;
         }
-        tasks.add(at, task);
+        tasks.add(position, task);
         bySlot.put(task.slot(), new Place(task.slot(), List.copyOf(tasks)));
         places = Optional.empty();
     }
 
     void remove(Task task) {
-        var tasks = others(task);
+        var tasks = otherTasks(task);
         if (tasks.isEmpty()) {
             bySlot.remove(task.slot());
         } else {
@@ -63,7 +63,7 @@ final class SlotIndex {
         places = Optional.empty();
     }
 
-    private List<Task> others(Task task) {
+    private List<Task> otherTasks(Task task) {
         var tasks = new ArrayList<Task>();
         place(task.slot()).ifPresent(place -> tasks.addAll(place.tasks()));
         tasks.removeIf(other -> other.key().equals(task.key()));

@@ -20,7 +20,7 @@ import java.util.Optional;
 record SlotRolloutStates(List<SlotRolloutState> all) {
     static SlotRolloutStates of(Draft draft, Service service, Progress.Rolling rolling) {
         var all = new ArrayList<SlotRolloutState>();
-        for (var place : draft.roster(service).places()) {
+        for (var place : draft.slotIndex(service).places()) {
             if (place.inUse()) {
                 all.add(of(draft, service, rolling, place));
             }
@@ -44,7 +44,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return count;
     }
 
-    List<Place> at(SlotRolloutState.Stage stage) {
+    List<Place> inStage(SlotRolloutState.Stage stage) {
         return all.stream()
                 .filter(slotState -> slotState.stage() == stage)
                 .map(SlotRolloutState::place)
@@ -56,33 +56,34 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         boolean mixed = false;
         for (var task : place.tasks()) {
             if (task.staying()) {
-                boolean outdated = OutdatedTasks.is(draft, service, task);
+                boolean outdated = OutdatedTasks.isOutdated(draft, service, task);
                 mixed |= outdated;
                 current = outdated ? current : Optional.of(task);
             }
         }
         if (current.isPresent()) {
-            return current(draft, service, rolling, place, current.get(), mixed);
+            return classifyCurrent(draft, service, rolling, place, current.get(), mixed);
         }
-        return tried(draft, service, rolling, place)
-                .map(task -> ended(draft, service, rolling, place, task))
-                .orElseGet(() -> untouched(draft, place));
+        return lastAttempt(draft, service, rolling, place)
+                .map(task -> classifyEnded(draft, service, rolling, place, task))
+                .orElseGet(() -> classifyOutdated(draft, place));
     }
 
     /** Classifies a slot that has an up-to-date task. {@code mixed} is true if it also has an outdated task. */
-    private static SlotRolloutState current(
+    private static SlotRolloutState classifyCurrent(
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task, boolean mixed) {
         boolean created = RolloutMonitor.createdByRollout(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
-        if (!serves && waitsForItsNode(draft, service, place)) {
+        if (!serves && waitsForNodeSync(draft, service, place)) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.LEFT_OUT, Optional.empty());
         }
-        boolean overdue = !serves && overdue(draft, service, rolling, task);
+        boolean overdue = !serves && isOverdue(draft, service, rolling, task);
         // A one-shot service may need several attempts, as its restart policy allows.
         boolean oneShot = ProjectLifecycle.isOneShot(draft.spec(service));
         boolean failed = created && ((task.attempts().early() > 0 && !oneShot) || overdue);
-        var failure =
-                failed ? tried(draft, service, rolling, place).or(() -> Optional.of(task)) : Optional.<Task>empty();
+        var failure = failed
+                ? lastAttempt(draft, service, rolling, place).or(() -> Optional.of(task))
+                : Optional.<Task>empty();
         if (Jobs.succeeded(task)) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.DONE, Optional.empty());
         }
@@ -94,15 +95,15 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             // then.
             var next = task.createdAt()
                     .plus(RolloutMonitor.policy(draft, service, rolling).delay());
-            boolean over = !created || passed(draft, service, next);
+            boolean delayElapsed = !created || hasPassed(draft, service, next);
             return new SlotRolloutState(
-                    place, over ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
+                    place, delayElapsed ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }
         boolean job = draft.spec(service).mode().job();
         if (serves && !mixed && !job && !oneShot) {
             return new SlotRolloutState(
                     place,
-                    created ? afterService(draft, service, rolling, task) : SlotRolloutState.Stage.DONE,
+                    created ? stageOnceServing(draft, service, rolling, task) : SlotRolloutState.Stage.DONE,
                     failure);
         }
         return new SlotRolloutState(
@@ -115,39 +116,39 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * A global slot cannot move, and must not block the update of other nodes. Jobs are exempt because they need no
      * traffic.
      */
-    private static boolean waitsForItsNode(Draft draft, Service service, Place place) {
+    private static boolean waitsForNodeSync(Draft draft, Service service, Place place) {
         return place.slot() instanceof Slot.OnNode(var node)
                 && draft.outOfSync(node)
                 && !draft.spec(service).mode().job();
     }
 
-    private static SlotRolloutState.Stage afterService(
+    private static SlotRolloutState.Stage stageOnceServing(
             Draft draft, Service service, Progress.Rolling rolling, Task task) {
         var policy = RolloutMonitor.policy(draft, service, rolling);
         var since = task.status().runningSince().orElse(draft.now());
-        if (!passed(draft, service, since.plus(policy.delay()))) {
+        if (!hasPassed(draft, service, since.plus(policy.delay()))) {
             return task.attempts().early() > 0 ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK;
         }
-        return passed(draft, service, since.plus(policy.monitor()))
+        return hasPassed(draft, service, since.plus(policy.monitor()))
                 ? SlotRolloutState.Stage.DONE
                 : SlotRolloutState.Stage.WATCHED;
     }
 
     /** Classifies a slot whose task from this rollout ended without a replacement. */
-    private static SlotRolloutState ended(
+    private static SlotRolloutState classifyEnded(
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         // A one-shot service is monitored until it ends.
         boolean early = ProjectLifecycle.isOneShot(draft.spec(service))
                 ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
                 : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, task);
-        boolean well = task.phase() == Phase.COMPLETE && !early;
+        boolean succeeded = task.phase() == Phase.COMPLETE && !early;
         return new SlotRolloutState(
                 place,
-                well ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.FAILED_FOR_GOOD,
+                succeeded ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.FAILED_FOR_GOOD,
                 early ? Optional.of(task) : Optional.empty());
     }
 
-    private static SlotRolloutState untouched(Draft draft, Place place) {
+    private static SlotRolloutState classifyOutdated(Draft draft, Place place) {
         return new SlotRolloutState(
                 place,
                 replaceable(draft, place) ? SlotRolloutState.Stage.OUTDATED : SlotRolloutState.Stage.LEFT_OUT,
@@ -155,14 +156,14 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     /** The newest ended task that this rollout created in the slot. */
-    private static Optional<Task> tried(Draft draft, Service service, Progress.Rolling rolling, Place place) {
-        Optional<Task> tried = Optional.empty();
+    private static Optional<Task> lastAttempt(Draft draft, Service service, Progress.Rolling rolling, Place place) {
+        Optional<Task> lastAttempt = Optional.empty();
         for (var task : place.tasks()) {
             if (!task.alive() && RolloutMonitor.createdByRollout(draft, service, rolling, task)) {
-                tried = Optional.of(task);
+                lastAttempt = Optional.of(task);
             }
         }
-        return tried.or(() -> place.givenUp().filter(task -> !OutdatedTasks.is(draft, service, task)));
+        return lastAttempt.or(() -> place.givenUp().filter(task -> !OutdatedTasks.isOutdated(draft, service, task)));
     }
 
     /** Whether a new task for the slot could be scheduled at all. */
@@ -186,22 +187,22 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
      * waiting for another service whose image is still being pulled. If the next attempt after a failure is due only
      * after the deadline, as with periodic tasks, the slot is overdue immediately.
      */
-    private static boolean overdue(Draft draft, Service service, Progress.Rolling rolling, Task task) {
-        boolean fails = task.attempts().consecutive() >= Limits.RESTARTS_AT_POLICY_DELAY;
-        boolean loops = task.attempts().early() >= Limits.CRASH_LOOP;
-        var own = later(task.createdAt(), task.notBefore());
-        var from = fails ? rolling.startedAt() : later(rolling.startedAt(), own);
-        var time = draft.spec(service).pace().progressDeadline();
+    private static boolean isOverdue(Draft draft, Service service, Progress.Rolling rolling, Task task) {
+        boolean keepsFailing = task.attempts().consecutive() >= Limits.RESTARTS_AT_POLICY_DELAY;
+        boolean crashLooping = task.attempts().early() >= Limits.CRASH_LOOP;
+        var taskStart = later(task.createdAt(), task.notBefore());
+        var from = keepsFailing ? rolling.startedAt() : later(rolling.startedAt(), taskStart);
+        var progressDeadline = draft.spec(service).pace().progressDeadline();
         boolean nextTooLate = task.attempts().consecutive() > 0
-                && !task.notBefore().isBefore(task.createdAt().plus(time));
-        var limit = from.plus(loops ? time.dividedBy(2) : time);
+                && !task.notBefore().isBefore(task.createdAt().plus(progressDeadline));
+        var limit = from.plus(crashLooping ? progressDeadline.dividedBy(2) : progressDeadline);
         // In a project, the deploy's timeout takes the place of the default deadline.
         var timeout = ProjectRollout.deadline(draft, service, rolling);
-        if (timeout.isPresent() && !loops && time.equals(Defaults.PROGRESS_DEADLINE)) {
+        if (timeout.isPresent() && !crashLooping && progressDeadline.equals(Defaults.PROGRESS_DEADLINE)) {
             limit = task.status().unhealthy() ? timeout.get() : later(limit, timeout.get());
         }
         return !(task.serving() instanceof Serving.In)
-                && (nextTooLate || passed(draft, service, limit))
+                && (nextTooLate || hasPassed(draft, service, limit))
                 && !new StartOrder(draft).waitsForStartingDependency(service, task);
     }
 
@@ -209,7 +210,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return a.isAfter(b) ? a : b;
     }
 
-    private static boolean passed(Draft draft, Service service, Instant when) {
+    private static boolean hasPassed(Draft draft, Service service, Instant when) {
         if (draft.now().isBefore(when)) {
             draft.wakeAt(service, when);
             return false;

@@ -36,7 +36,7 @@ import java.util.TreeSet;
  */
 final class StartOrder {
     private final Draft draft;
-    private final SortedMap<ServiceId, Optional<Unmet>> cache = new TreeMap<>();
+    private final SortedMap<ServiceId, Optional<UnmetDependency>> cache = new TreeMap<>();
     private final SortedMap<StackId, ProjectOrder> projects = new TreeMap<>();
     private Optional<SortedMap<String, Service>> byName = Optional.empty();
 
@@ -46,7 +46,7 @@ final class StartOrder {
     }
 
     /** A dependency whose condition is not met. */
-    record Unmet(Service service, String shortName, Condition condition) {
+    record UnmetDependency(Service service, String shortName, Condition condition) {
         /** The dependency and its condition, in compose file syntax. */
         String describe() {
             return "depends_on " + shortName + ": "
@@ -70,36 +70,36 @@ final class StartOrder {
     }
 
     /** The dependency that the task waits for, or empty if there is none. */
-    Optional<Unmet> holding(Service service, Place place, Task task) {
+    Optional<UnmetDependency> blockingDependency(Service service, Place place, Task task) {
         return project(service).isEmpty() || ProjectRollout.awaitsStart(draft, service, place, task)
-                ? holding(service)
-                : holding(service).filter(unmet -> isReplacedOnceOwnerIsUp(service, task, unmet));
+                ? blockingDependency(service)
+                : blockingDependency(service).filter(unmet -> isReplacedOnceOwnerIsUp(service, task, unmet));
     }
 
     /** A task that lost its namespaces to their owner's update must not return in the old version just before its own update. */
-    private boolean isReplacedOnceOwnerIsUp(Service service, Task task, Unmet unmet) {
+    private boolean isReplacedOnceOwnerIsUp(Service service, Task task, UnmetDependency unmet) {
         return task.desired() == Desired.READY
                 && service.progress() instanceof Progress.Rolling
                 && unmet.service().progress() instanceof Progress.Rolling
                 && SharedNamespaces.owners(draft.spec(task))
                         .contains(unmet.service().name())
-                && OutdatedTasks.is(draft, service, task);
+                && OutdatedTasks.isOutdated(draft, service, task);
     }
 
     /** The dependency that the service waits for, or empty if there is none. */
-    Optional<Unmet> holding(Service service) {
+    Optional<UnmetDependency> blockingDependency(Service service) {
         if (draft.spec(service).dependencies().isEmpty()) {
             return Optional.empty();
         }
-        var known = cache.get(service.id());
-        if (known == null) {
+        var cached = cache.get(service.id());
+        if (cached == null) {
             var project = project(service);
-            known = project.isPresent()
+            cached = project.isPresent()
                     ? project.get().unmet(service)
                     : unmet(service).filter(_ -> !started(service));
-            cache.put(service.id(), known);
+            cache.put(service.id(), cached);
         }
-        return known;
+        return cached;
     }
 
     /**
@@ -111,32 +111,34 @@ final class StartOrder {
                 || draft.spec(service).dependencies().isEmpty()) {
             return false;
         }
-        var unmet = holding(service, draft.roster(service).place(task.slot()).orElseThrow(), task);
+        var unmet = blockingDependency(
+                service, draft.slotIndex(service).place(task.slot()).orElseThrow(), task);
         // The updater decides when the wait of a project's service has failed.
         return unmet.isEmpty()
-                ? held(task)
+                ? isBlocked(task)
                         && !Writers.waits(task)
                         && (!NamespaceJoins.waits(task) || NamespaceJoins.ownerMayComeUp(draft, task))
                 : project(service).isPresent() || unmet.get().service().progress() instanceof Progress.Rolling;
     }
 
     /** Whether a scheduled task has a waiting reason. */
-    static boolean held(Task task) {
+    static boolean isBlocked(Task task) {
         return task.node().isPresent() && task.waiting().isPresent();
     }
 
-    private Optional<Unmet> unmet(Service service) {
-        for (var wanted : draft.spec(service).dependencies().orElseThrow().on().entrySet()) {
-            if (service.preDeploy() && startsLater(service, wanted.getKey())) {
+    private Optional<UnmetDependency> unmet(Service service) {
+        for (var dependency :
+                draft.spec(service).dependencies().orElseThrow().on().entrySet()) {
+            if (service.preDeploy() && startsLater(service, dependency.getKey())) {
                 // The job stands in for the dependency. If the dependency fails, so does the release, which ends the
                 // wait.
-                return Optional.of(new Unmet(service, wanted.getKey(), wanted.getValue()));
+                return Optional.of(new UnmetDependency(service, dependency.getKey(), dependency.getValue()));
             }
-            var other = find(service, wanted.getKey());
+            var other = find(service, dependency.getKey());
             if (other.isPresent()
-                    && !met(other.get(), wanted.getValue())
+                    && !isMet(other.get(), dependency.getValue())
                     && !waitsFor(other.get(), service, new TreeSet<>())) {
-                return Optional.of(new Unmet(other.get(), wanted.getKey(), wanted.getValue()));
+                return Optional.of(new UnmetDependency(other.get(), dependency.getKey(), dependency.getValue()));
             }
         }
         return Optional.empty();
@@ -158,9 +160,9 @@ final class StartOrder {
         if (!seen.add(from.id()) || draft.spec(from).dependencies().isEmpty() || started(from)) {
             return false;
         }
-        for (var wanted : draft.spec(from).dependencies().orElseThrow().on().entrySet()) {
-            var next = find(from, wanted.getKey());
-            if (next.isPresent() && !met(next.get(), wanted.getValue()) && waitsFor(next.get(), to, seen)) {
+        for (var dependency : draft.spec(from).dependencies().orElseThrow().on().entrySet()) {
+            var next = find(from, dependency.getKey());
+            if (next.isPresent() && !isMet(next.get(), dependency.getValue()) && waitsFor(next.get(), to, seen)) {
                 return true;
             }
         }
@@ -188,18 +190,18 @@ final class StartOrder {
         return byName.get();
     }
 
-    private boolean met(Service service, Condition condition) {
+    private boolean isMet(Service service, Condition condition) {
         if (draft.spec(service).schedule().isPresent()) {
             return true; // A scheduled service runs on its own schedule.
         }
         if (ProjectLifecycle.applies(draft.spec(service))) {
-            return ProjectOrder.met(draft, service, condition);
+            return ProjectOrder.isMet(draft, service, condition);
         }
         var places =
-                draft.roster(service).places().stream().filter(Place::inUse).toList();
+                draft.slotIndex(service).places().stream().filter(Place::inUse).toList();
         if (places.isEmpty()) {
             // Its tasks may be missing only because this tick is full.
-            return !draft.full() && RolloutOutcome.expected(draft, service) == 0;
+            return !draft.isFull() && RolloutOutcome.expectedSlots(draft, service) == 0;
         }
         return switch (condition) {
             case STARTED ->
@@ -219,38 +221,40 @@ final class StartOrder {
     private boolean completed(Service service, List<Slot> slots) {
         var done = new TreeSet<Slot>();
         for (var task : draft.state().tasks().of(service.id())) {
-            if (ended(task) && !OutdatedTasks.is(draft, service, task)) {
+            if (succeeded(task) && !OutdatedTasks.isOutdated(draft, service, task)) {
                 done.add(task.slot());
             }
         }
-        return done.containsAll(slots) && slots.size() >= RolloutOutcome.expected(draft, service);
+        return done.containsAll(slots) && slots.size() >= RolloutOutcome.expectedSlots(draft, service);
     }
 
     /** Whether the task's process is known to have started. A task with a health check does not have to be healthy. */
     static boolean hasStarted(Task task) {
-        return task.phase() == Phase.STARTING ? task.status().message().equals(Status.PROCESS_STARTED) : ran(task);
+        return task.phase() == Phase.STARTING
+                ? task.status().message().equals(Status.PROCESS_STARTED)
+                : mayHaveStarted(task);
     }
 
     /** Whether the task's process may have started. */
-    static boolean ran(Task task) {
-        return task.phase() == Phase.STARTING || task.status().runningSince().isPresent() || ended(task);
+    static boolean mayHaveStarted(Task task) {
+        return task.phase() == Phase.STARTING || task.status().runningSince().isPresent() || succeeded(task);
     }
 
     /** Whether the task is in the load balancers, or has completed and so never will be again. */
     private static boolean serves(Task task) {
-        return (task.alive() && task.serving() instanceof Serving.In) || ended(task);
+        return (task.alive() && task.serving() instanceof Serving.In) || succeeded(task);
     }
 
     /** Excludes a task that is being removed: it ended because it was stopped, and is about to be deleted. */
-    private static boolean ended(Task task) {
+    private static boolean succeeded(Task task) {
         return task.phase() == Phase.COMPLETE && task.desired() != Desired.REMOVE;
     }
 
     /** Whether any task of the service was ever allowed to run. */
     private boolean started(Service service) {
         for (var task : draft.state().tasks().of(service.id())) {
-            boolean let = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
-            if (let || task.phase() == Phase.FAILED || ran(task)) {
+            boolean allowedToRun = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
+            if (allowedToRun || task.phase() == Phase.FAILED || mayHaveStarted(task)) {
                 return true;
             }
         }

@@ -19,12 +19,12 @@ final class Starter implements Stage {
             if (service.removing()) {
                 continue;
             }
-            for (var place : draft.roster(service).places()) {
+            for (var place : draft.slotIndex(service).places()) {
                 if (!keepsOldTask(order, service, place)) {
                     Handover.run(draft, service, place);
                 }
             }
-            for (var place : draft.roster(service).places()) {
+            for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
                     if (task.desired() == Desired.READY && task.staying() && task.alive()) {
                         if (draft.spec(service).dependencies().isPresent()) {
@@ -44,27 +44,27 @@ final class Starter implements Stage {
         return staying.size() > 1
                 && staying.getFirst().desired() != Desired.READY
                 && order.project(service).isPresent()
-                && order.holding(service, place, staying.getLast()).isPresent();
+                && order.blockingDependency(service, place, staying.getLast()).isPresent();
     }
 
     private static void start(Draft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
-        var leased = Leases.holding(draft, service, place, task);
+        var leased = Leases.blockingTask(draft, service, place, task);
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
-        } else if (leased.isPresent() && draft.lost(leased.get().node())) {
-            hold(draft, service, task, Leases.describe(draft, leased.get()));
+        } else if (leased.isPresent() && draft.isLost(leased.get().node())) {
+            markWaiting(draft, service, task, Leases.describe(draft, leased.get()));
         } else if (leased.isPresent()) {
             return; // Its agent will report when it ends.
-        } else if (task.after().isPresent() ? free(draft, place, task) : placedOrAlone(place, task)) {
-            var obstacle = order.holding(service, place, task)
-                    .map(StartOrder.Unmet::describe)
+        } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : placedOrAlone(place, task)) {
+            var obstacle = order.blockingDependency(service, place, task)
+                    .map(StartOrder.UnmetDependency::describe)
                     .or(() -> writers.obstacle(task))
                     .or(() -> NamespaceJoins.obstacle(draft, task));
             if (obstacle.isPresent()) {
-                hold(draft, service, task, obstacle.get());
-            } else if (ReachabilityGate.known(draft, service, task)) {
+                markWaiting(draft, service, task, obstacle.get());
+            } else if (ReachabilityGate.mayStart(draft, service, task)) {
                 var job = draft.spec(task).mode().job();
-                draft.put(released(draft, task).wanting(job ? Desired.COMPLETE : Desired.RUNNING));
+                draft.put(clearWaiting(draft, task).wanting(job ? Desired.COMPLETE : Desired.RUNNING));
             }
         }
     }
@@ -73,29 +73,29 @@ final class Starter implements Stage {
      * Records why the task waits; it is still scheduled and prepared meanwhile. While it has no node, the scheduling
      * reason takes precedence.
      */
-    private static void hold(Draft draft, Service service, Task task, String why) {
-        if (task.node().isPresent() && !task.waiting().equals(Optional.of(why))) {
-            draft.put(task.waitingFor(Optional.of(why)));
+    private static void markWaiting(Draft draft, Service service, Task task, String reason) {
+        if (task.node().isPresent() && !task.waiting().equals(Optional.of(reason))) {
+            draft.put(task.waitingFor(Optional.of(reason)));
         }
         draft.keepAwake(service);
     }
 
     /** Clears the waiting reason. The task's progress deadline starts now. */
-    private static Task released(Draft draft, Task task) {
-        return StartOrder.held(task) ? task.waitingFor(Optional.empty()).dueFrom(draft.now()) : task;
+    private static Task clearWaiting(Draft draft, Task task) {
+        return StartOrder.isBlocked(task) ? task.waitingFor(Optional.empty()).dueFrom(draft.now()) : task;
     }
 
     /**
      * Whether no older task fills the slot or may still be running. An older task on a different, lost node is ignored.
      * An unscheduled task still waits for it, because it could be assigned to that same node when the node returns.
      */
-    private static boolean free(Draft draft, Place place, Task task) {
+    private static boolean isSlotFree(Draft draft, Place place, Task task) {
         for (var other : place.tasks()) {
             boolean older = other.born().compareTo(task.born()) < 0;
             boolean mayRun = other.alive() && other.node().isPresent() && other.desired() != Desired.READY;
             boolean fills = other.alive() && other.staying();
             boolean elsewhere = task.node().isPresent() && !task.node().equals(other.node());
-            if (older && (fills || (mayRun && !(elsewhere && draft.lost(other.node()))))) {
+            if (older && (fills || (mayRun && !(elsewhere && draft.isLost(other.node()))))) {
                 return false;
             }
         }

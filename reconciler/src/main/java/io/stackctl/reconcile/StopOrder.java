@@ -18,18 +18,18 @@ final class StopOrder {
     private StopOrder() {}
 
     /** The slots of a stopped service that keep serving for now. A task that ends meanwhile is not replaced. */
-    static List<Place> held(Draft draft, Service service, List<Place> surplus) {
+    static List<Place> deferredSlots(Draft draft, Service service, List<Place> surplus) {
         if (!service.stopped() || !ProjectLifecycle.applies(draft.spec(service))) {
             return List.of();
         }
         var serving = surplus.stream().filter(StopOrder::onlyServes).toList();
-        var limit = service.updatedAt().plus(draft.spec(service).pace().progressDeadline());
-        if (serving.isEmpty() || !draft.now().isBefore(limit) || !hasStoppingDependent(draft, service)) {
+        var deadline = service.updatedAt().plus(draft.spec(service).pace().progressDeadline());
+        if (serving.isEmpty() || !draft.now().isBefore(deadline) || !hasStoppingDependent(draft, service)) {
             return List.of();
         }
         // The end of another service's task does not wake this service.
         draft.keepAwake(service);
-        draft.wakeAt(service, limit);
+        draft.wakeAt(service, deadline);
         return serving;
     }
 
@@ -48,9 +48,10 @@ final class StopOrder {
                         .services()
                         .forEach((name, key) ->
                                 release.service(key.service()).ifPresent(found -> services.put(name, found))));
-        var own = dependencies(draft, services, service);
+        var ownDependencies = dependencies(draft, services, service);
         return services.values().stream()
-                .filter(other -> other.stopped() && !other.id().equals(service.id()) && !own.contains(other.name()))
+                .filter(other ->
+                        other.stopped() && !other.id().equals(service.id()) && !ownDependencies.contains(other.name()))
                 .filter(other -> runs(draft, other))
                 .anyMatch(other -> dependencies(draft, services, other).contains(service.name()));
     }
@@ -60,21 +61,21 @@ final class StopOrder {
                 .tasks()
                 .of(service.id())
                 .values()
-                .anyMatch(task -> task.alive() && StartOrder.ran(task) && !draft.lost(task.node()));
+                .anyMatch(task -> task.alive() && StartOrder.mayHaveStarted(task) && !draft.isLost(task.node()));
     }
 
     /** The full names of the direct and indirect dependencies. {@code services} is keyed by the names within the stack. */
     private static SortedSet<String> dependencies(Draft draft, Map<String, Service> services, Service service) {
         var found = new TreeSet<String>();
-        var open = new ArrayDeque<>(List.of(service));
-        while (!open.isEmpty()) {
-            draft.spec(open.remove())
+        var queue = new ArrayDeque<>(List.of(service));
+        while (!queue.isEmpty()) {
+            draft.spec(queue.remove())
                     .dependencies()
-                    .ifPresent(all -> all.on().keySet().stream()
+                    .ifPresent(declared -> declared.on().keySet().stream()
                             .filter(services::containsKey)
                             .map(services::get)
                             .filter(other -> found.add(other.name()))
-                            .forEach(open::add));
+                            .forEach(queue::add));
         }
         return found;
     }

@@ -14,13 +14,13 @@ import java.util.stream.LongStream;
  * Allocates the subnets of networks: the configured subnet, or the next free subnet from the cluster's address pools.
  */
 final class Subnets {
-    private static final int NODES_NAMED = 5;
+    private static final int MAX_LISTED_NODES = 5;
 
     /**
      * The prefix length of attachable networks: room for 2,048 tasks, plus 32 standalone containers on each of 64
      * nodes.
      */
-    private static final int ATTACHABLE = 20;
+    private static final int ATTACHABLE_PREFIX = 20;
 
     private Subnets() {}
 
@@ -28,19 +28,19 @@ final class Subnets {
      * Allocates a subnet to each network that has none, if there is one that overlaps no other network and no host
      * address or route.
      */
-    static void give(Draft draft) {
+    static void allocate(Draft draft) {
         for (var network : draft.state().networks()) {
             if (network.subnet().isPresent()
                     || network.removing()
-                    || !takesOne(network)
+                    || !needsSubnet(network)
                     || !draft.reconciles(network.stack())) {
                 continue;
             }
             var state = draft.state();
             if (!needsIpv6(state, network)) {
-                give(draft, network);
+                allocate(draft, network);
             } else {
-                Ipv6Subnets.free(state, network).ifPresent(ipv6 -> give(draft, network.with(ipv6)));
+                Ipv6Subnets.findFree(state, network).ifPresent(ipv6 -> allocate(draft, network.with(ipv6)));
             }
         }
     }
@@ -49,14 +49,15 @@ final class Subnets {
         return network.spec().ipv6().isPresent() && state.settings().givesIpv6();
     }
 
-    private static void give(Draft draft, Network network) {
+    private static void allocate(Draft draft, Network network) {
         var state = draft.state();
-        var own = network.spec().pools().stream().findFirst();
-        if (own.isPresent()) {
-            own.filter(pool -> !AddressSpace.ofNetworks(state).overlaps(pool.subnet()))
+        var configured = network.spec().pools().stream().findFirst();
+        if (configured.isPresent()) {
+            configured
+                    .filter(pool -> !AddressSpace.ofNetworks(state).overlaps(pool.subnet()))
                     .ifPresent(pool -> draft.put(new Change.PutNetwork(network.with(pool.subnet()))));
-        } else if (network.spec().attachable() && large(state).isPresent()) {
-            draft.put(new Change.PutNetwork(network.with(large(state).get())));
+        } else if (network.spec().attachable() && largeSubnet(state).isPresent()) {
+            draft.put(new Change.PutNetwork(network.with(largeSubnet(state).get())));
         } else {
             next(state)
                     .ifPresent(subnet -> draft.put(
@@ -83,24 +84,25 @@ final class Subnets {
      * Returns a large subnet for an attachable network, in which every node gets its own range. Empty if no subnet of
      * that size is free, or if the configured subnet size is already at least as large.
      */
-    private static Optional<Subnet> large(ClusterState state) {
-        return avoidingNodes(state, true, taken -> large(state, taken));
+    private static Optional<Subnet> largeSubnet(ClusterState state) {
+        return avoidingNodes(state, true, taken -> largeSubnet(state, taken));
     }
 
-    private static Optional<Subnet> large(ClusterState state, AddressSpace taken) {
-        return state.settings().poolPrefix() <= ATTACHABLE
+    private static Optional<Subnet> largeSubnet(ClusterState state, AddressSpace taken) {
+        return state.settings().poolPrefix() <= ATTACHABLE_PREFIX
                 ? Optional.empty()
                 : state.settings().addressPools().stream()
-                        .filter(pool -> pool.prefix() <= ATTACHABLE)
-                        .flatMap(pool -> LongStream.range(0, 1L << (ATTACHABLE - pool.prefix()))
-                                .mapToObj(piece ->
-                                        new Subnet(pool.base().plus(piece << (Integer.SIZE - ATTACHABLE)), ATTACHABLE)))
+                        .filter(pool -> pool.prefix() <= ATTACHABLE_PREFIX)
+                        .flatMap(pool -> LongStream.range(0, 1L << (ATTACHABLE_PREFIX - pool.prefix()))
+                                .mapToObj(index -> new Subnet(
+                                        pool.base().plus(index << (Integer.SIZE - ATTACHABLE_PREFIX)),
+                                        ATTACHABLE_PREFIX)))
                         .filter(subnet -> !taken.overlaps(subnet))
                         .findFirst();
     }
 
     /** The reason that the network has no subnet. */
-    static String whyNone(ClusterState state, Network network) {
+    static String waitReason(ClusterState state, Network network) {
         return network.spec().pools().stream()
                 .findFirst()
                 .flatMap(pool -> state.networks()
@@ -113,14 +115,14 @@ final class Subnets {
                 .or(() -> network.spec()
                         .ipv6()
                         .flatMap(NetworkSpec.Ipv6Pool::subnet)
-                        .flatMap(requested -> Ipv6Subnets.user(state, requested)
+                        .flatMap(requested -> Ipv6Subnets.overlappingNetwork(state, requested)
                                 .map(other -> requested + " overlaps network " + other.name() + " ("
                                         + other.ipv6().orElseThrow() + ")")))
-                .orElseGet(() -> "all address pools of the cluster are in use" + byNodes(state));
+                .orElseGet(() -> "all address pools of the cluster are in use" + nodeConflictHint(state));
     }
 
     /** Names the nodes whose own addresses and routes occupy the otherwise free subnets. */
-    private static String byNodes(ClusterState state) {
+    private static String nodeConflictHint(ClusterState state) {
         if (next(state.settings(), AddressSpace.ofNetworks(state)).isEmpty()) {
             return "";
         }
@@ -134,13 +136,13 @@ final class Subnets {
                                 || node.description().networks().routeInto(pool).isPresent()))
                 .map(node -> node.description().hostname())
                 .sorted()
-                .limit(NODES_NAMED)
+                .limit(MAX_LISTED_NODES)
                 .toList();
         return " by networks or by the addresses and routes of these nodes: " + String.join(", ", nodes)
                 + "; specify a subnet for the network";
     }
 
-    private static boolean takesOne(Network network) {
+    private static boolean needsSubnet(Network network) {
         return switch (network.spec().driver()) {
             case "host", "none", "null" -> false;
             default -> true;
@@ -149,25 +151,25 @@ final class Subnets {
 
     /** Returns the first free subnet after the last one allocated, wrapping around to the first pool. */
     static Optional<Subnet> next(ClusterSettings settings, AddressSpace taken) {
-        Optional<Subnet> before = Optional.empty();
-        boolean passed = settings.lastSubnet().isEmpty();
+        Optional<Subnet> wrapped = Optional.empty();
+        boolean pastCursor = settings.lastSubnet().isEmpty();
         for (var pool : settings.addressPools()) {
             int prefix = Math.max(pool.prefix(), settings.poolPrefix());
-            long pieces = 1L << (prefix - pool.prefix());
+            long count = 1L << (prefix - pool.prefix());
             long size = 1L << (32 - prefix);
-            for (long piece = 0; piece < pieces; piece++) {
-                var subnet = new Subnet(pool.base().plus(piece * size), prefix);
-                boolean resting = !passed;
-                passed |= settings.lastSubnet().equals(Optional.of(subnet));
-                if ((resting && before.isPresent()) || taken.overlaps(subnet)) {
+            for (long index = 0; index < count; index++) {
+                var subnet = new Subnet(pool.base().plus(index * size), prefix);
+                boolean beforeCursor = !pastCursor;
+                pastCursor |= settings.lastSubnet().equals(Optional.of(subnet));
+                if ((beforeCursor && wrapped.isPresent()) || taken.overlaps(subnet)) {
                     continue;
                 }
-                if (!resting) {
+                if (!beforeCursor) {
                     return Optional.of(subnet);
                 }
-                before = Optional.of(subnet);
+                wrapped = Optional.of(subnet);
             }
         }
-        return before;
+        return wrapped;
     }
 }

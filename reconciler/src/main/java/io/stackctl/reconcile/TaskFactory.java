@@ -24,26 +24,26 @@ final class TaskFactory {
      * Creates the first task of a slot, or its first task under a new spec. {@code after} is the task that must end
      * before it starts.
      */
-    static Task fresh(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
+    static Task create(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
         return task(draft, service, service.version(), slot, after, draft.now(), Attempts.NONE);
     }
 
     /** Creates the first task of a slot with the previous spec, because the new spec is limited to the canary slots. */
-    static Task ofSpecBefore(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
+    static Task createWithPreviousSpec(Draft draft, Service service, Slot slot, Optional<TaskId> after) {
         var version = service.previous().orElseThrow();
         return task(draft, service, version, slot, after, draft.now(), Attempts.NONE);
     }
 
     /** Creates the next attempt after the given task. */
-    static Task again(
-            Draft draft, Service service, Task before, Optional<TaskId> after, Instant notBefore, Attempts attempts) {
-        return task(draft, service, version(service, before), before.slot(), after, notBefore, attempts);
+    static Task nextAttempt(
+            Draft draft, Service service, Task previous, Optional<TaskId> after, Instant notBefore, Attempts attempts) {
+        return task(draft, service, version(service, previous), previous.slot(), after, notBefore, attempts);
     }
 
     /** While a rollout is in progress or paused, only the rollout may change a slot's spec. */
-    private static SpecVersion version(Service service, Task before) {
+    private static SpecVersion version(Service service, Task previous) {
         return switch (service.progress()) {
-            case Progress.Rolling _, Progress.Paused _ -> before.version();
+            case Progress.Rolling _, Progress.Paused _ -> previous.version();
             case Progress.Settled _, Progress.RolledBack _ -> service.version();
         };
     }

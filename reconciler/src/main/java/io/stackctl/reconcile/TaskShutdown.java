@@ -15,26 +15,29 @@ final class TaskShutdown {
     /**
      * Returns the task with its shutdown started.
      *
-     * @param end SHUTDOWN to keep it in the slot's history, REMOVE to delete it
+     * @param finalState SHUTDOWN to keep it in the slot's history, REMOVE to delete it
      */
-    static Task of(Draft draft, Task task, Desired end) {
+    static Task begin(Draft draft, Task task, Desired finalState) {
         if (!task.wanted()) {
-            return task.desired().compareTo(end) < 0 ? task.wanting(end) : task;
+            return task.desired().compareTo(finalState) < 0 ? task.wanting(finalState) : task;
         }
         return switch (task.serving()) {
             case Serving.In _
-            when task.alive() && !draft.lost(task.node()) ->
-                task.serving(new Serving.Leaving(draft.revision(), draft.now().plus(Limits.ACKNOWLEDGE_WITHIN), end));
-            case Serving.In _, Serving.Pending _, Serving.Out _ -> out(task, end);
-            case Serving.Leaving(var since, var deadline, var before) ->
-                before.compareTo(end) < 0 ? task.serving(new Serving.Leaving(since, deadline, end)) : task;
-            case Serving.Draining(var until, var before) ->
-                before.compareTo(end) < 0 ? task.serving(new Serving.Draining(until, end)) : task;
+            when task.alive() && !draft.isLost(task.node()) ->
+                task.serving(
+                        new Serving.Leaving(draft.revision(), draft.now().plus(Limits.ACKNOWLEDGE_WITHIN), finalState));
+            case Serving.In _, Serving.Pending _, Serving.Out _ -> markOutOfService(task, finalState);
+            case Serving.Leaving(var since, var deadline, var previousEnd) ->
+                previousEnd.compareTo(finalState) < 0
+                        ? task.serving(new Serving.Leaving(since, deadline, finalState))
+                        : task;
+            case Serving.Draining(var until, var previousEnd) ->
+                previousEnd.compareTo(finalState) < 0 ? task.serving(new Serving.Draining(until, finalState)) : task;
         };
     }
 
     /** Returns the task marked as receiving no traffic, so that its agent may stop it. */
-    static Task out(Task task, Desired end) {
-        return task.serving(Serving.OUT).wanting(end);
+    static Task markOutOfService(Task task, Desired finalState) {
+        return task.serving(Serving.OUT).wanting(finalState);
     }
 }

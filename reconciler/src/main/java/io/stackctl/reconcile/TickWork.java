@@ -21,17 +21,17 @@ record TickWork(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt)
         return new TickWork(state.services().keys().toList(), true, Optional.empty());
     }
 
-    /** This agenda without the services of the given workloads. */
+    /** This work without the services of the given workloads. */
     TickWork without(SortedSet<Workload> skipped, ClusterState state) {
         if (skipped.isEmpty()) {
             return this;
         }
-        var rest = awake.stream()
+        var remaining = awake.stream()
                 .filter(id -> Workload.of(state, id)
                         .filter(workload -> skipped.contains(workload))
                         .isEmpty())
                 .toList();
-        return new TickWork(rest, sweeps, wakeAt);
+        return new TickWork(remaining, sweeps, wakeAt);
     }
 
     boolean has(ServiceId service) {

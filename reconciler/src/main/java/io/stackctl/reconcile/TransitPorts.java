@@ -28,24 +28,25 @@ final class TransitPorts {
     }
 
     /** A port keeps its number for as long as the service publishes it. */
-    void give(Service service) {
-        if (!draft.state().settings().joinsNodes() || draft.full()) {
+    void allocate(Service service) {
+        if (!draft.state().settings().joinsNodes() || draft.isFull()) {
             return;
         }
         var kept = new ArrayList<TransitPort>();
-        var lacking = new ArrayList<PortSpec>();
-        var present = TransitPort.lookup(service.transit());
+        var missing = new ArrayList<PortSpec>();
+        var existing = TransitPort.lookup(service.transit());
         var seen = new TreeSet<String>();
         for (var port : service.ports()) {
             if (port.mode() != PortSpec.PublishMode.INGRESS || port.published().isEmpty()) {
                 continue;
             }
             if (seen.add(port.published() + "/" + port.protocol() + "/" + port.hostAddress())) {
-                present.apply(port).ifPresentOrElse(kept::add, () -> lacking.add(port));
+                existing.apply(port).ifPresentOrElse(kept::add, () -> missing.add(port));
             }
         }
-        for (var port : lacking) {
-            free().ifPresentOrElse(
+        for (var port : missing) {
+            reserveNumber()
+                    .ifPresentOrElse(
                             number -> kept.add(new TransitPort(
                                     number, port.published().orElseThrow(), port.protocol(), port.hostAddress())),
                             () -> draft.keepAwake(service));
@@ -67,12 +68,12 @@ final class TransitPorts {
      * Reserves and returns a free number. The search starts from the revision, which only increases, so a number is
      * reused only long after every node has dropped its previous port.
      */
-    private Optional<Integer> free() {
-        var known = taken.orElseGet(() -> taken(draft.state()));
-        taken = Optional.of(known);
+    private Optional<Integer> reserveNumber() {
+        var used = taken.orElseGet(() -> taken(draft.state()));
+        taken = Optional.of(used);
         for (; step < COUNT; step++) {
             int number = TransitPort.FIRST + (int) ((draft.state().revision().value() + step) % COUNT);
-            if (known.add(number)) {
+            if (used.add(number)) {
                 return Optional.of(number);
             }
         }

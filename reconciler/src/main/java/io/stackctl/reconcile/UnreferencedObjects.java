@@ -24,7 +24,7 @@ final class UnreferencedObjects {
     private UnreferencedObjects() {}
 
     /** Removes specs that no service, task or retained stack revision needs. */
-    static void specs(Draft draft) {
+    static void removeSpecs(Draft draft) {
         var unused = new ArrayList<SpecKey>();
         var kept = new TreeMap<ServiceId, SortedSet<SpecKey>>();
         draft.state().specs().forEach((key, _) -> {
@@ -69,7 +69,7 @@ final class UnreferencedObjects {
     }
 
     /** Deletes networks that are being removed once their last task has ended, and the gateways of removed nodes. */
-    static void networks(Draft draft) {
+    static void removeNetworks(Draft draft) {
         var inUse = new TreeSet<NetworkId>();
         boolean examined = false;
         // Hashed, because there is about one gateway per task.
@@ -80,16 +80,16 @@ final class UnreferencedObjects {
                 continue;
             }
             var stack = network.stack().flatMap(draft.state().stacks()::get);
-            boolean ownerLeft =
+            boolean ownerRemoved =
                     network.stack().isPresent() && stack.map(Stack::removing).orElse(true);
-            if (network.removing() || ownerLeft) {
+            if (network.removing() || ownerRemoved) {
                 if (!examined) {
                     collect(draft, inUse);
                     examined = true;
                 }
-                boolean wanted =
+                boolean ownerHasServices =
                         stack.isPresent() && hasServices(draft, stack.get().id());
-                if (!inUse.contains(network.id()) && !(ownerLeft && wanted)) {
+                if (!inUse.contains(network.id()) && !(ownerRemoved && ownerHasServices)) {
                     remove(draft, network.id());
                 }
             } else if (!nodes.containsAll(network.gateways().keySet())) {
@@ -116,42 +116,45 @@ final class UnreferencedObjects {
         for (var tasks : draft.state().tasks().byService()) {
             for (var task : tasks) {
                 if (task.alive()) {
-                    task.addresses().forEach(given -> inUse.add(given.network()));
+                    task.addresses().forEach(address -> inUse.add(address.network()));
                 }
             }
         }
     }
 
     private static void dropGateways(Draft draft, Network network) {
-        SortedMap<NodeId, Ipv4Address> left = new TreeMap<>(network.gateways());
-        left.keySet().removeIf(node -> !draft.state().nodes().contains(node));
+        SortedMap<NodeId, Ipv4Address> gateways = new TreeMap<>(network.gateways());
+        gateways.keySet().removeIf(node -> !draft.state().nodes().contains(node));
         var ranges = new TreeMap<>(network.ranges());
         ranges.keySet().removeIf(node -> !draft.state().nodes().contains(node));
-        draft.put(new Change.PutNetwork(network.with(left, network.lastGiven()).withRanges(ranges)));
+        draft.put(new Change.PutNetwork(
+                network.with(gateways, network.lastGiven()).withRanges(ranges)));
     }
 
     /** Deletes stacks that are being removed, with everything they own, once their last service is gone. */
-    static void stacks(Draft draft) {
+    static void removeStacks(Draft draft) {
         for (var stack : draft.state().stacks()) {
             if (!stack.removing() || !draft.reconciles(stack.id())) {
                 continue;
             }
             draft.sweepAgain();
-            var owned = Optional.of(stack.id());
-            boolean networks =
-                    draft.state().networks().values().anyMatch(it -> it.stack().equals(owned));
-            if (networks || hasServices(draft, stack.id())) {
+            var owner = Optional.of(stack.id());
+            boolean hasNetworks = draft.state()
+                    .networks()
+                    .values()
+                    .anyMatch(network -> network.stack().equals(owner));
+            if (hasNetworks || hasServices(draft, stack.id())) {
                 continue;
             }
             var changes = new ArrayList<Change>();
             changes.add(new Change.RemoveStack(stack.id()));
             for (var secret : draft.state().secrets()) {
-                if (secret.stack().equals(owned)) {
+                if (secret.stack().equals(owner)) {
                     changes.add(new Change.RemoveSecret(secret.id()));
                 }
             }
             for (var config : draft.state().configs()) {
-                if (config.stack().equals(owned)) {
+                if (config.stack().equals(owner)) {
                     changes.add(new Change.RemoveConfig(config.id()));
                 }
             }
@@ -172,13 +175,13 @@ final class UnreferencedObjects {
      * Removes stack secrets and configs that no retained revision or spec references. Waits for a grace period, because
      * a deploy may be about to use them.
      */
-    static void contents(Draft draft) {
+    static void removeSecretsAndConfigs(Draft draft) {
         var references = new References(draft);
         for (var secret : draft.state().secrets()) {
             if (secret.stack().isPresent()
                     && draft.reconciles(secret.stack())
                     && isOldEnough(draft, secret.createdAt())
-                    && !references.to(secret)) {
+                    && !references.contains(secret)) {
                 draft.put(new Change.RemoveSecret(secret.id()));
             }
         }
@@ -186,7 +189,7 @@ final class UnreferencedObjects {
             if (config.stack().isPresent()
                     && draft.reconciles(config.stack())
                     && isOldEnough(draft, config.createdAt())
-                    && !references.to(config)) {
+                    && !references.contains(config)) {
                 draft.put(new Change.RemoveConfig(config.id()));
             }
         }
@@ -204,7 +207,8 @@ final class UnreferencedObjects {
     /** Removes request results that no client will retry. */
     static void expireRequestResults(Draft draft) {
         var results = draft.state().requests();
-        RequestExpiry.through(results, draft.now()).ifPresent(through -> draft.put(new Change.RemoveAnswers(through)));
-        RequestExpiry.due(draft.state().requests()).ifPresent(draft::wakeAt);
+        RequestExpiry.expiredThrough(results, draft.now())
+                .ifPresent(through -> draft.put(new Change.RemoveAnswers(through)));
+        RequestExpiry.nextExpiry(draft.state().requests()).ifPresent(draft::wakeAt);
     }
 }

@@ -31,12 +31,12 @@ final class UnusedCredentials {
             if (!draft.reconciles(logins.service())) {
                 continue;
             }
-            var left = new TreeMap<>(logins.registries());
-            left.keySet().retainAll(used.getOrDefault(logins.service(), new TreeSet<>()));
-            if (left.isEmpty()) {
+            var remaining = new TreeMap<>(logins.registries());
+            remaining.keySet().retainAll(used.getOrDefault(logins.service(), new TreeSet<>()));
+            if (remaining.isEmpty()) {
                 draft.put(new Change.RemoveLogins(logins.service()));
-            } else if (left.size() < logins.registries().size()) {
-                draft.put(new Change.PutLogins(new ServiceLogins(logins.service(), left)));
+            } else if (remaining.size() < logins.registries().size()) {
+                draft.put(new Change.PutLogins(new ServiceLogins(logins.service(), remaining)));
             }
         }
     }

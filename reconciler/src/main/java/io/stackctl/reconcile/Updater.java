@@ -25,7 +25,7 @@ final class Updater implements Stage {
             }
             if (draft.spec(service).schedule().isPresent()) {
                 // Past and current runs are left alone. The next run uses the new spec.
-                RolloutOutcome.atOnce(draft, service).ifPresent(draft::put);
+                RolloutOutcome.completeImmediately(draft, service).ifPresent(draft::put);
                 continue;
             }
             switch (service.progress()) {
@@ -48,14 +48,14 @@ final class Updater implements Stage {
             return;
         }
         Replacement.dropUnneeded(draft, service);
-        int room = policy.parallelism() == 0
+        int freeSlots = policy.parallelism() == 0
                 ? Integer.MAX_VALUE
                 : policy.parallelism() - slots.count(SlotRolloutState.Stage.IN_WORK);
-        int allowed = Canary.room(draft, service);
-        if (project && allowed > 0 && replaceIdle(draft, service, policy, slots, allowed)) {
+        int canarySlots = Canary.remainingSlots(draft, service);
+        if (project && canarySlots > 0 && replaceIdle(draft, service, policy, slots, canarySlots)) {
             return;
         }
-        var unmet = awaited(draft, order, service, slots, allowed);
+        var unmet = blockingDependency(draft, order, service, slots, canarySlots);
         if (unmet.isPresent()) {
             draft.keepAwake(service);
             if (order.project(service).orElseThrow().cannotSucceed(service, rolling, unmet.get())) {
@@ -67,61 +67,61 @@ final class Updater implements Stage {
                 draft,
                 service,
                 draft.spec(service).order(policy),
-                slots.at(SlotRolloutState.Stage.OUTDATED),
-                Math.min(room, allowed));
-        boolean toCome = slots.count(SlotRolloutState.Stage.OUTDATED) > 0 && allowed > 0;
-        if (!toCome && slots.count(SlotRolloutState.Stage.IN_WORK) == 0 && !draft.full()) {
+                slots.inStage(SlotRolloutState.Stage.OUTDATED),
+                Math.min(freeSlots, canarySlots));
+        boolean moreToUpdate = slots.count(SlotRolloutState.Stage.OUTDATED) > 0 && canarySlots > 0;
+        if (!moreToUpdate && slots.count(SlotRolloutState.Stage.IN_WORK) == 0 && !draft.isFull()) {
             RolloutOutcome.whenDone(draft, service, rolling, slots)
-                    .ifPresent(progress -> draft.put(ended(draft, service, rolling, policy, slots, progress)));
+                    .ifPresent(progress -> draft.put(finish(draft, service, rolling, policy, slots, progress)));
         }
     }
 
     /** In a project, the outdated slots in which nothing runs are replaced together. Returns whether there was one. */
     private static boolean replaceIdle(
-            Draft draft, Service service, Rollout policy, SlotRolloutStates slots, int allowed) {
-        var idle = slots.at(SlotRolloutState.Stage.OUTDATED).stream()
-                .filter(place -> ProjectRollout.idle(draft, service, place))
+            Draft draft, Service service, Rollout policy, SlotRolloutStates slots, int canarySlots) {
+        var idle = slots.inStage(SlotRolloutState.Stage.OUTDATED).stream()
+                .filter(place -> ProjectRollout.isIdle(draft, service, place))
                 .toList();
-        replace(draft, service, draft.spec(service).order(policy), idle, allowed);
+        replace(draft, service, draft.spec(service).order(policy), idle, canarySlots);
         return !idle.isEmpty();
     }
 
     /** The dependency that keeps a project's rollout from replacing or starting a task. */
-    private static Optional<StartOrder.Unmet> awaited(
-            Draft draft, StartOrder order, Service service, SlotRolloutStates slots, int allowed) {
+    private static Optional<StartOrder.UnmetDependency> blockingDependency(
+            Draft draft, StartOrder order, Service service, SlotRolloutStates slots, int canarySlots) {
         if (order.project(service).isEmpty()) {
             return Optional.empty();
         }
-        boolean starts = (allowed > 0 && slots.count(SlotRolloutState.Stage.OUTDATED) > 0)
+        boolean starts = (canarySlots > 0 && slots.count(SlotRolloutState.Stage.OUTDATED) > 0)
                 || slots.all().stream()
                         .map(SlotRolloutState::place)
                         .anyMatch(place -> place.staying().stream()
                                 .anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task)));
-        return starts ? order.holding(service) : Optional.empty();
+        return starts ? order.blockingDependency(service) : Optional.empty();
     }
 
     /** Tasks that a resumed or promoted rollout inherited do not count as its failures, but if they never come up, the release has failed. */
-    private static List<Change> ended(
+    private static List<Change> finish(
             Draft draft,
             Service service,
             Progress.Rolling rolling,
             Rollout policy,
             SlotRolloutStates slots,
-            Progress end) {
-        if (end instanceof Progress.Paused paused
+            Progress outcome) {
+        if (outcome instanceof Progress.Paused paused
                 && !paused.asked()
                 && rolling.direction() == Progress.Direction.FORWARD
                 && policy.onFailure() == Rollout.OnFailure.ROLLBACK
-                && slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > tolerated(service, rolling, policy)) {
-            var release = RolloutMonitor.undoable(draft, service);
+                && slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > maxFailures(service, rolling, policy)) {
+            var release = RolloutMonitor.releaseToUndo(draft, service);
             if (release.isPresent()) {
                 return ReleaseTransitions.failed(draft, release.get(), service, paused.why());
             }
         }
-        return List.of(new Change.PutService(service.with(end)));
+        return List.of(new Change.PutService(service.with(outcome)));
     }
 
-    private static double tolerated(Service service, Progress.Rolling rolling, Rollout policy) {
+    private static double maxFailures(Service service, Progress.Rolling rolling, Rollout policy) {
         return policy.maxFailureRatio()
                 * Math.max(1, Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE)));
     }
@@ -129,19 +129,20 @@ final class Updater implements Stage {
     /** A service's first tasks are given time to come up, unless its stack can be rolled back. */
     private static boolean tooManyFailed(
             Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
-        boolean first = rolling.direction() == Progress.Direction.FORWARD
+        boolean firstRollout = rolling.direction() == Progress.Direction.FORWARD
                 && service.previous().isEmpty()
                 && (policy.onFailure() != Rollout.OnFailure.ROLLBACK
-                        || RolloutMonitor.undoable(draft, service).isEmpty());
-        return !first && slots.failed() > tolerated(service, rolling, policy);
+                        || RolloutMonitor.releaseToUndo(draft, service).isEmpty());
+        return !firstRollout && slots.failed() > maxFailures(service, rolling, policy);
     }
 
     /** Slots that are not serving come first, because replacing them causes no downtime. */
-    private static void replace(Draft draft, Service service, Rollout.Order order, List<Place> outdated, int room) {
+    private static void replace(
+            Draft draft, Service service, Rollout.Order order, List<Place> outdated, int freeSlots) {
         var brokenFirst = new ArrayList<>(outdated);
         brokenFirst.sort(Comparator.comparing(Replacement::serves));
-        for (int i = 0; i < Math.min(room, brokenFirst.size()); i++) {
-            Replacement.of(draft, service, brokenFirst.get(i), order);
+        for (int i = 0; i < Math.min(freeSlots, brokenFirst.size()); i++) {
+            Replacement.replace(draft, service, brokenFirst.get(i), order);
         }
     }
 
@@ -149,28 +150,30 @@ final class Updater implements Stage {
      * Whether the replacement has exhausted its restart policy. Another replacement would reset the count and skip the
      * delay.
      */
-    private static boolean givenUp(Draft draft, Service service, Place place) {
+    private static boolean restartsExhausted(Draft draft, Service service, Place place) {
         var newest = place.newest();
-        return newest.phase().failure() && !newest.wanted() && !OutdatedTasks.is(draft, service, newest);
+        return newest.phase().failure() && !newest.wanted() && !OutdatedTasks.isOutdated(draft, service, newest);
     }
 
     /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
     private static void catchUp(Draft draft, Service service) {
         var outdated = new ArrayList<Place>();
-        int inWork = 0;
-        for (var place : draft.roster(service).places()) {
+        int inProgress = 0;
+        for (var place : draft.slotIndex(service).places()) {
             var staying = place.staying();
-            boolean old = staying.stream().anyMatch(task -> OutdatedTasks.is(draft, service, task));
-            if (old && staying.stream().anyMatch(task -> !OutdatedTasks.is(draft, service, task))) {
-                inWork++;
-            } else if (old && SlotRolloutStates.replaceable(draft, place) && !givenUp(draft, service, place)) {
+            boolean hasOutdated = staying.stream().anyMatch(task -> OutdatedTasks.isOutdated(draft, service, task));
+            if (hasOutdated && staying.stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task))) {
+                inProgress++;
+            } else if (hasOutdated
+                    && SlotRolloutStates.replaceable(draft, place)
+                    && !restartsExhausted(draft, service, place)) {
                 outdated.add(place);
             }
         }
         if (!outdated.isEmpty() && !draft.spec(service).mode().job()) {
             var policy = draft.spec(service).update();
-            int room = policy.parallelism() == 0 ? Integer.MAX_VALUE : policy.parallelism() - inWork;
-            replace(draft, service, draft.spec(service).order(policy), outdated, room);
+            int freeSlots = policy.parallelism() == 0 ? Integer.MAX_VALUE : policy.parallelism() - inProgress;
+            replace(draft, service, draft.spec(service).order(policy), outdated, freeSlots);
         }
     }
 }

@@ -20,7 +20,7 @@ final class VirtualIpAllocator {
     private VirtualIpAllocator() {}
 
     /** Releases the virtual IPs on networks that services have left, and allocates the missing ones. */
-    static void give(Draft draft) {
+    static void allocate(Draft draft) {
         if (!draft.state().settings().joinsNodes()) {
             return;
         }
@@ -28,20 +28,20 @@ final class VirtualIpAllocator {
                 draft.services().stream().filter(service -> !service.removing()).toList();
         for (var service : services) {
             if (!service.addresses().isEmpty()) {
-                takeBack(draft, service);
+                releaseUnused(draft, service);
             }
         }
         // Loading the addresses of a network visits every task of the cluster, so all networks are loaded together.
         var networks = services.stream()
-                .flatMap(service -> missing(draft, service))
+                .flatMap(service -> networksWithoutVip(draft, service))
                 .flatMap(Optional::stream)
                 .filter(network -> network.vxlan().isPresent())
                 .map(Network::id)
                 .toList();
-        draft.addresses().learn(draft.state(), networks);
+        draft.addresses().load(draft.state(), networks);
         for (var service : services) {
-            for (var network : missing(draft, service).toList()) {
-                if (!network.map(it -> give(draft, service, it)).orElse(false)) {
+            for (var network : networksWithoutVip(draft, service).toList()) {
+                if (!network.map(found -> allocate(draft, service, found)).orElse(false)) {
                     draft.keepAwake(service);
                 }
             }
@@ -49,19 +49,19 @@ final class VirtualIpAllocator {
     }
 
     /** The networks on which the service still needs a virtual IP. An empty element is a network that does not exist yet. */
-    private static Stream<Optional<Network>> missing(Draft draft, Service service) {
+    private static Stream<Optional<Network>> networksWithoutVip(Draft draft, Service service) {
         var spec = draft.spec(service);
         return spec.networks().stream()
                 .filter(attachment -> spec.endpointMode() == EndpointMode.VIP
-                        && !draft.networks().needsNone(attachment))
+                        && !draft.networks().needsNoAddress(attachment))
                 .map(attachment -> draft.networks().find(attachment.network()))
-                .filter(network -> network.map(it -> VxlanIds.reachesNodes(it)
-                                && !service.addresses().containsKey(it.id()))
+                .filter(network -> network.map(found -> VxlanIds.spansNodes(found)
+                                && !service.addresses().containsKey(found.id()))
                         .orElse(true));
     }
 
     /** Returns false if the network has no VXLAN yet or no free address. */
-    private static boolean give(Draft draft, Service service, Network network) {
+    private static boolean allocate(Draft draft, Service service, Network network) {
         if (network.vxlan().isEmpty()) {
             return false;
         }
@@ -69,13 +69,13 @@ final class VirtualIpAllocator {
         if (free.isEmpty()) {
             return false;
         }
-        var now = draft.state().services().get(service.id()).orElseThrow();
-        var all = new TreeMap<>(now.addresses());
-        all.put(network.id(), free.get());
+        var current = draft.state().services().get(service.id()).orElseThrow();
+        var addresses = new TreeMap<>(current.addresses());
+        addresses.put(network.id(), free.get());
         if (draft.put(
-                new Change.PutService(now.withAddresses(all)),
+                new Change.PutService(current.withAddresses(addresses)),
                 new Change.PutNetwork(network.with(network.gateways(), free)))) {
-            draft.addresses().hold(network, free.get());
+            draft.addresses().markUsed(network, free.get());
         }
         return true;
     }
@@ -84,27 +84,27 @@ final class VirtualIpAllocator {
      * Releases a virtual IP once the last outdated task on its network has ended and no rollback can return the service
      * to that network.
      */
-    private static void takeBack(Draft draft, Service service) {
+    private static void releaseUnused(Draft draft, Service service) {
         var specs = new TreeSet<SpecKey>();
         specs.add(service.spec());
         if (!(service.progress() instanceof Progress.Settled)) {
             service.previous().ifPresent(version -> specs.add(new SpecKey(service.id(), version)));
         }
         for (var task : draft.state().tasks().of(service.id())) {
-            if (task.alive() && OutdatedTasks.is(draft, service, task)) {
+            if (task.alive() && OutdatedTasks.isOutdated(draft, service, task)) {
                 specs.add(task.spec());
             }
         }
         for (var id : service.addresses().keySet()) {
             var name = draft.state().networks().get(id).map(Network::name);
-            if (specs.stream().noneMatch(key -> addressed(draft.state().spec(key), name))) {
-                var now = draft.state().services().get(service.id()).orElseThrow();
-                draft.put(new Change.PutService(now.withoutAddress(id)));
+            if (specs.stream().noneMatch(key -> needsVirtualIp(draft.state().spec(key), name))) {
+                var current = draft.state().services().get(service.id()).orElseThrow();
+                draft.put(new Change.PutService(current.withoutAddress(id)));
             }
         }
     }
 
-    private static boolean addressed(ServiceSpec spec, Optional<String> network) {
+    private static boolean needsVirtualIp(ServiceSpec spec, Optional<String> network) {
         return spec.endpointMode() == EndpointMode.VIP
                 && spec.networks().stream().anyMatch(attachment -> network.equals(Optional.of(attachment.network())));
     }

@@ -31,7 +31,7 @@ final class VolumeLocator implements Stage {
                 .sorted(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))))
                 .toList();
         for (var service : services) {
-            var places = draft.roster(service).places();
+            var places = draft.slotIndex(service).places();
             if (VolumeMount.isOneOff(draft.spec(service))) {
                 places.reversed().forEach(place -> locateJob(draft, place));
             } else {
@@ -82,13 +82,13 @@ final class VolumeLocator implements Stage {
                 && (volume.isOn(node) || !volume.copies().containsKey(node));
     }
 
-    /** {@code wanted}: asked about each volume as it is recorded so far. */
-    private static void record(Draft draft, Task task, Predicate<LocalVolume> wanted) {
+    /** {@code filter}: asked about each volume as it is recorded so far. */
+    private static void record(Draft draft, Task task, Predicate<LocalVolume> filter) {
         var state = draft.state();
         for (var change : draft.volumes()
                 .records(state, draft.spec(task), task.slot(), task.node().orElseThrow())) {
             if (change instanceof Change.PutVolume(var volume)
-                    && wanted.test(
+                    && filter.test(
                             state.volumes().get(volume.name()).orElseGet(() -> LocalVolume.named(volume.name())))) {
                 draft.put(change);
             }

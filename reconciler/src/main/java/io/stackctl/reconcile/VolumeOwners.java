@@ -59,18 +59,20 @@ final class VolumeOwners implements Stage {
     }
 
     private static void record(Draft draft, String name, SortedSet<String> owners) {
-        var known = draft.state().volumes().get(name);
-        var before = known.flatMap(LocalVolume::owner);
-        var owner = before.filter(stack -> owners.contains(stack)).orElse(owners.isEmpty() ? EXTERNAL : owners.first());
+        var existing = draft.state().volumes().get(name);
+        var previousOwner = existing.flatMap(LocalVolume::owner);
+        var owner = previousOwner
+                .filter(stack -> owners.contains(stack))
+                .orElse(owners.isEmpty() ? EXTERNAL : owners.first());
         // A volume without a location needs no record if it has its stack's name, because its label is then right.
-        boolean obvious = known.isEmpty() && !owners.isEmpty() && name.startsWith(owner + "_");
-        boolean fits = known.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
-        if (!obvious
+        boolean impliedByName = existing.isEmpty() && !owners.isEmpty() && name.startsWith(owner + "_");
+        boolean fits = existing.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
+        if (!impliedByName
                 && fits
-                && before.filter(owner::equals).isEmpty()
-                && (known.isPresent() || !isShared(draft, name))) {
+                && previousOwner.filter(owner::equals).isEmpty()
+                && (existing.isPresent() || !isShared(draft, name))) {
             draft.put(new Change.PutVolume(
-                    known.orElseGet(() -> LocalVolume.named(name)).ownedBy(owner)));
+                    existing.orElseGet(() -> LocalVolume.named(name)).ownedBy(owner)));
         }
     }
 

@@ -17,7 +17,7 @@ final class VolumeTransfers implements Stage {
         for (var service : draft.services()) {
             if (!service.removing() && !draft.state().volumes().isEmpty()) {
                 // The replacement waits without a node until the transfer has ended, and is then placed with the data.
-                draft.roster(service)
+                draft.slotIndex(service)
                         .places()
                         .forEach(place ->
                                 Replacement.suspend(draft, service, place, task -> isTransferred(draft, task)));

@@ -11,11 +11,11 @@ import java.util.TreeSet;
 /** Allocates a VXLAN ID to each network, which connects its bridges across nodes. */
 final class VxlanIds {
     /** The Ethernet MTU. Containers never get a larger MTU, even if the network between the hosts supports it. */
-    private static final int USUAL_MTU = 1500;
+    private static final int ETHERNET_MTU = 1500;
 
     private VxlanIds() {}
 
-    static void give(Draft draft) {
+    static void allocate(Draft draft) {
         if (!draft.state().settings().joinsNodes()) {
             return;
         }
@@ -23,9 +23,9 @@ final class VxlanIds {
             if (network.vxlan().isEmpty()
                     && !network.removing()
                     && network.subnet().isPresent()
-                    && reachesNodes(network)
+                    && spansNodes(network)
                     && draft.reconciles(network.stack())) {
-                free(draft.state())
+                findFreeId(draft.state())
                         .ifPresent(id ->
                                 draft.put(new Change.PutNetwork(network.with(newVxlan(draft.state(), network, id)))));
             }
@@ -33,7 +33,7 @@ final class VxlanIds {
     }
 
     /** Whether networks with this driver span nodes. */
-    static boolean reachesNodes(Network network) {
+    static boolean spansNodes(Network network) {
         return switch (network.spec().driver()) {
             case "", "overlay", "bridge" -> true;
             default -> false;
@@ -45,7 +45,7 @@ final class VxlanIds {
      * advances with the revision, which only increases, so an ID is reused only long after every node has dropped its
      * previous network.
      */
-    private static Optional<Integer> free(ClusterState state) {
+    private static Optional<Integer> findFreeId(ClusterState state) {
         var taken = new TreeSet<Integer>();
         for (var network : state.networks()) {
             network.vxlan().ifPresent(vxlan -> taken.add(vxlan.id()));
@@ -69,15 +69,15 @@ final class VxlanIds {
     }
 
     /**
-     * The MTU that fits the smallest data path that nodes currently report. {@code more} is the additional overhead per
+     * The MTU that fits the smallest data path that nodes currently report. {@code extraOverhead} is the additional overhead per
      * packet.
      */
-    private static int mtu(ClusterState state, int more) {
-        int smallest = USUAL_MTU;
+    private static int mtu(ClusterState state, int extraOverhead) {
+        int smallest = ETHERNET_MTU;
         for (var node : state.nodes()) {
             smallest = Math.min(
-                    smallest, node.description().dataPath().map(DataPath::mtu).orElse(USUAL_MTU));
+                    smallest, node.description().dataPath().map(DataPath::mtu).orElse(ETHERNET_MTU));
         }
-        return Math.max(Vxlan.LEAST_MTU, smallest - Vxlan.OVERHEAD - more);
+        return Math.max(Vxlan.LEAST_MTU, smallest - Vxlan.OVERHEAD - extraOverhead);
     }
 }

@@ -15,11 +15,11 @@ final class WakeConditions {
     private final TreeSet<ServiceId> everyTick = new TreeSet<>();
     private Optional<Instant> cluster = Optional.empty();
 
-    void at(ServiceId service, Instant when) {
+    void wakeAt(ServiceId service, Instant when) {
         byService.merge(service, when, WakeConditions::earlier);
     }
 
-    void at(Instant when) {
+    void wakeAt(Instant when) {
         cluster = earliest(cluster, Optional.of(when));
     }
 
@@ -31,7 +31,7 @@ final class WakeConditions {
         everyTick.add(service);
     }
 
-    Optional<Instant> of(ServiceId service) {
+    Optional<Instant> serviceTimer(ServiceId service) {
         return Optional.ofNullable(byService.get(service));
     }
 
@@ -43,12 +43,12 @@ final class WakeConditions {
         return everyTick.contains(service);
     }
 
-    Optional<Instant> ofCluster() {
+    Optional<Instant> clusterTimer() {
         return cluster;
     }
 
     /** The earliest timer. */
-    Optional<Instant> first() {
+    Optional<Instant> earliestTimer() {
         var first = cluster;
         for (var when : byService.values()) {
             first = earliest(first, Optional.of(when));

@@ -14,7 +14,7 @@ final class WriterHandover implements Stage {
             if (service.removing() || draft.spec(service).mode().job()) {
                 continue;
             }
-            for (var place : draft.roster(service).places()) {
+            for (var place : draft.slotIndex(service).places()) {
                 Replacement.suspend(draft, service, place, task -> {
                     if (task.desired() == Desired.READY || !writers.mayBeOutranked(task)) {
                         return false;

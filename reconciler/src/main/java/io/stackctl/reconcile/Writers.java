@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 /** Keeps a departing writer and its successor from using the same storage at once. An instance serves one stage. */
 final class Writers {
-    private static final String WAIT = "waiting for exclusive use of ";
+    private static final String WAIT_PREFIX = "waiting for exclusive use of ";
 
     /** A task's right to a storage, lowest first. */
     private enum Rank {
@@ -64,7 +64,7 @@ final class Writers {
         return rivals(task)
                 .filter(other -> mayRun(other.task()) || (other.precedence() > 0 && isAboutToRun(other.task())))
                 .findFirst()
-                .map(other -> WAIT + other.storage().description() + ", which service "
+                .map(other -> WAIT_PREFIX + other.storage().description() + ", which service "
                         + service(other.task()).name() + " writes");
     }
 
@@ -84,7 +84,7 @@ final class Writers {
 
     /** Whether the task is held because of a rival. */
     static boolean waits(Task task) {
-        return task.waiting().filter(why -> why.startsWith(WAIT)).isPresent();
+        return task.waiting().filter(reason -> reason.startsWith(WAIT_PREFIX)).isPresent();
     }
 
     private static boolean mayRun(Task task) {
@@ -98,16 +98,16 @@ final class Writers {
 
     private Stream<OtherWriter> rivals(Task task) {
         return WrittenStorage.of(draft.spec(task), task.slot()).stream().flatMap(storage -> {
-            var own = rank(task, storage);
+            var ownRank = rank(task, storage);
             return index().getOrDefault(storage.name(), new TreeMap<>()).entrySet().stream()
                     .filter(entry -> !entry.getKey().equals(task.service()))
-                    .filter(entry -> own.departs() || anyDeparts(entry.getKey(), entry.getValue(), storage))
+                    .filter(entry -> ownRank.departs() || anyDeparts(entry.getKey(), entry.getValue(), storage))
                     .flatMap(entry -> entry.getValue().stream())
                     .flatMap(key -> draft.state().tasks().get(key).stream())
-                    .filter(other -> mayMeet(task, other, storage))
-                    .filter(other -> compete(task, own, other, rank(other, storage), storage))
+                    .filter(other -> mayShareStorage(task, other, storage))
+                    .filter(other -> compete(task, ownRank, other, rank(other, storage), storage))
                     .map(other ->
-                            new OtherWriter(other, storage, rank(other, storage).compareTo(own)));
+                            new OtherWriter(other, storage, rank(other, storage).compareTo(ownRank)));
         });
     }
 
@@ -123,11 +123,11 @@ final class Writers {
     }
 
     /** Tasks on a lost node are not waited for elsewhere, as in the replacement of a slot. */
-    private boolean mayMeet(Task task, Task other, WrittenStorage storage) {
+    private boolean mayShareStorage(Task task, Task other, WrittenStorage storage) {
         if (task.node().isEmpty() || other.node().isEmpty() || task.node().equals(other.node())) {
             return true;
         }
-        return !draft.lost(other.node()) && (!storage.local() || isShared(task, storage) || isShared(other, storage));
+        return !draft.isLost(other.node()) && (!storage.local() || isShared(task, storage) || isShared(other, storage));
     }
 
     private boolean isShared(Task task, WrittenStorage storage) {
@@ -139,23 +139,23 @@ final class Writers {
                 .isPresent();
     }
 
-    private boolean compete(Task one, Rank rank, Task other, Rank otherRank, WrittenStorage storage) {
+    private boolean compete(Task task, Rank rank, Task other, Rank otherRank, WrittenStorage storage) {
         if (!rank.departs() && !otherRank.departs()) {
             return false;
         }
-        if ((!rank.departs() && startsFirst(one)) || (!otherRank.departs() && startsFirst(other))) {
+        if ((!rank.departs() && startsFirst(task)) || (!otherRank.departs() && startsFirst(other))) {
             return false;
         }
-        if ((rank.departs() && predates(other, one)) || (otherRank.departs() && predates(one, other))) {
+        if ((rank.departs() && predates(other, task)) || (otherRank.departs() && predates(task, other))) {
             return false;
         }
         if (rank == Rank.REMOVED || otherRank == Rank.REMOVED) {
             return true;
         }
         // A pre-deploy command or a run is meant to work beside the service's running tasks.
-        return RunOnce.source(draft.spec(one)).isEmpty()
+        return RunOnce.source(draft.spec(task)).isEmpty()
                 && RunOnce.source(draft.spec(other)).isEmpty()
-                && !declaredTogether(one, other, storage);
+                && !declaredTogether(task, other, storage);
     }
 
     private boolean startsFirst(Task task) {
@@ -163,10 +163,10 @@ final class Writers {
         return !spec.mode().job() && spec.order(spec.update()) == Rollout.Order.START_FIRST;
     }
 
-    private boolean declaredTogether(Task one, Task other, WrittenStorage storage) {
-        return stack(service(one)).stream()
+    private boolean declaredTogether(Task task, Task other, WrittenStorage storage) {
+        return stack(service(task)).stream()
                 .flatMap(stack -> Stream.concat(stack.current().stream(), stack.settledBefore().stream()))
-                .anyMatch(revision -> declares(revision, one, storage) && declares(revision, other, storage));
+                .anyMatch(revision -> declares(revision, task, storage) && declares(revision, other, storage));
     }
 
     private boolean declares(StackRevision revision, Task task, WrittenStorage storage) {
@@ -198,11 +198,11 @@ final class Writers {
         if (service.removing()) {
             return Rank.REMOVED;
         }
-        var wanted = wanted(service);
-        if (!task.spec().equals(wanted)
+        var target = targetSpec(service);
+        if (!task.spec().equals(target)
                 && draft.state()
                         .specs()
-                        .get(wanted)
+                        .get(target)
                         .filter(spec -> !storage.isWrittenBy(spec, task.slot()))
                         .isPresent()) {
             return Rank.DEPARTING;
@@ -226,7 +226,7 @@ final class Writers {
     }
 
     /** The revision is ahead of the service while pre-deploy commands run, and after the service has rolled back alone. */
-    private SpecKey wanted(Service service) {
+    private SpecKey targetSpec(Service service) {
         return stack(service)
                 .flatMap(Stack::current)
                 .flatMap(revision -> Release.key(revision, service.id())

@@ -34,7 +34,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         return switch (revision.result()) {
             case SETTLED, SUPERSEDED -> ReleaseState.SETTLED;
             case FAILED -> fallback().isPresent() ? ReleaseState.ROLLING_BACK : ReleaseState.FAILED;
-            case PAUSED -> services().allMatch(Release::restsOrHoldsCanary) ? ReleaseState.CANARY : ReleaseState.PAUSED;
+            case PAUSED -> services().allMatch(Release::isUnpausedOrCanary) ? ReleaseState.CANARY : ReleaseState.PAUSED;
             case ROLLING -> {
                 if (revision.waits()) {
                     yield ReleaseState.PREPARING;
@@ -163,7 +163,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
             if (next.number() <= before.number()) {
                 continue;
             }
-            var same = next.services().values().stream()
+            var sameName = next.services().values().stream()
                     .map(cluster::spec)
                     .filter(other -> other.name().equals(name))
                     .findFirst();
@@ -174,8 +174,8 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                     .toList();
             // Beyond the revision limit, the revisions that gave the service its port, or took it, may be gone.
             boolean gap = next.number() > before.number() + 1;
-            if (same.isPresent()) {
-                ports.addAll(same.get().ports());
+            if (sameName.isPresent()) {
+                ports.addAll(sameName.get().ports());
             } else if (gap
                     ? !(ports.isEmpty() && taken.isEmpty())
                     : !JoinedChange.isMarked(next)
@@ -187,7 +187,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         return false;
     }
 
-    private static boolean restsOrHoldsCanary(Service service) {
+    private static boolean isUnpausedOrCanary(Service service) {
         return !(service.progress() instanceof Progress.Paused paused)
                 || (paused.asked() && service.canary().isPresent());
     }

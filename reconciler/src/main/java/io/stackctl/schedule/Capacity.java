@@ -45,11 +45,11 @@ public record Capacity(int possible, List<NodeReason> reasons) {
             return new Capacity(wanted, List.of());
         }
         var demand = loads.demand(spec);
-        var suits =
-                loads.suits(spec, demand).and(load -> eligible.test(load.node().id()));
-        var root = SpreadBranch.over(loads.partition(List.of()), loads.candidatesFor(spec), suits);
+        var suitable = loads.suitableNodes(spec, demand)
+                .and(load -> eligible.test(load.node().id()));
+        var root = SpreadBranch.build(loads.partition(List.of()), loads.candidatesFor(spec), suitable);
         int possible = 0;
-        while (possible < wanted && root.take(demand).isPresent()) {
+        while (possible < wanted && root.place(demand).isPresent()) {
             possible++;
         }
         return new Capacity(possible, possible == wanted ? List.of() : reasons(demand, loads.candidates(spec)));
@@ -75,7 +75,7 @@ public record Capacity(int possible, List<NodeReason> reasons) {
 
     private static List<NodeReason> reasons(Demand demand, List<NodeCandidate> candidates) {
         return candidates.stream()
-                .flatMap(candidate -> Filters.refusing(demand, candidate).stream()
+                .flatMap(candidate -> Filters.firstRejecting(demand, candidate).stream()
                         .map(filter -> new NodeReason(candidate.node().id(), filter.reason(demand, candidate))))
                 .toList();
     }

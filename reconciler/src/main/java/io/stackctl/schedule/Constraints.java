@@ -45,7 +45,7 @@ public final class Constraints {
 
     private static Predicate<Node> matcher(Constraint constraint) {
         if (constraint.key().equalsIgnoreCase("node.ip")) {
-            return address(constraint);
+            return ipMatcher(constraint);
         }
         boolean equal = constraint.operator() == Constraint.Operator.EQUAL;
         return reader(constraint.key())
@@ -75,27 +75,29 @@ public final class Constraints {
 
     /** Reads a node or engine label; the label's own name is the only part that is case-sensitive. */
     static Optional<Function<Node, String>> label(String key) {
-        if (named(key, NODE_LABEL)) {
+        if (hasPrefix(key, NODE_LABEL)) {
             var name = key.substring(NODE_LABEL.length());
-            return Optional.of(node -> of(node.labels(), name));
+            return Optional.of(node -> labelValue(node.labels(), name));
         }
-        if (named(key, ENGINE_LABEL)) {
+        if (hasPrefix(key, ENGINE_LABEL)) {
             var name = key.substring(ENGINE_LABEL.length());
-            return Optional.of(node ->
-                    node.description().engine().map(it -> of(it.labels(), name)).orElse(""));
+            return Optional.of(node -> node.description()
+                    .engine()
+                    .map(engine -> labelValue(engine.labels(), name))
+                    .orElse(""));
         }
         return Optional.empty();
     }
 
-    private static String of(SortedMap<String, String> labels, String name) {
+    private static String labelValue(SortedMap<String, String> labels, String name) {
         return labels.getOrDefault(name, "");
     }
 
-    private static boolean named(String key, String prefix) {
+    private static boolean hasPrefix(String key, String prefix) {
         return key.length() > prefix.length() && key.regionMatches(true, 0, prefix, 0, prefix.length());
     }
 
-    private static Predicate<Node> address(Constraint constraint) {
+    private static Predicate<Node> ipMatcher(Constraint constraint) {
         var wanted = IpRange.parse(constraint.value());
         boolean equal = constraint.operator() == Constraint.Operator.EQUAL;
         return wanted.<Predicate<Node>>map(range -> node -> equal

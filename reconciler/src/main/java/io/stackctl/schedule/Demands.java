@@ -15,7 +15,7 @@ final class Demands {
     private final ClusterState state;
     private final Map<String, List<NetworkSpec>> networks = new LinkedHashMap<>();
     private final List<Network> encrypted;
-    private final Map<SpecKey, Demand> known = new LinkedHashMap<>();
+    private final Map<SpecKey, Demand> cache = new LinkedHashMap<>();
 
     Demands(ClusterState state) {
         this.state = state;
@@ -26,7 +26,7 @@ final class Demands {
     }
 
     Demand of(SpecKey spec) {
-        return known.computeIfAbsent(spec, key -> of(state.spec(key)));
+        return cache.computeIfAbsent(spec, key -> of(state.spec(key)));
     }
 
     private Demand of(ServiceSpec spec) {

@@ -14,12 +14,12 @@ final class EncryptedNetworks {
     void add(List<NetworkId> networks, int node, int count) {
         for (var network : networks) {
             tasks.computeIfAbsent(network, _ -> new TreeMap<>())
-                    .merge(node, count, (before, more) -> before + more == 0 ? null : before + more);
+                    .merge(node, count, (before, delta) -> before + delta == 0 ? null : before + delta);
         }
     }
 
     /** Whether another node has tasks on any of the networks. */
-    boolean isElsewhere(List<NetworkId> networks, int node) {
+    boolean hasTasksOnOtherNodes(List<NetworkId> networks, int node) {
         return networks.stream()
                 .flatMap(network -> tasks.getOrDefault(network, new TreeMap<>()).keySet().stream())
                 .anyMatch(other -> other != node);

@@ -57,7 +57,7 @@ enum Filter {
     RESOURCES("insufficient resources on 1 node", "insufficient resources on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {
-            return demand.reservation().isNone() || candidate.load().has(demand.reservation());
+            return demand.reservation().isNone() || candidate.load().hasResources(demand.reservation());
         }
 
         @Override
@@ -129,7 +129,7 @@ enum Filter {
             "missing WireGuard for an encrypted network on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {
-            return demand.encrypted().isEmpty() || candidate.load().reachesAll(demand);
+            return demand.encrypted().isEmpty() || candidate.load().canReachEncryptedPeers(demand);
         }
 
         @Override
@@ -140,13 +140,13 @@ enum Filter {
     HOST_PORTS("host-mode port already in use on 1 node", "host-mode port already in use on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {
-            return demand.hostPorts().stream().allMatch(candidate.load()::hasFree);
+            return demand.hostPorts().stream().allMatch(candidate.load()::isPortFree);
         }
 
         @Override
         String reason(Demand demand, NodeCandidate candidate) {
             return demand.hostPorts().stream()
-                    .filter(port -> !candidate.load().hasFree(port))
+                    .filter(port -> !candidate.load().isPortFree(port))
                     .map(port -> "host-mode port " + port + " is in use")
                     .findFirst()
                     .orElse("");
@@ -155,8 +155,8 @@ enum Filter {
     MAX_REPLICAS("max replicas per node limit exceed", "max replicas per node limit exceed") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {
-            int most = demand.placement().maxReplicasPerNode();
-            return most == 0 || candidate.serviceTasks() < most;
+            int limit = demand.placement().maxReplicasPerNode();
+            return limit == 0 || candidate.serviceTasks() < limit;
         }
 
         @Override
@@ -166,12 +166,12 @@ enum Filter {
         }
     };
 
-    private final String one;
-    private final String many;
+    private final String singular;
+    private final String plural;
 
-    Filter(String one, String many) {
-        this.one = one;
-        this.many = many;
+    Filter(String singular, String plural) {
+        this.singular = singular;
+        this.plural = plural;
     }
 
     abstract boolean passes(Demand demand, NodeCandidate candidate);
@@ -184,6 +184,6 @@ enum Filter {
      * tasks}.
      */
     String explain(int nodes) {
-        return nodes == 1 ? one : many.replace("%d", Integer.toString(nodes));
+        return nodes == 1 ? singular : plural.replace("%d", Integer.toString(nodes));
     }
 }

@@ -13,13 +13,13 @@ import java.util.function.Predicate;
 /** The filter pipeline, and the comparisons that individual filters use. */
 final class Filters {
     private static final List<Filter> ALL = List.of(Filter.values());
-    private static final List<Filter> OF_LOAD =
+    private static final List<Filter> LOAD_FILTERS =
             List.of(Filter.RESOURCES, Filter.ENCRYPTION, Filter.HOST_PORTS, Filter.MAX_REPLICAS);
 
     private Filters() {}
 
     /** The first filter that rejects the node. */
-    static Optional<Filter> refusing(Demand demand, NodeCandidate candidate) {
+    static Optional<Filter> firstRejecting(Demand demand, NodeCandidate candidate) {
         for (var filter : ALL) {
             if (!filter.passes(demand, candidate)) {
                 return Optional.of(filter);
@@ -29,7 +29,7 @@ final class Filters {
     }
 
     static boolean pass(Demand demand, NodeCandidate candidate) {
-        return refusing(demand, candidate).isEmpty();
+        return firstRejecting(demand, candidate).isEmpty();
     }
 
     /**
@@ -37,7 +37,7 @@ final class Filters {
      * placed.
      */
     static boolean hasRoom(Demand demand, NodeCandidate candidate) {
-        for (var filter : OF_LOAD) {
+        for (var filter : LOAD_FILTERS) {
             if (!filter.passes(demand, candidate)) {
                 return false;
             }
@@ -46,7 +46,7 @@ final class Filters {
     }
 
     /** Whether an empty node could run the task. Prepares the load-independent filters once, for use on many nodes. */
-    static Predicate<NodeCandidate> suits(Demand demand) {
+    static Predicate<NodeCandidate> staticFilters(Demand demand) {
         var constraints = Constraints.all(demand.placement().constraints());
         return candidate -> Filter.DISK.passes(demand, candidate)
                 && Filter.READY.passes(demand, candidate)
@@ -70,7 +70,9 @@ final class Filters {
     private static boolean runs(Platform wanted, Platform offered) {
         return (wanted.os().isEmpty() || wanted.os().equals(offered.os()))
                 && (wanted.architecture().isEmpty()
-                        || runs(common(wanted.architecture()), common(offered.architecture())));
+                        || runs(
+                                normalizeArchitecture(wanted.architecture()),
+                                normalizeArchitecture(offered.architecture())));
     }
 
     /** A 64-bit CPU also runs the 32-bit code of its family, and Docker Engine accepts such images. */
@@ -81,7 +83,7 @@ final class Filters {
     }
 
     /** Kernels and registries name the same architecture differently. */
-    private static String common(String architecture) {
+    private static String normalizeArchitecture(String architecture) {
         return switch (architecture) {
             case "x86_64" -> "amd64";
             case "aarch64" -> "arm64";

@@ -19,7 +19,7 @@ record IpRange(BigInteger bits, int width, int prefix) {
         if (!prefix.matches("[0-9]{1,3}") || Integer.parseInt(prefix) > single.get().width) {
             return Optional.empty();
         }
-        return single.map(it -> new IpRange(it.bits, it.width, Integer.parseInt(prefix)));
+        return single.map(address -> new IpRange(address.bits, address.width, Integer.parseInt(prefix)));
     }
 
     boolean contains(IpRange other) {
@@ -30,30 +30,30 @@ record IpRange(BigInteger bits, int width, int prefix) {
 
     private static Optional<IpRange> address(String text) {
         return text.contains(":")
-                ? six(text)
-                : Ipv4Address.parse(text).map(four -> new IpRange(BigInteger.valueOf(four.unsigned()), 32, 32));
+                ? parseIpv6(text)
+                : Ipv4Address.parse(text).map(ipv4 -> new IpRange(BigInteger.valueOf(ipv4.unsigned()), 32, 32));
     }
 
-    private static Optional<IpRange> six(String text) {
+    private static Optional<IpRange> parseIpv6(String text) {
         int gap = text.indexOf("::");
         if (gap < 0) {
-            return groups(text).filter(all -> all.size() == 8).map(IpRange::of);
+            return groups(text).filter(groups -> groups.size() == 8).map(IpRange::fromGroups);
         }
         var before = groups(text.substring(0, gap));
         var after = groups(text.substring(gap + 2));
         if (before.isEmpty() || after.isEmpty()) {
             return Optional.empty();
         }
-        var all = new ArrayList<>(before.get());
-        int missing = 8 - all.size() - after.get().size();
+        var groups = new ArrayList<>(before.get());
+        int missing = 8 - groups.size() - after.get().size();
         for (int i = 0; i < missing; i++) {
-            all.add(0);
+            groups.add(0);
         }
-        all.addAll(after.get());
-        return missing < 1 ? Optional.empty() : Optional.of(of(all));
+        groups.addAll(after.get());
+        return missing < 1 ? Optional.empty() : Optional.of(fromGroups(groups));
     }
 
-    private static IpRange of(List<Integer> groups) {
+    private static IpRange fromGroups(List<Integer> groups) {
         var bits = BigInteger.ZERO;
         for (int group : groups) {
             bits = bits.shiftLeft(16).add(BigInteger.valueOf(group));
@@ -69,10 +69,10 @@ record IpRange(BigInteger bits, int width, int prefix) {
         }
         var parts = text.split(":", -1);
         for (int i = 0; i < parts.length; i++) {
-            var four = Ipv4Address.parse(parts[i]);
-            if (four.isPresent() && i == parts.length - 1) {
-                groups.add(four.get().bits() >>> 16);
-                groups.add(four.get().bits() & 0xffff);
+            var ipv4 = Ipv4Address.parse(parts[i]);
+            if (ipv4.isPresent() && i == parts.length - 1) {
+                groups.add(ipv4.get().bits() >>> 16);
+                groups.add(ipv4.get().bits() & 0xffff);
             } else if (parts[i].matches("[0-9a-fA-F]{1,4}")) {
                 groups.add(Integer.parseInt(parts[i], 16));
             } else {

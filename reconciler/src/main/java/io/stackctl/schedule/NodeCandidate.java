@@ -9,7 +9,7 @@ import io.stackctl.cluster.Node;
  */
 final class NodeCandidate implements Comparable<NodeCandidate> {
     /** The number of recent failures at which a node is avoided. */
-    private static final int FAULTY = 5;
+    private static final int FAILURE_THRESHOLD = 5;
 
     private final NodeLoad load;
     private final ServiceLoad service;
@@ -34,7 +34,7 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
         this.load = load;
         this.service = service;
         this.serviceTasks = serviceTasks;
-        this.failures = failures < FAULTY ? 0 : failures;
+        this.failures = failures < FAILURE_THRESHOLD ? 0 : failures;
     }
 
     NodeLoad load() {
@@ -49,13 +49,13 @@ final class NodeCandidate implements Comparable<NodeCandidate> {
         return serviceTasks;
     }
 
-    /** Whether nothing speaks against the node except its load. */
+    /** Whether the node has no penalty other than its load. */
     boolean preferred() {
         return !lacksEncryption && failures == 0 && !impaired;
     }
 
-    void take(Demand demand) {
-        load.take(demand, true);
+    void reserve(Demand demand) {
+        load.reserve(demand, true);
         service.add(load.index(), 1);
         serviceTasks++;
     }

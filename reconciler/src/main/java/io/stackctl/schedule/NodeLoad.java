@@ -62,60 +62,60 @@ public final class NodeLoad {
         return tasks != other.tasks ? Integer.compare(tasks, other.tasks) : Integer.compare(index, other.index);
     }
 
-    boolean has(Resources.Reservation wanted) {
-        return wanted.nanoCpus() <= Math.max(0, nanoCpus)
-                && wanted.memoryBytes() <= Math.max(0, memoryBytes)
-                && wanted.generic().entrySet().stream()
+    boolean hasResources(Resources.Reservation requested) {
+        return requested.nanoCpus() <= Math.max(0, nanoCpus)
+                && requested.memoryBytes() <= Math.max(0, memoryBytes)
+                && requested.generic().entrySet().stream()
                         .allMatch(entry -> entry.getValue() <= Math.max(0, generic(entry.getKey())));
     }
 
     /** Two listeners on one port conflict unless they bind to different specific addresses. */
-    boolean hasFree(HostPort wanted) {
+    boolean isPortFree(HostPort requested) {
         var sameNumber = ports.subMap(
-                new HostPort(wanted.protocol(), wanted.port(), ""),
-                new HostPort(wanted.protocol(), wanted.port() + 1, ""));
-        if (wanted.onEveryAddress()) {
+                new HostPort(requested.protocol(), requested.port(), ""),
+                new HostPort(requested.protocol(), requested.port() + 1, ""));
+        if (requested.onEveryAddress()) {
             return sameNumber.isEmpty();
         }
         return sameNumber.keySet().stream()
-                .noneMatch(held -> held.onEveryAddress() || held.address().equals(wanted.address()));
+                .noneMatch(held -> held.onEveryAddress() || held.address().equals(requested.address()));
     }
 
     /**
      * Whether the task could reach all other tasks on its encrypted networks: either they are all on this node, or the
      * node supports encryption.
      */
-    boolean reachesAll(Demand demand) {
-        return node.encrypts() || !encrypted.isElsewhere(demand.encrypted(), index);
+    boolean canReachEncryptedPeers(Demand demand) {
+        return node.encrypts() || !encrypted.hasTasksOnOtherNodes(demand.encrypted(), index);
     }
 
-    void take(Demand demand, boolean wanted) {
-        change(demand, 1);
+    void reserve(Demand demand, boolean wanted) {
+        adjustResources(demand, 1);
         demand.hostPorts().forEach(port -> ports.merge(port, 1, Integer::sum));
         if (wanted) {
             tasks++;
-            count(demand, 1);
+            countEncrypted(demand, 1);
         }
     }
 
-    /** Reverses {@link #take}. A port that two tasks hold remains held by the other task. */
-    void giveBack(Demand demand, boolean wanted) {
-        change(demand, -1);
+    /** Reverses {@link #reserve}. A port that two tasks hold remains held by the other task. */
+    void release(Demand demand, boolean wanted) {
+        adjustResources(demand, -1);
         demand.hostPorts().forEach(port -> ports.computeIfPresent(port, (_, count) -> count == 1 ? null : count - 1));
         if (wanted) {
             tasks--;
-            count(demand, -1);
+            countEncrypted(demand, -1);
         }
     }
 
     /** Tasks on a lost or drained node are about to move, so they do not count. */
-    private void count(Demand demand, int sign) {
+    private void countEncrypted(Demand demand, int sign) {
         if (node.keepsTasks()) {
             encrypted.add(demand.encrypted(), index, sign);
         }
     }
 
-    private void change(Demand demand, int sign) {
+    private void adjustResources(Demand demand, int sign) {
         nanoCpus -= sign * demand.reservation().nanoCpus();
         memoryBytes -= sign * demand.reservation().memoryBytes();
         demand.reservation().generic().forEach((kind, count) -> generic.merge(kind, -sign * count, Long::sum));

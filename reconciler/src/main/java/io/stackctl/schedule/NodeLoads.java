@@ -74,10 +74,10 @@ public final class NodeLoads {
     /** Computes the current loads in one pass over all tasks. {@code now} determines which failures are recent. */
     public static NodeLoads of(ClusterState state, Instant now) {
         var loads = new NodeLoads(new Demands(state), state.nodes(), state.tasks(), now);
-        for (var ofService : state.tasks().byService()) {
-            for (var task : ofService) {
+        for (var serviceTasks : state.tasks().byService()) {
+            for (var task : serviceTasks) {
                 if (task.alive()) {
-                    loads.nodeOf(task).ifPresent(load -> load.take(loads.demand(task.spec()), task.wanted()));
+                    loads.nodeOf(task).ifPresent(load -> load.reserve(loads.demand(task.spec()), task.wanted()));
                 }
             }
         }
@@ -90,11 +90,11 @@ public final class NodeLoads {
 
     /** The loads that the nodes would have if they were all up and ran no tasks. */
     static NodeLoads ofEmptyNodes(ClusterState state) {
-        var up = state.nodes().values().map(NodeLoads::up).toList();
-        return new NodeLoads(new Demands(state), up, TaskTable.EMPTY, state.at());
+        var readyNodes = state.nodes().values().map(NodeLoads::asReady).toList();
+        return new NodeLoads(new Demands(state), readyNodes, TaskTable.EMPTY, state.at());
     }
 
-    private static Node up(Node node) {
+    private static Node asReady(Node node) {
         var status = new Node.NodeStatus(Node.State.READY, "", node.status().address());
         return node.with(status, node.updatedAt())
                 .with(Node.Availability.ACTIVE, node.updatedAt())
@@ -123,7 +123,7 @@ public final class NodeLoads {
     /** Adds a task to its node's load. Has no effect if the task has no node. */
     public void add(Task task) {
         task.node().map(byId::get).ifPresent(load -> {
-            load.take(demands.of(task.spec()), task.wanted());
+            load.reserve(demands.of(task.spec()), task.wanted());
             if (task.wanted()) {
                 service(task.service()).add(load.index(), 1);
             }
@@ -133,7 +133,7 @@ public final class NodeLoads {
     /** Removes a task that {@link #of} or {@link #add} counted. Pass the task as it was when it was counted. */
     public void remove(Task task) {
         task.node().map(byId::get).ifPresent(load -> {
-            load.giveBack(demands.of(task.spec()), task.wanted());
+            load.release(demands.of(task.spec()), task.wanted());
             if (task.wanted()) {
                 service(task.service()).add(load.index(), -1);
             }
@@ -145,15 +145,16 @@ public final class NodeLoads {
         return services.computeIfAbsent(service, _ -> count(tasks.of(service)));
     }
 
-    private ServiceLoad count(Table<TaskId, Task> ofService) {
+    private ServiceLoad count(Table<TaskId, Task> serviceTasks) {
         var counted = new ServiceLoad();
-        for (var task : ofService) {
+        for (var task : serviceTasks) {
             if (task.alive() && task.wanted()) {
                 nodeOf(task).ifPresent(load -> counted.add(load.index(), 1));
             }
         }
-        for (var failure : RecentFailures.count(ofService, now)) {
-            node(failure.node()).ifPresent(load -> counted.failed(failure.version(), load.index(), failure.count()));
+        for (var failure : RecentFailures.count(serviceTasks, now)) {
+            node(failure.node())
+                    .ifPresent(load -> counted.addFailures(failure.version(), load.index(), failure.count()));
         }
         return counted;
     }
@@ -172,12 +173,12 @@ public final class NodeLoads {
         return new ServiceCandidates(service(spec.service()), spec.version(), demand(spec), impaired);
     }
 
-    /** Like {@link Filters#suits}, but evaluated once per node for all specs with equal demands. */
-    Predicate<NodeLoad> suits(SpecKey spec, Demand demand) {
+    /** Like {@link Filters#staticFilters}, but evaluated once per node for all specs with equal demands. */
+    Predicate<NodeLoad> suitableNodes(SpecKey spec, Demand demand) {
         var passing = suitable.computeIfAbsent(demand, _ -> {
             var found = new BitSet(nodes.size());
             candidates(spec).stream()
-                    .filter(Filters.suits(demand))
+                    .filter(Filters.staticFilters(demand))
                     .forEach(candidate -> found.set(candidate.load().index()));
             return found;
         });

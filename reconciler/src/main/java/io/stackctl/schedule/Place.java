@@ -62,7 +62,7 @@ public record Place(Slot slot, List<Task> tasks) {
         }
         for (int i = tasks.size() - 1; i >= 0; i--) {
             var task = tasks.get(i);
-            if (task.desired() == Desired.SHUTDOWN || leavesFor(task, Desired.SHUTDOWN)) {
+            if (task.desired() == Desired.SHUTDOWN || isStoppingToward(task, Desired.SHUTDOWN)) {
                 return Optional.of(task);
             }
             if (task.desired() == Desired.REMOVE || task.going()) {
@@ -72,10 +72,10 @@ public record Place(Slot slot, List<Task> tasks) {
         return Optional.empty();
     }
 
-    private static boolean leavesFor(Task task, Desired end) {
+    private static boolean isStoppingToward(Task task, Desired end) {
         return switch (task.serving()) {
-            case Serving.Leaving(var _, var _, var wanted) -> wanted == end;
-            case Serving.Draining(var _, var wanted) -> wanted == end;
+            case Serving.Leaving(var _, var _, var target) -> target == end;
+            case Serving.Draining(var _, var target) -> target == end;
             case Serving.Pending _, Serving.In _, Serving.Out _ -> false;
         };
     }

@@ -67,13 +67,13 @@ public final class Rebalance {
         if (service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused) {
             return Optional.of("it is being updated");
         }
-        return volumeOfNode(spec)
+        return localVolume(spec)
                 .map(name -> "its volume " + name + " is local to the node and would not move")
                 .or(() -> Optional.of("it shares its node with " + String.join(", ", Colocation.peers(spec)))
-                        .filter(_ -> Colocation.any(spec)));
+                        .filter(_ -> Colocation.hasPeers(spec)));
     }
 
-    private static Optional<String> volumeOfNode(ServiceSpec spec) {
+    private static Optional<String> localVolume(ServiceSpec spec) {
         return AnonymousVolumes.mounts(spec).stream()
                 .filter(MountSpec.Volume.class::isInstance)
                 .map(MountSpec.Volume.class::cast)
@@ -90,21 +90,21 @@ public final class Rebalance {
             return;
         }
         var from = task.node().orElseThrow();
-        int ofServiceFrom = loads.tasks(task.service(), from);
-        int allFrom = all(from);
+        int sourceServiceTasks = loads.tasks(task.service(), from);
+        int sourceTotalTasks = totalTasks(from);
         loads.remove(task);
         var group = Group.of(task.spec(), loads.demand(task.spec()), List.of(task));
-        var place = Optional.ofNullable(
+        var target = Optional.ofNullable(
                 Scheduler.place(loads, List.of(group)).nodes().get(task.key()));
-        if (place.isEmpty()) {
+        if (target.isEmpty()) {
             loads.add(task);
             return;
         }
-        var to = place.get();
+        var to = target.get();
         // The loads already include the task on its new node.
-        int fewerOfService = ofServiceFrom - (loads.tasks(task.service(), to) - 1);
-        int fewer = allFrom - (all(to) - 1);
-        if (!to.equals(from) && (fewerOfService >= 2 || (fewerOfService == 1 && fewer >= 2))) {
+        int serviceGap = sourceServiceTasks - (loads.tasks(task.service(), to) - 1);
+        int totalGap = sourceTotalTasks - (totalTasks(to) - 1);
+        if (!to.equals(from) && (serviceGap >= 2 || (serviceGap == 1 && totalGap >= 2))) {
             moves.add(new Move(task, from, to));
         } else {
             loads.remove(task.on(to, now));
@@ -112,7 +112,7 @@ public final class Rebalance {
         }
     }
 
-    private int all(NodeId node) {
+    private int totalTasks(NodeId node) {
         return loads.node(node).map(NodeLoad::tasks).orElse(0);
     }
 }

@@ -48,16 +48,16 @@ final class RecentFailures {
         var found = new ArrayList<Failure>();
         failed.values().forEach(slot -> slot.forEach(task -> found.add(failure(task, 1))));
         for (var task : tasks) {
-            var ofSlot = failed.get(task.slot());
-            if (ofSlot != null && task.wanted() && task.alive()) {
-                addForgotten(task, ofSlot, since, found);
+            var slotFailures = failed.get(task.slot());
+            if (slotFailures != null && task.wanted() && task.alive()) {
+                addReapedFailures(task, slotFailures, since, found);
             }
         }
         return found;
     }
 
-    private static void addForgotten(Task newest, List<Task> ofSlot, Instant since, List<Failure> found) {
-        var kept = ofSlot.stream()
+    private static void addReapedFailures(Task newest, List<Task> slotFailures, Instant since, List<Failure> found) {
+        var kept = slotFailures.stream()
                 .filter(task -> task.version().equals(newest.version()))
                 .sorted(Comparator.comparing(Task::born))
                 .toList();

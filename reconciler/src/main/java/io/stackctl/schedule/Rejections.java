@@ -13,28 +13,28 @@ final class Rejections {
     private Rejections() {}
 
     /** Such as {@code no suitable node (insufficient resources on 2 nodes; 1 node not available for new tasks)}. */
-    static String among(Demand demand, Collection<NodeCandidate> candidates) {
+    static String summarize(Demand demand, Collection<NodeCandidate> candidates) {
         var counts = new EnumMap<Filter, Integer>(Filter.class);
         for (var candidate : candidates) {
-            Filters.refusing(demand, candidate).ifPresent(filter -> counts.merge(filter, 1, Integer::sum));
+            Filters.firstRejecting(demand, candidate).ifPresent(filter -> counts.merge(filter, 1, Integer::sum));
         }
         if (counts.isEmpty()) {
             return "no suitable node";
         }
-        return mostFirst(counts).stream()
+        return byCountDescending(counts).stream()
                 .map(entry -> entry.getKey().explain(entry.getValue()))
                 .collect(Collectors.joining("; ", "no suitable node (", ")"));
     }
 
     /** The reason for a task that is bound to one node, without the prefix. Empty if the node accepts the task. */
     static String of(Demand demand, NodeCandidate candidate) {
-        return Filters.refusing(demand, candidate)
+        return Filters.firstRejecting(demand, candidate)
                 .map(filter -> filter.explain(1))
                 .orElse("");
     }
 
     /** Filters that rejected the same number of nodes stay in pipeline order. */
-    private static List<Map.Entry<Filter, Integer>> mostFirst(EnumMap<Filter, Integer> counts) {
+    private static List<Map.Entry<Filter, Integer>> byCountDescending(EnumMap<Filter, Integer> counts) {
         var entries = new ArrayList<>(counts.entrySet());
         entries.sort(Comparator.comparingInt((Map.Entry<Filter, Integer> entry) -> -entry.getValue()));
         return entries;

@@ -50,7 +50,7 @@ public final class ScaleDown {
      */
     private static Optional<NodeId> node(Place place) {
         var staying = place.staying();
-        var there = running(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
-        return there.flatMap(Task::node);
+        var current = running(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
+        return current.flatMap(Task::node);
     }
 }

@@ -31,7 +31,7 @@ public final class Scheduler {
             placeBound(loads, group, nodes, reasons);
         }
         for (var group : groups) {
-            placeFree(loads, group, nodes, reasons);
+            placeUnbound(loads, group, nodes, reasons);
         }
         return new Placements(nodes, reasons);
     }
@@ -49,15 +49,15 @@ public final class Scheduler {
             NodeLoads loads, SpecKey spec, Demand demand, Predicate<NodeId> eligible, int count) {
         var preferences = demand.placement().preferences();
         var candidates = loads.candidatesFor(spec);
-        var suits =
-                loads.suits(spec, demand).and(load -> eligible.test(load.node().id()));
+        var suitable = loads.suitableNodes(spec, demand)
+                .and(load -> eligible.test(load.node().id()));
         var passes = loads.anyImpaired() && !preferences.isEmpty()
-                ? List.of(suits.and(load -> candidates.of(load).preferred()), suits)
-                : List.of(suits);
+                ? List.of(suitable.and(load -> candidates.of(load).preferred()), suitable)
+                : List.of(suitable);
         var chosen = new ArrayList<NodeId>();
         for (var pass : passes) {
-            var root = SpreadBranch.over(loads.partition(preferences), candidates, pass);
-            for (var candidate = root.take(demand); candidate.isPresent(); candidate = root.take(demand)) {
+            var root = SpreadBranch.build(loads.partition(preferences), candidates, pass);
+            for (var candidate = root.place(demand); candidate.isPresent(); candidate = root.place(demand)) {
                 chosen.add(candidate.get().node().id());
                 if (chosen.size() == count) {
                     return chosen;
@@ -82,7 +82,7 @@ public final class Scheduler {
             memoryBytes += (double) demand.reservation().memoryBytes() * entry.getValue();
         }
         var total = new Resources.Reservation((long) nanoCpus, (long) memoryBytes, Immutable.emptyMap());
-        return loads.node(node).filter(load -> load.has(total)).isPresent();
+        return loads.node(node).filter(load -> load.hasResources(total)).isPresent();
     }
 
     /** Explains why a task fits on no node, or not on the given one, in Docker's words. */
@@ -90,23 +90,23 @@ public final class Scheduler {
         var demand = loads.demand(spec);
         return node.flatMap(id -> loads.candidate(id, spec))
                 .map(candidate -> Rejections.of(demand, candidate))
-                .orElseGet(() -> Rejections.among(demand, loads.candidates(spec)));
+                .orElseGet(() -> Rejections.summarize(demand, loads.candidates(spec)));
     }
 
     private static void placeBound(
             NodeLoads loads, Group group, SortedMap<TaskKey, NodeId> nodes, SortedMap<TaskKey, String> reasons) {
-        for (var wanted : encryptingFirst(loads, group)) {
-            if (wanted.bound().isEmpty()) {
+        for (var pending : encryptingFirst(loads, group)) {
+            if (pending.bound().isEmpty()) {
                 continue;
             }
-            var candidate = loads.candidate(wanted.bound().get(), group.key());
+            var candidate = loads.candidate(pending.bound().get(), group.key());
             if (candidate.isEmpty()) {
-                reasons.put(wanted.task(), "its node is no longer part of the cluster");
+                reasons.put(pending.task(), "its node is no longer part of the cluster");
             } else if (Filters.pass(group.demand(), candidate.get())) {
-                candidate.get().take(group.demand());
-                nodes.put(wanted.task(), candidate.get().node().id());
+                candidate.get().reserve(group.demand());
+                nodes.put(pending.task(), candidate.get().node().id());
             } else {
-                reasons.put(wanted.task(), Rejections.of(group.demand(), candidate.get()));
+                reasons.put(pending.task(), Rejections.of(group.demand(), candidate.get()));
             }
         }
     }
@@ -120,34 +120,34 @@ public final class Scheduler {
             return group.tasks();
         }
         var encrypts = group.tasks().stream()
-                .collect(Collectors.partitioningBy(wanted -> wanted.bound()
+                .collect(Collectors.partitioningBy(pending -> pending.bound()
                         .flatMap(loads::node)
                         .filter(load -> load.node().encrypts())
                         .isPresent()));
         return Stream.of(true, false)
-                .flatMap(does -> encrypts.getOrDefault(does, List.of()).stream())
+                .flatMap(canEncrypt -> encrypts.getOrDefault(canEncrypt, List.of()).stream())
                 .toList();
     }
 
-    private static void placeFree(
+    private static void placeUnbound(
             NodeLoads loads, Group group, SortedMap<TaskKey, NodeId> nodes, SortedMap<TaskKey, String> reasons) {
-        var free = group.tasks().stream()
-                .filter(wanted -> wanted.bound().isEmpty())
+        var unbound = group.tasks().stream()
+                .filter(pending -> pending.bound().isEmpty())
                 .map(Group.Wanted::task)
                 .toList();
-        if (free.isEmpty()) {
+        if (unbound.isEmpty()) {
             return;
         }
         int placed = 0;
-        for (var node : spread(loads, group.key(), group.demand(), _ -> true, free.size())) {
-            nodes.put(free.get(placed), node);
+        for (var node : spread(loads, group.key(), group.demand(), _ -> true, unbound.size())) {
+            nodes.put(unbound.get(placed), node);
             placed++;
         }
-        if (placed == free.size()) {
+        if (placed == unbound.size()) {
             return;
         }
-        var reason = Rejections.among(group.demand(), loads.candidates(group.key()));
-        free.subList(placed, free.size()).forEach(task -> reasons.put(task, reason));
+        var reason = Rejections.summarize(group.demand(), loads.candidates(group.key()));
+        unbound.subList(placed, unbound.size()).forEach(task -> reasons.put(task, reason));
     }
 
     /**

@@ -32,7 +32,7 @@ final class ServiceLoad {
         tasks.merge(node, count, Integer::sum);
     }
 
-    void failed(SpecVersion version, int node, int count) {
+    void addFailures(SpecVersion version, int node, int count) {
         used.set(node);
         failures.computeIfAbsent(version, _ -> new TreeMap<>()).merge(node, count, Integer::sum);
     }

@@ -29,7 +29,7 @@ import java.util.TreeSet;
  * @param wanted the desired number of slots
  */
 public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, int wanted) {
-    private static final int LISTED = Limits.CHANGES_PER_TICK + 1;
+    private static final int MAX_LISTED_MISSING = Limits.CHANGES_PER_TICK + 1;
 
     public Slots {
         kept = List.copyOf(kept);
@@ -40,11 +40,11 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
     /** {@code places} lists all of the service's slots, in order. */
     public static Slots of(ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
         if (spec.schedule().isPresent()) {
-            return runs(places, spec.schedule().get().keep());
+            return scheduledRuns(places, spec.schedule().get().keep());
         }
         return switch (spec.mode()) {
             case Mode.Replicated(int replicas) -> replicated(spec, places, replicas);
-            case Mode.ReplicatedJob(int _, int completions) -> completed(places, completions);
+            case Mode.ReplicatedJob(int _, int completions) -> replicatedJob(places, completions);
             case Mode.Global _, Mode.GlobalJob _ -> onEachNode(spec, places, nodes);
         };
     }
@@ -57,8 +57,8 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         var kept = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
         for (var place : places) {
-            boolean over = place.inUse() && place.staying().stream().noneMatch(Task::alive);
-            (spec.mode().job() && over ? kept : surplus).add(place);
+            boolean finished = place.inUse() && place.staying().stream().noneMatch(Task::alive);
+            (spec.mode().job() && finished ? kept : surplus).add(place);
         }
         return new Slots(kept, surplus, List.of(), kept.size());
     }
@@ -67,14 +67,14 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
      * For a scheduled service, each run has its own slot and no slot is needed in advance. Keeps all active runs and
      * the newest finished runs.
      */
-    private static Slots runs(List<Place> places, int keep) {
+    private static Slots scheduledRuns(List<Place> places, int keep) {
         var kept = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
         int ended = 0;
         for (var place : places.reversed()) {
-            boolean continues = place.staying().stream().anyMatch(Task::alive);
-            ended += continues || !place.inUse() ? 0 : 1;
-            (place.inUse() && (continues || ended <= keep) ? kept : surplus).add(place);
+            boolean active = place.staying().stream().anyMatch(Task::alive);
+            ended += active || !place.inUse() ? 0 : 1;
+            (place.inUse() && (active || ended <= keep) ? kept : surplus).add(place);
         }
         return new Slots(kept.reversed(), surplus, List.of(), kept.size());
     }
@@ -86,7 +86,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
             (place.inUse() ? used : surplus).add(place);
         }
         if (used.size() <= replicas) {
-            return new Slots(used, surplus, free(used, replicas - used.size()), replicas);
+            return new Slots(used, surplus, freeSlots(used, replicas - used.size()), replicas);
         }
         // A restarted stack fills the lowest slots, so those must be the ones whose data was in use.
         var order = hasData(spec) ? used : ScaleDown.keepFirst(used);
@@ -97,25 +97,25 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
     }
 
     /** A job has one slot for each completion. */
-    private static Slots completed(List<Place> places, int completions) {
+    private static Slots replicatedJob(List<Place> places, int completions) {
         var kept = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
         for (var place : places) {
             boolean wanted = place.slot() instanceof Slot.Replica(int number) && number <= completions;
             (place.inUse() && wanted ? kept : surplus).add(place);
         }
-        return new Slots(kept, surplus, free(kept, completions - kept.size()), completions);
+        return new Slots(kept, surplus, freeSlots(kept, completions - kept.size()), completions);
     }
 
     /** Returns the lowest free slot numbers. */
-    private static List<Slot> free(List<Place> used, int count) {
+    private static List<Slot> freeSlots(List<Place> used, int count) {
         if (count == 0) {
             return List.of();
         }
         var taken = new TreeSet<Slot>();
         used.forEach(place -> taken.add(place.slot()));
         var free = new ArrayList<Slot>();
-        for (int number = 1; free.size() < Math.min(count, LISTED); number++) {
+        for (int number = 1; free.size() < Math.min(count, MAX_LISTED_MISSING); number++) {
             var slot = new Slot.Replica(number);
             if (!taken.contains(slot)) {
                 free.add(slot);
@@ -127,19 +127,19 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
     /** A node that is down or paused keeps its task. A drained node does not. */
     private static Slots onEachNode(ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
         var allowed = Constraints.all(spec.placement().constraints());
-        var keeping = new TreeMap<NodeId, Node>();
+        var eligible = new TreeMap<NodeId, Node>();
         for (var node : nodes) {
             if (node.availability() != Node.Availability.DRAIN && allowed.test(node)) {
-                keeping.put(node.id(), node);
+                eligible.put(node.id(), node);
             }
         }
         var kept = new ArrayList<Place>();
         var surplus = new ArrayList<Place>();
         for (var place : places) {
-            boolean stays = place.inUse() && place.slot() instanceof Slot.OnNode(var id) && keeping.remove(id) != null;
+            boolean stays = place.inUse() && place.slot() instanceof Slot.OnNode(var id) && eligible.remove(id) != null;
             (stays ? kept : surplus).add(place);
         }
-        var missing = keeping.values().stream()
+        var missing = eligible.values().stream()
                 .filter(Node::takesNewTasks)
                 .<Slot>map(node -> new Slot.OnNode(node.id()))
                 .toList();

@@ -25,46 +25,46 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
     /** The suitable nodes that are new to the service and not in the heap yet, best first. */
     private final ArrayDeque<NodeLoad> fresh = new ArrayDeque<>();
 
-    private SpreadBranch(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suits) {
+    private SpreadBranch(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suitable) {
         this.label = partition.label();
         this.service = service;
         for (var node : partition.byLoad()) {
             if (!service.isFresh(node)) {
-                add(service.of(node), suits);
-            } else if (suits.test(node)) {
+                add(service.of(node), suitable);
+            } else if (suitable.test(node)) {
                 fresh.add(node);
             }
         }
         for (var part : partition.parts()) {
-            var below = new SpreadBranch(part, service, suits);
-            tasks += below.tasks;
-            branches.add(below);
+            var child = new SpreadBranch(part, service, suitable);
+            tasks += child.tasks;
+            branches.add(child);
         }
     }
 
     /** Builds the tree for a partition of the nodes, omitting nodes that could never run the task. */
-    static SpreadBranch over(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suits) {
-        return new SpreadBranch(partition, service, suits);
+    static SpreadBranch build(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suitable) {
+        return new SpreadBranch(partition, service, suitable);
     }
 
-    private void add(NodeCandidate candidate, Predicate<NodeLoad> suits) {
+    private void add(NodeCandidate candidate, Predicate<NodeLoad> suitable) {
         // Tasks on a lost or drained node are about to move, and must not keep new tasks out of its branch.
         tasks += candidate.serviceTasks() > 0 && candidate.node().keepsTasks() ? candidate.serviceTasks() : 0;
-        if (suits.test(candidate.load())) {
+        if (suitable.test(candidate.load())) {
             candidates.add(candidate);
         }
     }
 
     /** Places one task on the best remaining candidate. Empty if there is none. */
-    Optional<NodeCandidate> take(Demand demand) {
-        var candidate = branches.isEmpty() ? takeCandidate(demand) : takeBelow(demand);
+    Optional<NodeCandidate> place(Demand demand) {
+        var candidate = branches.isEmpty() ? placeOnNode(demand) : placeInBranch(demand);
         if (candidate.isPresent()) {
             tasks++;
         }
         return candidate;
     }
 
-    private Optional<NodeCandidate> takeCandidate(Demand demand) {
+    private Optional<NodeCandidate> placeOnNode(Demand demand) {
         while (!candidates.isEmpty() || !fresh.isEmpty()) {
             // One for each removal, so the best fresh node is always in the heap.
             if (!fresh.isEmpty()) {
@@ -72,7 +72,7 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
             }
             var best = candidates.remove();
             if (Filters.hasRoom(demand, best)) {
-                best.take(demand);
+                best.reserve(demand);
                 candidates.add(best);
                 return Optional.of(best);
             }
@@ -80,10 +80,10 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
         return Optional.empty();
     }
 
-    private Optional<NodeCandidate> takeBelow(Demand demand) {
+    private Optional<NodeCandidate> placeInBranch(Demand demand) {
         while (!branches.isEmpty()) {
             var emptiest = branches.remove();
-            var candidate = emptiest.take(demand);
+            var candidate = emptiest.place(demand);
             if (candidate.isPresent()) {
                 branches.add(emptiest);
                 return candidate;

@@ -13,9 +13,9 @@ import java.util.regex.Pattern;
  */
 public record AnonymousVolumeName(int generation, Optional<String> path) {
     /** Leaves room for the service's name in a file name of 255 bytes. */
-    private static final int PATH_LENGTH = 150;
+    private static final int MAX_PATH_LENGTH = 150;
 
-    private static final String SHORTENED = "--x";
+    private static final String TRUNCATION_MARKER = "--x";
     private static final Pattern AFTER_SERVICE = Pattern.compile("(?:[0-9]+|global)(?:-v([1-9][0-9]{0,7}))?\\.(.+)");
     private static final Pattern ESCAPE = Pattern.compile("--([0-9a-f]{2})|--u([0-9a-f]{4})");
 
@@ -29,41 +29,46 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
             return Optional.empty();
         }
         return Optional.of(new AnonymousVolumeName(
-                name.group(1) == null ? AnonymousVolumes.FIRST : Integer.parseInt(name.group(1)),
+                name.group(1) == null ? AnonymousVolumes.FIRST_GENERATION : Integer.parseInt(name.group(1)),
                 Optional.of(name.group(2))
-                        .filter(text -> !text.contains(SHORTENED))
+                        .filter(text -> !text.contains(TRUNCATION_MARKER))
                         .map(AnonymousVolumeName::decode)));
     }
 
     static String template(ServiceSpec spec, int generation, String path) {
         return spec.name() + (spec.mode().onEachNode() ? ".global" : ".{{.Task.Slot}}")
-                + (generation == AnonymousVolumes.FIRST ? "" : "-v" + generation) + "." + encode(path);
+                + (generation == AnonymousVolumes.FIRST_GENERATION ? "" : "-v" + generation) + "." + encode(path);
     }
 
     /** A slash becomes a dot. Other characters that a name cannot contain, or that would be ambiguous, become a code such as {@code --2e} or {@code --u20ac}. */
     static String encode(String path) {
         var characters = path.toCharArray();
         var text = new StringBuilder();
-        for (int at = 1; at < characters.length; at++) {
-            if (characters[at] == '/') {
+        for (int index = 1; index < characters.length; index++) {
+            if (characters[index] == '/') {
                 text.append('.');
-            } else if (isPlain(characters[at])
-                    || (characters[at] == '-' && at + 1 < characters.length && isPlain(characters[at + 1]))) {
-                text.append(characters[at]);
-            } else if (characters[at] <= Byte.MAX_VALUE) {
-                text.append("--").append(HexFormat.of().toHexDigits((byte) characters[at]));
+            } else if (isPlain(characters[index])
+                    || (characters[index] == '-' && index + 1 < characters.length && isPlain(characters[index + 1]))) {
+                text.append(characters[index]);
+            } else if (characters[index] <= Byte.MAX_VALUE) {
+                text.append("--").append(HexFormat.of().toHexDigits((byte) characters[index]));
             } else {
-                text.append("--u").append(HexFormat.of().toHexDigits(characters[at]));
+                text.append("--u").append(HexFormat.of().toHexDigits(characters[index]));
             }
         }
         // String.hashCode is specified, so the name is the same in every version.
-        return text.length() <= PATH_LENGTH
+        return text.length() <= MAX_PATH_LENGTH
                 ? text.toString()
-                : text.substring(0, PATH_LENGTH) + SHORTENED + HexFormat.of().toHexDigits(path.hashCode());
+                : text.substring(0, MAX_PATH_LENGTH)
+                        + TRUNCATION_MARKER
+                        + HexFormat.of().toHexDigits(path.hashCode());
     }
 
-    private static boolean isPlain(char one) {
-        return (one >= 'a' && one <= 'z') || (one >= 'A' && one <= 'Z') || (one >= '0' && one <= '9') || one == '_';
+    private static boolean isPlain(char character) {
+        return (character >= 'a' && character <= 'z')
+                || (character >= 'A' && character <= 'Z')
+                || (character >= '0' && character <= '9')
+                || character == '_';
     }
 
     private static String decode(String text) {

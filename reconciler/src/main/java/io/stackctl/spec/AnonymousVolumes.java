@@ -20,15 +20,15 @@ public final class AnonymousVolumes {
     public static final String LABEL = "io.stackctl.anonymous-volumes";
 
     /** The first generation, which takes over the data of the engine's anonymous volumes. */
-    public static final int FIRST = 1;
+    public static final int FIRST_GENERATION = 1;
 
     /** The most {@code VOLUME}s of a service's images that are kept. */
-    public static final int IMAGE_PATHS = 64;
+    public static final int MAX_IMAGE_PATHS = 64;
 
     /** The prefix of a service label whose value is a {@code VOLUME} of the image, which only a node can find. */
     private static final String IMAGE_LABEL = "io.stackctl.image-volume.";
 
-    private static final int PATH_LENGTH = 4096;
+    private static final int MAX_PATH_LENGTH = 4096;
     private static final Pattern GENERATION = Pattern.compile("[1-9][0-9]{0,8}");
     private static final Pattern ENGINE_NAME = Pattern.compile("[0-9a-f]{64}");
 
@@ -102,7 +102,7 @@ public final class AnonymousVolumes {
         // A target with a placeholder might cover any path.
         if (targets.stream().noneMatch(target -> target.contains("{{"))) {
             imagePaths.stream()
-                    .filter(path -> path.startsWith("/") && !path.contains("{{") && path.length() <= PATH_LENGTH)
+                    .filter(path -> path.startsWith("/") && !path.contains("{{") && path.length() <= MAX_PATH_LENGTH)
                     .map(AnonymousVolumes::clean)
                     .filter(path -> !path.equals("/") && !targets.contains(path))
                     .forEach(paths::add);
@@ -119,26 +119,27 @@ public final class AnonymousVolumes {
     }
 
     /** Returns the spec with its volumes kept in this generation, and with exactly these paths of its images. */
-    public static ServiceSpec kept(ServiceSpec spec, int generation, Collection<String> imagePaths) {
+    public static ServiceSpec withGeneration(ServiceSpec spec, int generation, Collection<String> imagePaths) {
         var labels = new TreeMap<>(spec.labels());
         labels.keySet().removeIf(key -> key.startsWith(IMAGE_LABEL));
         labels.put(LABEL, Integer.toString(generation));
         imagePaths.stream()
                 .distinct()
-                .limit(IMAGE_PATHS)
+                .limit(MAX_IMAGE_PATHS)
                 .forEach(path -> labels.put(IMAGE_LABEL + AnonymousVolumeName.encode(path), path));
         return spec.withLabels(labels);
     }
 
     /** Adds paths of the image to a spec whose volumes are kept. Any other spec is returned unchanged. */
-    public static ServiceSpec withImagePaths(ServiceSpec spec, Collection<String> more) {
+    public static ServiceSpec withImagePaths(ServiceSpec spec, Collection<String> additional) {
         int generation = generation(spec);
         return generation == 0
                 ? spec
-                : kept(
+                : withGeneration(
                         spec,
                         generation,
-                        Stream.concat(imagePaths(spec).stream(), more.stream()).toList());
+                        Stream.concat(imagePaths(spec).stream(), additional.stream())
+                                .toList());
     }
 
     /** Returns the path as the engine reports it. */

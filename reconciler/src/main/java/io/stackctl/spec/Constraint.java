@@ -40,9 +40,9 @@ public record Constraint(String key, Operator operator, String value) {
         if (operator.isEmpty()) {
             return new Parsed.Invalid("constraint expected one operator from ==, !=");
         }
-        int at = text.indexOf(operator.get().text());
-        var key = text.substring(0, at).strip();
-        var value = text.substring(at + 2).strip();
+        int index = text.indexOf(operator.get().text());
+        var key = text.substring(0, index).strip();
+        var value = text.substring(index + 2).strip();
         if (!KEY.matcher(key).matches()) {
             return new Parsed.Invalid("key '" + key + "' is invalid");
         }

@@ -18,7 +18,7 @@ public final class CronExpression {
     private static final int FIELDS = 5;
 
     /** The longest wait is for 29 February across a century that is not a leap year: eight years. */
-    private static final int SEARCHED_DAYS = 9 * 366;
+    private static final int MAX_SEARCH_DAYS = 9 * 366;
 
     private final long minutes;
     private final long hours;
@@ -95,7 +95,7 @@ public final class CronExpression {
     public Optional<Instant> next(Instant after, ZoneId zone) {
         // A run that a clock change postponed can belong to the day before.
         var start = LocalDate.ofInstant(after, zone).minusDays(1);
-        for (int day = 0; day < SEARCHED_DAYS; day++) {
+        for (int day = 0; day < MAX_SEARCH_DAYS; day++) {
             var date = start.plusDays(day);
             if (matches(date)) {
                 var next = runs(date, zone.getRules()).filter(after::isBefore).min(Comparator.naturalOrder());

@@ -12,7 +12,7 @@ enum CronField {
     /** Both 0 and 7 are Sunday. */
     DAY_OF_WEEK("day of week", 0, 7, "sunday monday tuesday wednesday thursday friday saturday");
 
-    private static final int ABBREVIATION = 3;
+    private static final int ABBREVIATION_LENGTH = 3;
 
     private final String label;
     private final int first;
@@ -34,23 +34,23 @@ enum CronField {
     long parse(String text) {
         long values = 0;
         for (var item : text.split(",", -1)) {
-            values |= item(item);
+            values |= parseItem(item);
         }
         return values;
     }
 
-    private long item(String item) {
+    private long parseItem(String item) {
         int slash = item.indexOf('/');
         var range = slash < 0 ? item : item.substring(0, slash);
-        int step = slash < 0 ? 1 : step(item.substring(slash + 1));
+        int step = slash < 0 ? 1 : parseStep(item.substring(slash + 1));
         if (range.equals("*") || slash == 0) {
             return values(first, last, step);
         }
         int dash = range.indexOf('-');
         if (dash > 0) {
-            return values(value(range.substring(0, dash)), value(range.substring(dash + 1)), step);
+            return values(parseValue(range.substring(0, dash)), parseValue(range.substring(dash + 1)), step);
         }
-        int start = value(range);
+        int start = parseValue(range);
         return values(start, slash < 0 ? start : last, step);
     }
 
@@ -64,7 +64,7 @@ enum CronField {
         return values;
     }
 
-    private int step(String text) {
+    private int parseStep(String text) {
         if (!text.matches("[0-9]{1,6}") || Integer.parseInt(text) == 0) {
             throw new IllegalArgumentException(
                     "the " + label + " field has the step `" + text + "`: use a whole number, 1 or more");
@@ -72,23 +72,23 @@ enum CronField {
         return Integer.parseInt(text);
     }
 
-    private int value(String text) {
+    private int parseValue(String text) {
         if (text.matches("[0-9]{1,6}") && Integer.parseInt(text) >= first && Integer.parseInt(text) <= last) {
             return Integer.parseInt(text);
         }
         var lower = text.toLowerCase(Locale.ROOT);
         var known = List.of(names.split(" ", -1));
         for (int i = 0; i < known.size(); i++) {
-            if (lower.length() >= ABBREVIATION && known.get(i).startsWith(lower)) {
+            if (lower.length() >= ABBREVIATION_LENGTH && known.get(i).startsWith(lower)) {
                 return first + i;
             }
         }
-        throw new IllegalArgumentException(
-                "the " + label + " field has " + (text.isEmpty() ? "an empty value" : "`" + text + "`")
-                        + ": use " + first + " to " + last
-                        + (names.isEmpty()
-                                ? ""
-                                : ", or a name such as "
-                                        + names.substring(0, ABBREVIATION).toUpperCase(Locale.ROOT)));
+        throw new IllegalArgumentException("the " + label + " field has "
+                + (text.isEmpty() ? "an empty value" : "`" + text + "`")
+                + ": use " + first + " to " + last
+                + (names.isEmpty()
+                        ? ""
+                        : ", or a name such as "
+                                + names.substring(0, ABBREVIATION_LENGTH).toUpperCase(Locale.ROOT)));
     }
 }

@@ -5,7 +5,7 @@ public final class ImageRegistry {
     /** The registry for references without a host. */
     public static final String HUB = "docker.io";
 
-    private static final String HUB_OF_OLD = "index.docker.io";
+    private static final String LEGACY_HUB = "index.docker.io";
 
     private ImageRegistry() {}
 
@@ -17,6 +17,6 @@ public final class ImageRegistry {
         int slash = image.indexOf('/');
         var first = slash < 0 ? "" : image.substring(0, slash);
         boolean host = first.contains(".") || first.contains(":") || first.equals("localhost");
-        return host && !first.equals(HUB_OF_OLD) ? first : HUB;
+        return host && !first.equals(LEGACY_HUB) ? first : HUB;
     }
 }

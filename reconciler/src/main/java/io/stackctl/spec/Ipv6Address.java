@@ -13,7 +13,7 @@ public record Ipv6Address(long high, long low) implements Comparable<Ipv6Address
     private static final int GROUPS = 8;
     private static final int GROUP_BITS = 16;
     private static final int HEXADECIMAL = 16;
-    private static final int GROUP = 0xffff;
+    private static final int GROUP_MASK = 0xffff;
 
     /** Parses any RFC 4291 notation, including an embedded IPv4 address. Returns empty if the text is invalid. */
     public static Optional<Ipv6Address> parse(String text) {
@@ -23,7 +23,7 @@ public record Ipv6Address(long high, long low) implements Comparable<Ipv6Address
                     .flatMap(end -> parse(text.substring(0, last)
                             + Integer.toHexString(end.bits() >>> GROUP_BITS)
                             + ":"
-                            + Integer.toHexString(end.bits() & GROUP)));
+                            + Integer.toHexString(end.bits() & GROUP_MASK)));
         }
         int gap = text.indexOf("::");
         var head = groups(gap < 0 ? text : text.substring(0, gap));
@@ -65,7 +65,7 @@ public record Ipv6Address(long high, long low) implements Comparable<Ipv6Address
     private int group(int index) {
         long half = index < GROUPS / 2 ? high : low;
         int trailing = GROUPS / 2 - 1 - index % (GROUPS / 2);
-        return (int) (half >>> (GROUP_BITS * trailing)) & GROUP;
+        return (int) (half >>> (GROUP_BITS * trailing)) & GROUP_MASK;
     }
 
     @Override

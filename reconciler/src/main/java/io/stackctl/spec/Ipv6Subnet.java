@@ -18,7 +18,7 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
         if (prefix < 0 || prefix > BITS) {
             throw new IllegalArgumentException("a prefix length must be between 0 and 128: " + prefix);
         }
-        base = start(base, prefix);
+        base = networkAddress(base, prefix);
     }
 
     /** Parses {@code ADDRESS/PREFIX} and clears the host bits. Returns empty if the text is invalid. */
@@ -39,8 +39,8 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
     }
 
     /** The IPv6 range derived from the given IPv4 range. */
-    public Ipv6Subnet beside(Subnet part) {
-        return new Ipv6Subnet(beside(part.base()), LONGEST + part.prefix());
+    public Ipv6Subnet beside(Subnet range) {
+        return new Ipv6Subnet(beside(range.base()), LONGEST + range.prefix());
     }
 
     /** The IPv4 address from which the given address was derived, or empty if it is not a derived address. */
@@ -50,14 +50,14 @@ public record Ipv6Subnet(Ipv6Address base, int prefix) implements Comparable<Ipv
     }
 
     public boolean contains(Ipv6Address address) {
-        return start(address, prefix).equals(base);
+        return networkAddress(address, prefix).equals(base);
     }
 
     public boolean overlaps(Ipv6Subnet other) {
         return prefix <= other.prefix ? contains(other.base) : other.contains(base);
     }
 
-    private static Ipv6Address start(Ipv6Address address, int prefix) {
+    private static Ipv6Address networkAddress(Ipv6Address address, int prefix) {
         return new Ipv6Address(
                 address.high() & mask(Math.min(prefix, Long.SIZE)),
                 address.low() & mask(Math.max(0, prefix - Long.SIZE)));

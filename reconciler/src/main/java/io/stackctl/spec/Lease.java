@@ -18,10 +18,10 @@ public record Lease(Duration time) {
     public static final Duration LEAST = Duration.ofSeconds(10);
 
     /** Time for a supervisor to restart a daemon that crashed just before it would have stopped its tasks. */
-    private static final Duration GRACE = Duration.ofSeconds(10);
+    private static final Duration RESTART_GRACE = Duration.ofSeconds(10);
 
     /** The part of the lease that is reserved for the engine to kill a container. */
-    private static final Duration KILL = Duration.ofSeconds(1);
+    private static final Duration KILL_MARGIN = Duration.ofSeconds(1);
 
     /** Stopping tasks may take at most 1/n of the lease. */
     private static final int STOP_SHARE = 4;
@@ -37,18 +37,18 @@ public record Lease(Duration time) {
 
     /** The stop grace period when the lease expires. {@code usual} is the task's normal grace period. */
     public Duration stopGrace(Duration usual) {
-        var most = time.dividedBy(STOP_SHARE);
-        return usual.compareTo(most) < 0 ? usual : most;
+        var maxGrace = time.dividedBy(STOP_SHARE);
+        return usual.compareTo(maxGrace) < 0 ? usual : maxGrace;
     }
 
     /** The time from sending the last acknowledged heartbeat until the agent starts to stop a task. */
     public Duration stopsAfter(Duration usualGrace) {
-        return time.minus(stopGrace(usualGrace)).minus(KILL);
+        return time.minus(stopGrace(usualGrace)).minus(KILL_MARGIN);
     }
 
     /** The time from the last contact with a node until its tasks may be replaced. */
     public Duration replacedAfter() {
-        var whole = time.plus(GRACE);
-        return whole.plus(whole.dividedBy(CLOCK_SHARE));
+        var total = time.plus(RESTART_GRACE);
+        return total.plus(total.dividedBy(CLOCK_SHARE));
     }
 }

@@ -50,10 +50,10 @@ public sealed interface MountSpec {
          * count, because it may be shared storage.
          */
         public boolean onNodeDisk() {
-            var origin = maker();
+            var effective = maker();
             return name.isPresent()
-                    && origin.name().equals(LOCAL)
-                    && !origin.options().containsKey("device");
+                    && effective.name().equals(LOCAL)
+                    && !effective.options().containsKey("device");
         }
 
         /** Whether tasks may move away from the data, as they may from a cache. */

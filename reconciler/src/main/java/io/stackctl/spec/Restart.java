@@ -20,7 +20,7 @@ public record Restart(Condition condition, Duration delay, int maxAttempts, Dura
     /**
      * A delay of at least this length is treated as the interval between periodic runs, not as a pause after a failure.
      */
-    private static final Duration BETWEEN_RUNS = Duration.ofSeconds(30);
+    private static final Duration MIN_PERIODIC_DELAY = Duration.ofSeconds(30);
 
     public Restart {
         if (delay.isNegative() || window.isNegative() || maxAttempts < 0) {
@@ -30,6 +30,6 @@ public record Restart(Condition condition, Duration delay, int maxAttempts, Dura
 
     /** Whether tasks run periodically: a successful exit is expected, and the next run starts after the delay. */
     public boolean periodic() {
-        return condition == Condition.ANY && delay.compareTo(BETWEEN_RUNS) >= 0;
+        return condition == Condition.ANY && delay.compareTo(MIN_PERIODIC_DELAY) >= 0;
     }
 }

@@ -36,10 +36,10 @@ public final class RunOnce {
      * is disabled because it would kill the task.
      */
     public static ServiceSpec like(ServiceSpec service, String name, Command command, Mode mode) {
-        var once = NewService.of(name, service.container().image());
+        var defaults = NewService.of(name, service.container().image());
         var networks = service.networks().stream()
-                .map(there ->
-                        new NetworkAttachment(there.network(), List.of(), there.driverOptions(), Optional.empty()))
+                .map(attachment -> new NetworkAttachment(
+                        attachment.network(), List.of(), attachment.driverOptions(), Optional.empty()))
                 .toList();
         var placement = new Placement(
                 service.placement().constraints(),
@@ -54,13 +54,13 @@ public final class RunOnce {
                 mode,
                 service.resources(),
                 new Restart(Restart.Condition.NONE, Duration.ZERO, 0, Duration.ZERO),
-                once.update(),
-                once.rollback(),
+                defaults.update(),
+                defaults.rollback(),
                 placement,
                 networks,
                 List.of(),
                 EndpointMode.DNSRR,
-                once.pace(),
+                defaults.pace(),
                 Optional.empty(),
                 0);
     }

@@ -151,8 +151,8 @@ public record ServiceSpec(
                 && hostPorts().equals(other.hostPorts())
                 && pace.lease().equals(other.pace.lease())
                 && forceUpdate == other.forceUpdate
-                && Math.max(AnonymousVolumes.FIRST, AnonymousVolumes.generation(this))
-                        == Math.max(AnonymousVolumes.FIRST, AnonymousVolumes.generation(other));
+                && Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(this))
+                        == Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(other));
     }
 
     /** The effective update order. A lease forces stop-first, because two tasks of a slot must never overlap. */

@@ -15,7 +15,7 @@ public final class StoredReference {
     public static final String PREFIX = "stackctl.internal/";
 
     /** Engines accept 255 characters, including the prefix. */
-    private static final int NAME_LENGTH = 230;
+    private static final int MAX_NAME_LENGTH = 230;
 
     private static final String PART = "[a-z0-9]++(?:(?:\\.|__?+|-++)[a-z0-9]++)*+";
     private static final String NAME = "(" + PART + "(?:/" + PART + ")*+):(\\w[\\w.-]{0,127})";
@@ -37,7 +37,7 @@ public final class StoredReference {
             return Optional.empty();
         }
         var match = REFERENCE.matcher(image);
-        return match.matches() && match.group(1).length() <= NAME_LENGTH
+        return match.matches() && match.group(1).length() <= MAX_NAME_LENGTH
                 ? Optional.of(new StoredReference(match.group(1), match.group(2), match.group(3)))
                 : Optional.empty();
     }
@@ -55,9 +55,9 @@ public final class StoredReference {
 
     /** Returns the name as {@code docker image ls} shows it: with a tag, and without Docker Hub's prefixes. */
     public static String normalize(String name) {
-        var brief = name.replaceFirst("^(?:(?:index\\.)?docker\\.io/)?(?:library/(?=[^/]+$))?", "");
-        var parts = ImageName.parse(brief);
-        return parts.tag().isPresent() || parts.digest().isPresent() ? brief : brief + ":latest";
+        var shortName = name.replaceFirst("^(?:(?:index\\.)?docker\\.io/)?(?:library/(?=[^/]+$))?", "");
+        var parts = ImageName.parse(shortName);
+        return parts.tag().isPresent() || parts.digest().isPresent() ? shortName : shortName + ":latest";
     }
 
     /** Returns the name under which a node's engine knows an image. Engines resolve only digests that a registry assigned. */

@@ -24,9 +24,10 @@ import java.util.regex.Pattern;
  */
 public record WrittenStorage(String name, boolean local) {
     /** The host's sockets, devices and settings, which services commonly bind without {@code :ro}. */
-    private static final Pattern SYSTEM = Pattern.compile("/|/(dev|proc|sys|run|etc|var/run)(/.*)?|/(tmp|var/log)/?");
+    private static final Pattern SYSTEM_PATHS =
+            Pattern.compile("/|/(dev|proc|sys|run|etc|var/run)(/.*)?|/(tmp|var/log)/?");
 
-    private static final long TEMPLATE_WORK = 10_000;
+    private static final long TEMPLATE_BUDGET = 10_000;
 
     public static List<WrittenStorage> of(ServiceSpec spec, Slot slot) {
         return AnonymousVolumes.mounts(spec).stream()
@@ -39,7 +40,7 @@ public record WrittenStorage(String name, boolean local) {
             return Optional.empty();
         }
         if (mount instanceof MountSpec.Bind bind
-                && !SYSTEM.matcher(bind.source()).matches()) {
+                && !SYSTEM_PATHS.matcher(bind.source()).matches()) {
             return Optional.of(
                     new WrittenStorage(expanded(bind.source(), spec, slot).replaceAll("/$", ""), true));
         }
@@ -48,7 +49,7 @@ public record WrittenStorage(String name, boolean local) {
                 : Optional.empty();
     }
 
-    /** Rivals are compared on one node, so any node will do. The service's name stands in for its ID and its tasks' IDs. */
+    /** Writers are compared on one node, so any node will do. The service's name stands in for its ID and its tasks' IDs. */
     private static String expanded(String text, ServiceSpec spec, Slot slot) {
         if (!text.contains("{{")) {
             return text;
@@ -56,7 +57,7 @@ public record WrittenStorage(String name, boolean local) {
         var task = new TaskKey(new ServiceId(spec.name()), new TaskId(spec.name()));
         var data = TaskPlaceholders.data(task, slot, spec, new NodeId("NODE"), "NODE", new Platform("OS", "ARCH"));
         try {
-            return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS).applyStrictly(data, TEMPLATE_WORK);
+            return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS).applyStrictly(data, TEMPLATE_BUDGET);
         } catch (TemplateException _) {
             // The agent rejects the task, so it writes nothing that another service could have.
             return spec.name() + "/" + text;

@@ -8,29 +8,30 @@ import java.util.function.IntPredicate;
 final class Comparisons {
     private Comparisons() {}
 
-    static void addTo(Map<String, TemplateFunction> all) {
-        all.put("eq", arguments -> {
-            Value first = pair("eq", arguments, Integer.MAX_VALUE).getFirst();
+    static void addTo(Map<String, TemplateFunction> functions) {
+        functions.put("eq", arguments -> {
+            Value first = checkArity("eq", arguments, Integer.MAX_VALUE).getFirst();
             return Value.of(arguments.stream().skip(1).anyMatch(other -> equal("eq", first, other)));
         });
-        all.put(
+        functions.put(
                 "ne",
-                arguments -> Value.of(!equal("ne", pair("ne", arguments, 2).getFirst(), arguments.get(1))));
-        order(all, "lt", sign -> sign < 0);
-        order(all, "le", sign -> sign <= 0);
-        order(all, "gt", sign -> sign > 0);
-        order(all, "ge", sign -> sign >= 0);
+                arguments ->
+                        Value.of(!equal("ne", checkArity("ne", arguments, 2).getFirst(), arguments.get(1))));
+        addOrdering(functions, "lt", sign -> sign < 0);
+        addOrdering(functions, "le", sign -> sign <= 0);
+        addOrdering(functions, "gt", sign -> sign > 0);
+        addOrdering(functions, "ge", sign -> sign >= 0);
     }
 
-    private static void order(Map<String, TemplateFunction> all, String name, IntPredicate holds) {
-        all.put(
+    private static void addOrdering(Map<String, TemplateFunction> functions, String name, IntPredicate accepts) {
+        functions.put(
                 name,
-                arguments -> Value.of(
-                        holds.test(compare(name, pair(name, arguments, 2).getFirst(), arguments.get(1)))));
+                arguments -> Value.of(accepts.test(
+                        compare(name, checkArity(name, arguments, 2).getFirst(), arguments.get(1)))));
     }
 
-    private static List<Value> pair(String name, List<Value> arguments, int atMost) {
-        if (arguments.size() < 2 || arguments.size() > atMost) {
+    private static List<Value> checkArity(String name, List<Value> arguments, int maxArguments) {
+        if (arguments.size() < 2 || arguments.size() > maxArguments) {
             throw Functions.callError(name, "missing argument for comparison");
         }
         return arguments;

@@ -28,15 +28,15 @@ final class Evaluator {
     private final List<Variable> variables = new ArrayList<>();
 
     private final boolean strict;
-    private final ExecutionBudget work;
+    private final ExecutionBudget budget;
 
     /** The line of the action being executed. */
     private int line = 1;
 
-    private Evaluator(Map<String, TemplateFunction> functions, Value data, boolean strict, ExecutionBudget work) {
+    private Evaluator(Map<String, TemplateFunction> functions, Value data, boolean strict, ExecutionBudget budget) {
         this.functions = functions;
         this.strict = strict;
-        this.work = work;
+        this.budget = budget;
         variables.add(new Variable("", data));
     }
 
@@ -47,12 +47,12 @@ final class Evaluator {
     }
 
     static String runStrictly(
-            List<Node> nodes, Map<String, TemplateFunction> functions, Value data, ExecutionBudget work) {
-        var evaluator = new Evaluator(functions, data, true, work);
+            List<Node> nodes, Map<String, TemplateFunction> functions, Value data, ExecutionBudget budget) {
+        var evaluator = new Evaluator(functions, data, true, budget);
         try {
             evaluator.walk(nodes, data);
         } catch (TemplateException error) {
-            throw error.at(evaluator.line);
+            throw error.atLine(evaluator.line);
         }
         return evaluator.out.toString();
     }
@@ -66,7 +66,7 @@ final class Evaluator {
                 break;
             }
         }
-        leave(scope);
+        exitScope(scope);
         return flow;
     }
 
@@ -86,14 +86,14 @@ final class Evaluator {
             case Node.If(var condition, var then, var otherwise) -> {
                 int scope = variables.size();
                 var flow = walk(evaluate(condition, dot).truth() ? then : otherwise, dot);
-                leave(scope);
+                exitScope(scope);
                 yield flow;
             }
             case Node.With(var pipeline, var then, var otherwise) -> {
                 int scope = variables.size();
                 Value value = evaluate(pipeline, dot);
                 var flow = value.truth() ? walk(then, value) : walk(otherwise, dot);
-                leave(scope);
+                exitScope(scope);
                 yield flow;
             }
             case Node.Range range -> {
@@ -106,7 +106,7 @@ final class Evaluator {
     }
 
     private void write(String text) {
-        work.spend(1 + text.length());
+        budget.spend(1 + text.length());
         out.append(text);
     }
 
@@ -119,7 +119,7 @@ final class Evaluator {
         List<String> names = range.over().variables();
         boolean keyed = names.size() == 2;
         for (int i = 0; i < elements.size(); i++) {
-            work.spend(1);
+            budget.spend(1);
             int scope = variables.size();
             Variable element = elements.get(i);
             if (!names.isEmpty()) {
@@ -130,7 +130,7 @@ final class Evaluator {
                 variables.add(new Variable(names.getFirst(), key));
             }
             var flow = walk(range.body(), element.value());
-            leave(scope);
+            exitScope(scope);
             if (flow == Flow.BREAK) {
                 return;
             }
@@ -138,8 +138,8 @@ final class Evaluator {
     }
 
     /** The elements that a range iterates over. List elements have no name. */
-    private static List<Variable> elements(Value over) {
-        return switch (over.present()) {
+    private static List<Variable> elements(Value collection) {
+        return switch (collection.present()) {
             case Value.Items(var items) ->
                 items.stream().map(item -> new Variable("", item)).toList();
             case Value.Dictionary(var entries) ->
@@ -154,7 +154,8 @@ final class Evaluator {
                     Value.Flag _,
                     Value.Struct _,
                     Value.Method _,
-                    Value.Absent _ -> throw TemplateException.executing("range can't iterate over type " + over.kind());
+                    Value.Absent _ ->
+                throw TemplateException.executing("range can't iterate over type " + collection.kind());
         };
     }
 
@@ -164,7 +165,7 @@ final class Evaluator {
             if (pipeline.declares()) {
                 variables.add(new Variable(name, value));
             } else {
-                variables.set(find(name), new Variable(name, value));
+                variables.set(indexOfVariable(name), new Variable(name, value));
             }
         }
         return value;
@@ -189,7 +190,7 @@ final class Evaluator {
         operands.subList(1, operands.size()).forEach(operand -> arguments.add(evaluate(operand, dot)));
         piped.ifPresent(arguments::add);
         if (first instanceof Value.Method(var method)) {
-            if (Functions.one("method", arguments) instanceof Value.Text(var text)) {
+            if (Functions.singleArgument("method", arguments) instanceof Value.Text(var text)) {
                 return method.apply(text);
             }
             throw TemplateException.executing("a method argument must be a string");
@@ -208,17 +209,17 @@ final class Evaluator {
             throw TemplateException.executing("wrong number of args for " + name + ": want at least 1 got 0");
         }
         var arguments = new ArrayList<Value>();
-        boolean either = name.equals("and") || name.equals("or");
+        boolean shortCircuits = name.equals("and") || name.equals("or");
         for (Operand operand : operands) {
             Value value = evaluate(operand, dot);
-            if (either && value.truth() == name.equals("or")) {
+            if (shortCircuits && value.truth() == name.equals("or")) {
                 return value;
             }
             arguments.add(value);
         }
         piped.ifPresent(arguments::add);
-        arguments.forEach(work::spend);
-        return work.spend(function(name)
+        arguments.forEach(budget::spend);
+        return budget.spend(function(name)
                 .call(
                         name.equals("json")
                                 ? arguments
@@ -236,24 +237,24 @@ final class Evaluator {
             case Operand.Function(var name) -> call(name, List.of(), dot, Optional.empty());
             case Operand.Dot(var names) -> resolvePath(dot, names);
             case Operand.Variable(var name, var names) ->
-                resolvePath(variables.get(find(name)).value(), names);
+                resolvePath(variables.get(indexOfVariable(name)).value(), names);
             case Operand.Group(var pipeline, var names) -> resolvePath(value(pipeline, dot), names);
         };
     }
 
     private Value resolvePath(Value from, List<String> names) {
-        Value at = from;
+        Value current = from;
         for (String name : names) {
-            at = field(at, name);
+            current = field(current, name);
         }
-        return at;
+        return current;
     }
 
-    private Value field(Value of, String name) {
-        return switch (of.present()) {
+    private Value field(Value receiver, String name) {
+        return switch (receiver.present()) {
             case Value.Struct(var fields, var shape) -> {
                 Value value = fields.get(name);
-                yield value == null ? absent(of, fields.keySet(), shape, name) : value;
+                yield value == null ? absent(receiver, fields.keySet(), shape, name) : value;
             }
             case Value.Dictionary(var entries) -> {
                 if (strict && !entries.containsKey(name)) {
@@ -261,7 +262,7 @@ final class Evaluator {
                 }
                 yield entries.getOrDefault(name, Value.nothing());
             }
-            case Value.Absent(Shape.Struct shape) -> absent(of, Immutable.sorted(List.<String>of()), shape, name);
+            case Value.Absent(Shape.Struct shape) -> absent(receiver, Immutable.sorted(List.<String>of()), shape, name);
             case Value.Nothing _ -> Value.nothing();
             case Value.Text _,
                     Value.Whole _,
@@ -270,23 +271,25 @@ final class Evaluator {
                     Value.Items _,
                     Value.Method _,
                     Value.Absent _ ->
-                throw TemplateException.executing("can't evaluate field " + name + " in type " + of.kind());
+                throw TemplateException.executing("can't evaluate field " + name + " in type " + receiver.kind());
         };
     }
 
     /** Returns the zero value if the object's type has the field, and fails otherwise. */
-    private Value absent(Value of, Set<String> present, Shape.Struct shape, String name) {
+    private Value absent(Value receiver, Set<String> present, Shape.Struct shape, String name) {
         Shape field = shape.fields().get(name);
         if (field == null) {
             var known = new LinkedHashSet<>(shape.fields().keySet());
             known.addAll(present);
             throw TemplateException.executing("can't evaluate field " + name + "; available fields: "
-                    + String.join(", ", known.stream().map(each -> "." + each).toList()));
+                    + String.join(
+                            ", ",
+                            known.stream().map(fieldName -> "." + fieldName).toList()));
         }
-        return field instanceof Shape.Alias(var other) ? field(of, other) : field.absent();
+        return field instanceof Shape.Alias(var other) ? field(receiver, other) : field.absent();
     }
 
-    private int find(String name) {
+    private int indexOfVariable(String name) {
         for (int i = variables.size() - 1; i >= 0; i--) {
             if (variables.get(i).name().equals(name)) {
                 return i;
@@ -295,7 +298,7 @@ final class Evaluator {
         throw TemplateException.executing("undefined variable \"$" + name + "\"");
     }
 
-    private void leave(int scope) {
+    private void exitScope(int scope) {
         while (variables.size() > scope) {
             variables.removeLast();
         }

@@ -3,27 +3,27 @@ package io.stackctl.template;
 /** A template's execution budget, counted in characters produced and steps taken. It bounds both time and memory. */
 final class ExecutionBudget {
     /** The cost of a list element, which uses far more memory than a character. */
-    private static final int PER_ITEM = 32;
+    private static final int ITEM_COST = 32;
 
-    private long left;
+    private long remaining;
 
-    ExecutionBudget(long most) {
-        left = most;
+    ExecutionBudget(long limit) {
+        remaining = limit;
     }
 
     void spend(long units) {
-        left -= units;
-        if (left < 0) {
+        remaining -= units;
+        if (remaining < 0) {
             throw TemplateException.executing("the template exceeds the limit on output size or execution steps");
         }
     }
 
     /** Charges for a value that was produced or used as an input. */
-    Value spend(Value created) {
+    Value spend(Value value) {
         spend(
-                switch (created) {
+                switch (value) {
                     case Value.Text(var text) -> 1 + text.length();
-                    case Value.Items(var items) -> 1 + (long) PER_ITEM * items.size();
+                    case Value.Items(var items) -> 1 + (long) ITEM_COST * items.size();
                     case Value.Whole _,
                             Value.Decimal _,
                             Value.Flag _,
@@ -33,6 +33,6 @@ final class ExecutionBudget {
                             Value.Absent _,
                             Value.Nothing _ -> 1;
                 });
-        return created;
+        return value;
     }
 }

@@ -12,63 +12,65 @@ import java.util.Map;
  * {@code and} and {@code or}.
  */
 final class Functions {
-    static final Map<String, TemplateFunction> OF_GO = ofGo();
-    static final Map<String, TemplateFunction> OF_ROWS = ofRows();
-    static final Map<String, TemplateFunction> OF_HEADERS = ofHeaders();
+    static final Map<String, TemplateFunction> BUILTINS = builtins();
+    static final Map<String, TemplateFunction> ROW_FUNCTIONS = rowFunctions();
+    static final Map<String, TemplateFunction> HEADER_FUNCTIONS = headerFunctions();
 
     private Functions() {}
 
     /** The functions available to every template. */
-    private static Map<String, TemplateFunction> ofGo() {
-        var all = new LinkedHashMap<String, TemplateFunction>();
-        all.put("and", arguments -> arguments.getLast());
-        all.put("or", arguments -> arguments.getLast());
-        all.put("not", arguments -> Value.of(!arguments.getFirst().truth()));
-        all.put("len", arguments -> length(one("len", arguments)));
-        all.put("index", Functions::index);
-        all.put("slice", Functions::slice);
-        all.put("print", arguments -> Value.of(print(arguments)));
-        all.put(
+    private static Map<String, TemplateFunction> builtins() {
+        var functions = new LinkedHashMap<String, TemplateFunction>();
+        functions.put("and", arguments -> arguments.getLast());
+        functions.put("or", arguments -> arguments.getLast());
+        functions.put("not", arguments -> Value.of(!arguments.getFirst().truth()));
+        functions.put("len", arguments -> length(singleArgument("len", arguments)));
+        functions.put("index", Functions::index);
+        functions.put("slice", Functions::slice);
+        functions.put("print", arguments -> Value.of(print(arguments)));
+        functions.put(
                 "println",
                 arguments -> Value.of(
                         String.join(" ", arguments.stream().map(Value::text).toList()) + "\n"));
-        all.put(
+        functions.put(
                 "printf",
                 arguments -> Value.of(
                         Printf.format(text("printf", arguments.getFirst()), arguments.subList(1, arguments.size()))));
-        Comparisons.addTo(all);
-        Escapes.addTo(all);
-        return Collections.unmodifiableMap(all);
+        Comparisons.addTo(functions);
+        Escapes.addTo(functions);
+        return Collections.unmodifiableMap(functions);
     }
 
-    private static Map<String, TemplateFunction> ofRows() {
-        var all = new LinkedHashMap<>(OF_GO);
-        all.put("json", arguments -> Value.of(Json.compact(one("json", arguments))));
-        all.put("split", Functions::split);
-        all.put("join", Functions::join);
-        all.put(
+    private static Map<String, TemplateFunction> rowFunctions() {
+        var functions = new LinkedHashMap<>(BUILTINS);
+        functions.put("json", arguments -> Value.of(Json.compact(singleArgument("json", arguments))));
+        functions.put("split", Functions::split);
+        functions.put("join", Functions::join);
+        functions.put(
                 "lower",
-                arguments -> Value.of(text("lower", one("lower", arguments)).toLowerCase(Locale.ROOT)));
-        all.put(
+                arguments -> Value.of(
+                        text("lower", singleArgument("lower", arguments)).toLowerCase(Locale.ROOT)));
+        functions.put(
                 "upper",
-                arguments -> Value.of(text("upper", one("upper", arguments)).toUpperCase(Locale.ROOT)));
-        all.put("title", arguments -> Value.of(title(text("title", one("title", arguments)))));
-        all.put("pad", Functions::pad);
-        all.put("truncate", Functions::truncate);
-        return Collections.unmodifiableMap(all);
+                arguments -> Value.of(
+                        text("upper", singleArgument("upper", arguments)).toUpperCase(Locale.ROOT)));
+        functions.put("title", arguments -> Value.of(title(text("title", singleArgument("title", arguments)))));
+        functions.put("pad", Functions::pad);
+        functions.put("truncate", Functions::truncate);
+        return Collections.unmodifiableMap(functions);
     }
 
     /** Table headers go through the row template, but functions must not change their text. */
-    private static Map<String, TemplateFunction> ofHeaders() {
-        var all = new LinkedHashMap<>(OF_ROWS);
+    private static Map<String, TemplateFunction> headerFunctions() {
+        var functions = new LinkedHashMap<>(ROW_FUNCTIONS);
         for (String name : List.of("json", "title", "lower", "upper", "truncate")) {
-            all.put(name, List::getFirst);
+            functions.put(name, List::getFirst);
         }
-        return Collections.unmodifiableMap(all);
+        return Collections.unmodifiableMap(functions);
     }
 
-    private static Value length(Value of) {
-        return switch (of) {
+    private static Value length(Value value) {
+        return switch (value) {
             case Value.Text(var text) -> Value.of(Utf8.length(text));
             case Value.Items(var items) -> Value.of(items.size());
             case Value.Dictionary(var entries) -> Value.of(entries.size());
@@ -78,14 +80,14 @@ final class Functions {
                     Value.Flag _,
                     Value.Method _,
                     Value.Absent _,
-                    Value.Nothing _ -> throw callError("len", "len of type " + of.kind());
+                    Value.Nothing _ -> throw callError("len", "len of type " + value.kind());
         };
     }
 
     private static Value index(List<Value> arguments) {
-        Value at = arguments.getFirst();
+        Value current = arguments.getFirst();
         for (Value key : arguments.subList(1, arguments.size())) {
-            at = switch (at) {
+            current = switch (current) {
                 case Value.Items(var items) -> items.get(position("index", key, items.size() - 1));
                 case Value.Dictionary(var entries) -> entries.getOrDefault(text("index", key), Value.of(""));
                 case Value.Text _,
@@ -98,22 +100,22 @@ final class Functions {
                         Value.Nothing _ -> throw callError("index", "can't index item of this type");
             };
         }
-        return at;
+        return current;
     }
 
     private static Value slice(List<Value> arguments) {
-        Value of = arguments.getFirst();
-        int size = of instanceof Value.Items(var items)
+        Value value = arguments.getFirst();
+        int size = value instanceof Value.Items(var items)
                 ? items.size()
-                : text("slice", of).length();
+                : text("slice", value).length();
         int from = arguments.size() > 1 ? position("slice", arguments.get(1), size) : 0;
         int to = arguments.size() > 2 ? position("slice", arguments.get(2), size) : size;
         if (from > to) {
             throw callError("slice", "invalid slice index: " + from + " > " + to);
         }
-        return of instanceof Value.Items(var items)
+        return value instanceof Value.Items(var items)
                 ? new Value.Items(items.subList(from, to))
-                : Value.of(text("slice", of).substring(from, to));
+                : Value.of(text("slice", value).substring(from, to));
     }
 
     private static int position(String function, Value value, int last) {
@@ -131,15 +133,16 @@ final class Functions {
     private static String print(List<Value> arguments) {
         var text = new StringBuilder();
         for (int i = 0; i < arguments.size(); i++) {
-            boolean texts =
+            boolean eitherIsString =
                     i > 0 && (arguments.get(i) instanceof Value.Text || arguments.get(i - 1) instanceof Value.Text);
-            text.append(i > 0 && !texts ? " " : "").append(arguments.get(i).text());
+            text.append(i > 0 && !eitherIsString ? " " : "")
+                    .append(arguments.get(i).text());
         }
         return text.toString();
     }
 
     private static Value split(List<Value> arguments) {
-        String text = text("split", two("split", arguments).getFirst());
+        String text = text("split", twoArguments("split", arguments).getFirst());
         String separator = text("split", arguments.get(1));
         var parts = new ArrayList<String>();
         if (separator.isEmpty()) {
@@ -147,16 +150,16 @@ final class Functions {
             return Value.of(parts);
         }
         int from = 0;
-        for (int at = text.indexOf(separator); at >= 0; at = text.indexOf(separator, from)) {
-            parts.add(text.substring(from, at));
-            from = at + separator.length();
+        for (int index = text.indexOf(separator); index >= 0; index = text.indexOf(separator, from)) {
+            parts.add(text.substring(from, index));
+            from = index + separator.length();
         }
         parts.add(text.substring(from));
         return Value.of(parts);
     }
 
     private static Value join(List<Value> arguments) {
-        if (two("join", arguments).getFirst() instanceof Value.Items(var items)) {
+        if (twoArguments("join", arguments).getFirst() instanceof Value.Items(var items)) {
             return Value.of(String.join(
                     text("join", arguments.get(1)),
                     items.stream().map(Value::text).toList()));
@@ -182,7 +185,7 @@ final class Functions {
     }
 
     private static Value truncate(List<Value> arguments) {
-        String text = text("truncate", two("truncate", arguments).getFirst());
+        String text = text("truncate", twoArguments("truncate", arguments).getFirst());
         return Value.of(text.substring(0, Math.min(text.length(), count("truncate", arguments.get(1)))));
     }
 
@@ -193,14 +196,14 @@ final class Functions {
         throw callError(function, "expected a small number, got type " + value.kind());
     }
 
-    static Value one(String function, List<Value> arguments) {
+    static Value singleArgument(String function, List<Value> arguments) {
         if (arguments.size() != 1) {
             throw callError(function, "wrong number of args for " + function + ": want 1 got " + arguments.size());
         }
         return arguments.getFirst();
     }
 
-    private static List<Value> two(String function, List<Value> arguments) {
+    private static List<Value> twoArguments(String function, List<Value> arguments) {
         if (arguments.size() != 2) {
             throw callError(function, "wrong number of args for " + function + ": want 2 got " + arguments.size());
         }

@@ -10,14 +10,14 @@ final class GoStrings {
     /** Unescapes the text between the quotes. */
     static String unquote(String inner, int line) {
         var text = new StringBuilder();
-        int at = 0;
-        while (at < inner.length()) {
-            char letter = inner.charAt(at++);
-            if (letter != '\\') {
-                text.append(letter);
+        int position = 0;
+        while (position < inner.length()) {
+            char c = inner.charAt(position++);
+            if (c != '\\') {
+                text.append(c);
                 continue;
             }
-            char escape = at < inner.length() ? inner.charAt(at++) : '\\';
+            char escape = position < inner.length() ? inner.charAt(position++) : '\\';
             int digits = switch (escape) {
                 case 'x' -> 2;
                 case 'u' -> 4;
@@ -25,16 +25,16 @@ final class GoStrings {
                 default -> 0;
             };
             if (digits == 0) {
-                text.append(simple(escape, line));
+                text.append(unescapeSimple(escape, line));
             } else {
-                text.appendCodePoint(code(inner, at, digits, line));
-                at += digits;
+                text.appendCodePoint(parseCodePoint(inner, position, digits, line));
+                position += digits;
             }
         }
         return text.toString();
     }
 
-    private static char simple(char escape, int line) {
+    private static char unescapeSimple(char escape, int line) {
         return switch (escape) {
             case 'n' -> '\n';
             case 't' -> '\t';
@@ -44,7 +44,7 @@ final class GoStrings {
         };
     }
 
-    private static int code(String inner, int from, int digits, int line) {
+    private static int parseCodePoint(String inner, int from, int digits, int line) {
         try {
             int code = Integer.parseInt(inner.substring(from, Math.min(inner.length(), from + digits)), 16);
             if (from + digits <= inner.length() && Character.isValidCodePoint(code)) {

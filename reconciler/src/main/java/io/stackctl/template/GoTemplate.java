@@ -8,7 +8,7 @@ import java.util.Optional;
 /** A template in the syntax of Go's {@code text/template}, with the functions that Docker adds. */
 public final class GoTemplate {
     /** The additional functions available to the templates of configs and secrets. */
-    private static final List<String> OF_FILES = List.of("config", "env", "join", "secret");
+    private static final List<String> FILE_FUNCTIONS = List.of("config", "env", "join", "secret");
 
     private final List<Node> nodes;
     private final Map<String, TemplateFunction> functions;
@@ -24,7 +24,7 @@ public final class GoTemplate {
      * @throws TemplateException if the text is not a valid template
      */
     public static GoTemplate parse(String text) {
-        return new GoTemplate(Parser.parse(text, Functions.OF_ROWS.keySet()), Functions.OF_ROWS);
+        return new GoTemplate(Parser.parse(text, Functions.ROW_FUNCTIONS.keySet()), Functions.ROW_FUNCTIONS);
     }
 
     /**
@@ -32,16 +32,16 @@ public final class GoTemplate {
      *
      * @throws TemplateException if the text is not a valid template
      */
-    public static GoTemplate parse(String text, Map<String, TemplateFunction> more) {
-        var functions = new LinkedHashMap<>(Functions.OF_GO);
-        functions.putAll(more);
+    public static GoTemplate parse(String text, Map<String, TemplateFunction> extraFunctions) {
+        var functions = new LinkedHashMap<>(Functions.BUILTINS);
+        functions.putAll(extraFunctions);
         return new GoTemplate(Parser.parse(text, functions.keySet()), functions);
     }
 
     /** Returns the parse error if the text is not a valid config or secret template. */
     public static Optional<TemplateException> mistakeInFile(String text) {
         var functions = new LinkedHashMap<String, TemplateFunction>();
-        OF_FILES.forEach(name -> functions.put(name, _ -> Value.nothing()));
+        FILE_FUNCTIONS.forEach(name -> functions.put(name, _ -> Value.nothing()));
         try {
             var _ = parse(text, functions);
             return Optional.empty();
@@ -61,17 +61,17 @@ public final class GoTemplate {
 
     /** Executes the template on a table's headers, whose text the functions leave unchanged. */
     public String applyToHeaders(Value headers) {
-        return Evaluator.run(nodes, Functions.OF_HEADERS, headers);
+        return Evaluator.run(nodes, Functions.HEADER_FUNCTIONS, headers);
     }
 
     /**
      * Executes an untrusted template on {@code data}. A missing key is also an error, and errors include the line
      * number.
      *
-     * @param work the maximum number of characters produced and steps taken
+     * @param budget the maximum number of characters produced and steps taken
      * @throws TemplateException if it references something that does not exist, or exceeds the limit
      */
-    public String applyStrictly(Value data, long work) {
-        return Evaluator.runStrictly(nodes, functions, data, new ExecutionBudget(work));
+    public String applyStrictly(Value data, long budget) {
+        return Evaluator.runStrictly(nodes, functions, data, new ExecutionBudget(budget));
     }
 }

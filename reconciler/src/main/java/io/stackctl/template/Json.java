@@ -54,8 +54,8 @@ public final class Json {
         }
     }
 
-    private void object(SequencedMap<String, Value> all, int depth) {
-        Map<String, Value> entries = new LinkedHashMap<>(all);
+    private void object(SequencedMap<String, Value> members, int depth) {
+        Map<String, Value> entries = new LinkedHashMap<>(members);
         entries.values().removeIf(Value.Method.class::isInstance);
         out.append('{');
         int i = 0;
@@ -91,8 +91,8 @@ public final class Json {
     private void string(String text) {
         out.append('"');
         for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            switch (letter) {
+            char c = text.charAt(i);
+            switch (c) {
                 case '"' -> out.append("\\\"");
                 case '\\' -> out.append("\\\\");
                 case '\n' -> out.append("\\n");
@@ -101,10 +101,10 @@ public final class Json {
                 case '\b' -> out.append("\\b");
                 case '\f' -> out.append("\\f");
                 default -> {
-                    if (letter < FIRST_PRINTABLE || letter == LINE_SEPARATOR || letter == PARAGRAPH_SEPARATOR) {
-                        out.append(String.format("\\u%04x", (int) letter));
+                    if (c < FIRST_PRINTABLE || c == LINE_SEPARATOR || c == PARAGRAPH_SEPARATOR) {
+                        out.append(String.format("\\u%04x", (int) c));
                     } else {
-                        out.append(letter);
+                        out.append(c);
                     }
                 }
             }

@@ -11,7 +11,7 @@ final class Lexer {
 
     private final String source;
     private final List<Token> tokens = new ArrayList<>();
-    private int at;
+    private int position;
     private int line = 1;
     private boolean trimNext;
 
@@ -26,14 +26,14 @@ final class Lexer {
     }
 
     private void run() {
-        while (at < source.length()) {
-            int open = source.indexOf(OPEN, at);
+        while (position < source.length()) {
+            int open = source.indexOf(OPEN, position);
             int end = open < 0 ? source.length() : open;
             boolean trimmed = open >= 0 && trimsBefore(open);
-            text(source.substring(at, end), trimmed);
-            at = end;
+            text(source.substring(position, end), trimmed);
+            position = end;
             if (open >= 0) {
-                at += OPEN.length() + (trimmed ? 1 : 0);
+                position += OPEN.length() + (trimmed ? 1 : 0);
                 action();
             }
         }
@@ -41,7 +41,7 @@ final class Lexer {
     }
 
     private boolean trimsBefore(int open) {
-        return source.startsWith("-", open + 2) && open + 3 < source.length() && blank(source.charAt(open + 3));
+        return source.startsWith("-", open + 2) && open + 3 < source.length() && isWhitespace(source.charAt(open + 3));
     }
 
     private void text(String raw, boolean trimEnd) {
@@ -51,12 +51,12 @@ final class Lexer {
         if (!text.isEmpty()) {
             add(Kind.TEXT, text, false);
         }
-        line += (int) raw.chars().filter(letter -> letter == '\n').count();
+        line += (int) raw.chars().filter(c -> c == '\n').count();
     }
 
     private void action() {
-        int start = at;
-        while (start < source.length() && blank(source.charAt(start))) {
+        int start = position;
+        while (start < source.length() && isWhitespace(source.charAt(start))) {
             start++;
         }
         if (source.startsWith("/*", start)) {
@@ -65,16 +65,16 @@ final class Lexer {
         }
         add(Kind.OPEN, "", false);
         while (true) {
-            boolean spaced = skipBlanks();
-            if (at >= source.length()) {
+            boolean spaced = skipWhitespace();
+            if (position >= source.length()) {
                 throw TemplateException.parsing(line, "unclosed action");
             }
-            if (spaced && source.startsWith("-" + CLOSE, at)) {
+            if (spaced && source.startsWith("-" + CLOSE, position)) {
                 trimNext = true;
-                at++;
+                position++;
             }
-            if (source.startsWith(CLOSE, at)) {
-                at += CLOSE.length();
+            if (source.startsWith(CLOSE, position)) {
+                position += CLOSE.length();
                 add(Kind.CLOSE, "", spaced);
                 return;
             }
@@ -87,30 +87,30 @@ final class Lexer {
         if (end < 0) {
             throw TemplateException.parsing(line, "unclosed comment");
         }
-        at = end + 2;
-        if (skipBlanks() && source.startsWith("-", at)) {
+        position = end + 2;
+        if (skipWhitespace() && source.startsWith("-", position)) {
             trimNext = true;
-            at++;
+            position++;
         }
-        if (!source.startsWith(CLOSE, at)) {
+        if (!source.startsWith(CLOSE, position)) {
             throw TemplateException.parsing(line, "comment ends before closing delimiter");
         }
-        at += CLOSE.length();
+        position += CLOSE.length();
     }
 
-    private boolean skipBlanks() {
-        int start = at;
-        while (at < source.length() && blank(source.charAt(at))) {
-            if (source.charAt(at) == '\n') {
+    private boolean skipWhitespace() {
+        int start = position;
+        while (position < source.length() && isWhitespace(source.charAt(position))) {
+            if (source.charAt(position) == '\n') {
                 line++;
             }
-            at++;
+            position++;
         }
-        return at > start;
+        return position > start;
     }
 
     private void token(boolean spaced) {
-        char first = source.charAt(at);
+        char first = source.charAt(position);
         switch (first) {
             case '|' -> single(Kind.PIPE, spaced);
             case '(' -> single(Kind.LEFT, spaced);
@@ -121,19 +121,19 @@ final class Lexer {
             case '"' -> quoted(Kind.STRING, '"', spaced);
             case '\'' -> quoted(Kind.CHARACTER, '\'', spaced);
             case '`' -> raw(spaced);
-            case '$' -> word(Kind.VARIABLE, at + 1, spaced);
+            case '$' -> identifier(Kind.VARIABLE, position + 1, spaced);
             case '.' -> {
-                if (at + 1 < source.length() && Character.isDigit(source.charAt(at + 1))) {
+                if (position + 1 < source.length() && Character.isDigit(source.charAt(position + 1))) {
                     number(spaced);
                 } else {
-                    word(Kind.FIELD, at + 1, spaced);
+                    identifier(Kind.FIELD, position + 1, spaced);
                 }
             }
             default -> {
                 if (Character.isDigit(first) || first == '+' || first == '-') {
                     number(spaced);
-                } else if (letter(first)) {
-                    word(Kind.IDENTIFIER, at, spaced);
+                } else if (isLetter(first)) {
+                    identifier(Kind.IDENTIFIER, position, spaced);
                 } else {
                     throw TemplateException.parsing(line, "unexpected \"" + first + "\" in operand");
                 }
@@ -142,31 +142,31 @@ final class Lexer {
     }
 
     private void single(Kind kind, boolean spaced) {
-        add(kind, source.substring(at, at + 1), spaced);
-        at++;
+        add(kind, source.substring(position, position + 1), spaced);
+        position++;
     }
 
     private void declare(boolean spaced) {
-        if (!source.startsWith(":=", at)) {
+        if (!source.startsWith(":=", position)) {
             throw TemplateException.parsing(line, "expected :=");
         }
         add(Kind.DECLARE, ":=", spaced);
-        at += 2;
+        position += 2;
     }
 
     /** The token text excludes a field's leading dot and a variable's dollar sign. */
-    private void word(Kind kind, int from, boolean spaced) {
+    private void identifier(Kind kind, int from, boolean spaced) {
         int end = from;
-        while (end < source.length() && (letter(source.charAt(end)) || Character.isDigit(source.charAt(end)))) {
+        while (end < source.length() && (isLetter(source.charAt(end)) || Character.isDigit(source.charAt(end)))) {
             end++;
         }
         boolean dot = kind == Kind.FIELD && end == from;
         add(dot ? Kind.DOT : kind, source.substring(from, end), spaced);
-        at = end;
+        position = end;
     }
 
     private void quoted(Kind kind, char quote, boolean spaced) {
-        int end = at + 1;
+        int end = position + 1;
         while (end < source.length() && source.charAt(end) != quote) {
             if (source.charAt(end) == '\n') {
                 break;
@@ -176,40 +176,40 @@ final class Lexer {
         if (end >= source.length() || source.charAt(end) != quote) {
             throw TemplateException.parsing(line, "unterminated quoted string");
         }
-        add(kind, GoStrings.unquote(source.substring(at + 1, end), line), spaced);
-        at = end + 1;
+        add(kind, GoStrings.unquote(source.substring(position + 1, end), line), spaced);
+        position = end + 1;
     }
 
     private void raw(boolean spaced) {
-        int end = source.indexOf('`', at + 1);
+        int end = source.indexOf('`', position + 1);
         if (end < 0) {
             throw TemplateException.parsing(line, "unterminated raw quoted string");
         }
-        String text = source.substring(at + 1, end);
+        String text = source.substring(position + 1, end);
         add(Kind.STRING, text, spaced);
-        line += (int) text.chars().filter(letter -> letter == '\n').count();
-        at = end + 1;
+        line += (int) text.chars().filter(c -> c == '\n').count();
+        position = end + 1;
     }
 
     private void number(boolean spaced) {
-        int end = at + 1;
+        int end = position + 1;
         while (end < source.length()
                 && (Character.isLetterOrDigit(source.charAt(end)) || "._".indexOf(source.charAt(end)) >= 0)) {
             end++;
         }
-        add(Kind.NUMBER, source.substring(at, end), spaced);
-        at = end;
+        add(Kind.NUMBER, source.substring(position, end), spaced);
+        position = end;
     }
 
     private void add(Kind kind, String text, boolean spaced) {
         tokens.add(new Token(kind, text, spaced, line));
     }
 
-    private static boolean blank(char letter) {
-        return letter == ' ' || letter == '\t' || letter == '\r' || letter == '\n';
+    private static boolean isWhitespace(char c) {
+        return c == ' ' || c == '\t' || c == '\r' || c == '\n';
     }
 
-    private static boolean letter(char letter) {
-        return letter == '_' || Character.isLetter(letter);
+    private static boolean isLetter(char c) {
+        return c == '_' || Character.isLetter(c);
     }
 }

@@ -14,9 +14,9 @@ final class Parser {
 
     private final List<Token> tokens;
     private final Set<String> functions;
-    private int at;
+    private int position;
     private int depth;
-    private int loops;
+    private int loopDepth;
 
     private Parser(List<Token> tokens, Set<String> functions) {
         this.tokens = tokens;
@@ -84,58 +84,60 @@ final class Parser {
         return node;
     }
 
-    private Node branch(String word) {
+    private Node branch(String keyword) {
         var condition = pipeline(false);
-        expect(Kind.CLOSE, word);
+        expect(Kind.CLOSE, keyword);
         var then = nodes();
         List<Node> otherwise = List.of();
-        keyword(word);
+        expectOpen(keyword);
         if (next().isIdentifier("else")) {
-            if (peek().isIdentifier(word)) {
+            if (peek().isIdentifier(keyword)) {
                 next();
-                return node(word, condition, then, List.of(branch(word)));
+                return node(keyword, condition, then, List.of(branch(keyword)));
             }
             expect(Kind.CLOSE, "else");
             otherwise = nodes();
-            end(word);
+            expectEnd(keyword);
         } else {
             expect(Kind.CLOSE, "end");
         }
-        return node(word, condition, then, otherwise);
+        return node(keyword, condition, then, otherwise);
     }
 
-    private static Node node(String word, Pipeline condition, List<Node> then, List<Node> otherwise) {
-        return word.equals("if") ? new Node.If(condition, then, otherwise) : new Node.With(condition, then, otherwise);
+    private static Node node(String keyword, Pipeline condition, List<Node> then, List<Node> otherwise) {
+        return keyword.equals("if")
+                ? new Node.If(condition, then, otherwise)
+                : new Node.With(condition, then, otherwise);
     }
 
     private Node range() {
         var over = pipeline(true);
         expect(Kind.CLOSE, "range");
-        loops++;
+        loopDepth++;
         var body = nodes();
-        loops--;
+        loopDepth--;
         List<Node> otherwise = List.of();
-        keyword("range");
+        expectOpen("range");
         if (next().isIdentifier("else")) {
             expect(Kind.CLOSE, "else");
             otherwise = nodes();
-            end("range");
+            expectEnd("range");
         } else {
             expect(Kind.CLOSE, "end");
         }
         return new Node.Range(over, body, otherwise);
     }
 
-    private Node jump(Token word) {
-        if (loops == 0) {
-            throw TemplateException.parsing(word.line(), "{{" + word.text() + "}} outside {{range}}");
+    private Node jump(Token keyword) {
+        if (loopDepth == 0) {
+            throw TemplateException.parsing(keyword.line(), "{{" + keyword.text() + "}} outside {{range}}");
         }
-        expect(Kind.CLOSE, word.text());
-        return word.text().equals("break") ? new Node.Break() : new Node.Continue();
+        expect(Kind.CLOSE, keyword.text());
+        return keyword.text().equals("break") ? new Node.Break() : new Node.Continue();
     }
 
-    private void end(String word) {
-        keyword(word);
+    private void expectEnd(String keyword) {
+        expectOpen(keyword);
         if (!next().isIdentifier("end")) {
             throw TemplateException.parsing(peek().line(), "expected end; found {{else}}");
         }
@@ -143,9 +145,9 @@ final class Parser {
     }
 
     /** Consumes the opening delimiter of {@code end} or {@code else}. */
-    private void keyword(String word) {
+    private void expectOpen(String keyword) {
         if (!next().is(Kind.OPEN)) {
-            throw TemplateException.parsing(peek().line(), "unexpected EOF in " + word);
+            throw TemplateException.parsing(peek().line(), "unexpected EOF in " + keyword);
         }
     }
 
@@ -155,8 +157,8 @@ final class Parser {
         boolean declares = false;
         if (peek().is(Kind.VARIABLE)) {
             boolean pair = range && peek(1).is(Kind.COMMA) && peek(2).is(Kind.VARIABLE);
-            Token sign = peek(pair ? 3 : 1);
-            if (sign.is(Kind.DECLARE) || sign.is(Kind.ASSIGN)) {
+            Token operator = peek(pair ? 3 : 1);
+            if (operator.is(Kind.DECLARE) || operator.is(Kind.ASSIGN)) {
                 variables.add(next().text());
                 if (pair) {
                     next();
@@ -246,30 +248,30 @@ final class Parser {
         String text = token.text().replace("_", "");
         try {
             return Value.of(Long.decode(text));
-        } catch (NumberFormatException notWhole) {
+        } catch (NumberFormatException notInteger) {
             try {
                 return new Value.Decimal(Double.parseDouble(text));
             } catch (NumberFormatException notDecimal) {
-                notDecimal.addSuppressed(notWhole);
+                notDecimal.addSuppressed(notInteger);
                 throw (TemplateException) TemplateException.parsing(token.line(), "bad number syntax: \"" + text + "\"")
                         .initCause(notDecimal);
             }
         }
     }
 
-    private void expect(Kind kind, String where) {
+    private void expect(Kind kind, String context) {
         Token token = next();
         if (!token.is(kind)) {
-            throw unexpected(token, " in " + where);
+            throw unexpected(token, " in " + context);
         }
     }
 
-    private TemplateException unexpected(Token token, String where) {
+    private TemplateException unexpected(Token token, String context) {
         return switch (token.kind()) {
             case END -> TemplateException.parsing(token.line(), "unexpected EOF");
-            case IDENTIFIER -> TemplateException.parsing(token.line(), "unexpected {{" + token.text() + "}}" + where);
-            case STRING, TEXT -> TemplateException.parsing(token.line(), "unexpected string" + where);
-            default -> TemplateException.parsing(token.line(), "unexpected \"" + token.text() + "\"" + where);
+            case IDENTIFIER -> TemplateException.parsing(token.line(), "unexpected {{" + token.text() + "}}" + context);
+            case STRING, TEXT -> TemplateException.parsing(token.line(), "unexpected string" + context);
+            default -> TemplateException.parsing(token.line(), "unexpected \"" + token.text() + "\"" + context);
         };
     }
 
@@ -278,12 +280,12 @@ final class Parser {
     }
 
     private Token peek(int ahead) {
-        return tokens.get(Math.min(at + ahead, tokens.size() - 1));
+        return tokens.get(Math.min(position + ahead, tokens.size() - 1));
     }
 
     private Token next() {
         Token token = peek();
-        at++;
+        position++;
         return token;
     }
 }

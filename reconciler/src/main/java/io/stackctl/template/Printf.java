@@ -46,32 +46,33 @@ final class Printf {
 
     private static String verb(char verb, String precision, Value value) {
         return switch (verb) {
-            case 's', 'v' -> cut(value.text(), precision);
+            case 's', 'v' -> truncate(value.text(), precision);
             case 'q' -> GoStrings.quote(value.text());
-            case 'd' -> value instanceof Value.Whole ? value.text() : bad(verb, value);
-            case 't' -> value instanceof Value.Flag ? value.text() : bad(verb, value);
-            case 'x' -> value instanceof Value.Whole(var number) ? Long.toHexString(number) : bad(verb, value);
-            case 'c' -> value instanceof Value.Whole(var number) ? Character.toString((int) number) : bad(verb, value);
+            case 'd' -> value instanceof Value.Whole ? value.text() : badVerb(verb, value);
+            case 't' -> value instanceof Value.Flag ? value.text() : badVerb(verb, value);
+            case 'x' -> value instanceof Value.Whole(var number) ? Long.toHexString(number) : badVerb(verb, value);
+            case 'c' ->
+                value instanceof Value.Whole(var number) ? Character.toString((int) number) : badVerb(verb, value);
             case 'f' -> decimal(precision, value);
-            default -> bad(verb, value);
+            default -> badVerb(verb, value);
         };
     }
 
-    private static String cut(String text, String precision) {
+    private static String truncate(String text, String precision) {
         return precision == null ? text : text.substring(0, Math.min(text.length(), digits(precision)));
     }
 
     private static String decimal(String precision, Value value) {
         return value instanceof Value.Decimal(var number)
                 ? String.format(Locale.ROOT, "%." + (precision == null ? 6 : digits(precision)) + "f", number)
-                : bad('f', value);
+                : badVerb('f', value);
     }
 
     private static int digits(String text) {
         return text.isEmpty() ? 0 : Integer.parseInt(text);
     }
 
-    private static String bad(char verb, Value value) {
+    private static String badVerb(char verb, Value value) {
         return "%!" + verb + "(" + value.text() + ")";
     }
 

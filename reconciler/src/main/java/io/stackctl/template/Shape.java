@@ -64,11 +64,11 @@ public sealed interface Shape {
         }
 
         public Struct with(Shape shape, String... names) {
-            var more = new LinkedHashMap<>(fields);
+            var extended = new LinkedHashMap<>(fields);
             for (var name : names) {
-                more.put(name, shape);
+                extended.put(name, shape);
             }
-            return new Struct(more);
+            return new Struct(extended);
         }
 
         /** Returns the object annotated with this shape. */

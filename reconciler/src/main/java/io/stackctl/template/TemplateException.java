@@ -31,8 +31,10 @@ public final class TemplateException extends RuntimeException {
         return new TemplateException("template: " + message, message, 0, false);
     }
 
-    TemplateException at(int place) {
-        return line > 0 ? this : new TemplateException("template: :" + place + ": " + reason, reason, place, false);
+    TemplateException atLine(int lineNumber) {
+        return line > 0
+                ? this
+                : new TemplateException("template: :" + lineNumber + ": " + reason, reason, lineNumber, false);
     }
 
     /** The error message without the location. */

@@ -80,18 +80,18 @@ public final class TerminalText {
                 .replace("##teamcity[", "#\\u0023teamcity[");
         var out = new StringBuilder();
         int copied = 0;
-        for (int at = plain.indexOf("::"); at >= 0; at = plain.indexOf("::", at + 2)) {
-            if (startsLine(plain, at) && isClosedOnItsLine(plain, at + 2)) {
-                appendEscaped(out.append(plain, copied, at), ':');
-                copied = at + 1;
+        for (int index = plain.indexOf("::"); index >= 0; index = plain.indexOf("::", index + 2)) {
+            if (startsLine(plain, index) && isClosedOnItsLine(plain, index + 2)) {
+                appendEscaped(out.append(plain, copied, index), ':');
+                copied = index + 1;
             }
         }
         return copied == 0 ? plain : out.append(plain, copied, plain.length()).toString();
     }
 
     /** The runner trims leading white space. */
-    private static boolean startsLine(String text, int at) {
-        for (int i = at - 1; i >= 0 && !isLineBreak(text.charAt(i)); i--) {
+    private static boolean startsLine(String text, int index) {
+        for (int i = index - 1; i >= 0 && !isLineBreak(text.charAt(i)); i--) {
             char c = text.charAt(i);
             if (!Character.isWhitespace(c) && !Character.isSpaceChar(c) && c != 0x85) {
                 return false;

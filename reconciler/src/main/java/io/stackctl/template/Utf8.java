@@ -4,7 +4,7 @@ import java.util.stream.IntStream;
 
 /** Encodes text as UTF-8, because Go strings are byte sequences. */
 final class Utf8 {
-    private static final int MORE = 0x80;
+    private static final int CONTINUATION = 0x80;
     private static final int SIX_BITS = 0x3F;
 
     private Utf8() {}
@@ -16,22 +16,27 @@ final class Utf8 {
     /** Returns the bytes as unsigned values. */
     static int[] bytes(String text) {
         return text.codePoints()
-                .flatMap(point -> {
-                    if (point < 0x80) {
-                        return IntStream.of(point);
+                .flatMap(codePoint -> {
+                    if (codePoint < 0x80) {
+                        return IntStream.of(codePoint);
                     }
-                    if (point < 0x800) {
-                        return IntStream.of(0xC0 | point >> 6, low(point));
+                    if (codePoint < 0x800) {
+                        return IntStream.of(0xC0 | codePoint >> 6, continuationByte(codePoint));
                     }
-                    if (point < 0x1_0000) {
-                        return IntStream.of(0xE0 | point >> 12, low(point >> 6), low(point));
+                    if (codePoint < 0x1_0000) {
+                        return IntStream.of(
+                                0xE0 | codePoint >> 12, continuationByte(codePoint >> 6), continuationByte(codePoint));
                     }
-                    return IntStream.of(0xF0 | point >> 18, low(point >> 12), low(point >> 6), low(point));
+                    return IntStream.of(
+                            0xF0 | codePoint >> 18,
+                            continuationByte(codePoint >> 12),
+                            continuationByte(codePoint >> 6),
+                            continuationByte(codePoint));
                 })
                 .toArray();
     }
 
-    private static int low(int bits) {
-        return MORE | (bits & SIX_BITS);
+    private static int continuationByte(int bits) {
+        return CONTINUATION | (bits & SIX_BITS);
     }
 }

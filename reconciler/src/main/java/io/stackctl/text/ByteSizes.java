@@ -43,7 +43,7 @@ public final class ByteSizes {
         return count + UNITS.get(unit);
     }
 
-    /** An amount of memory for a sentence, such as {@code 512 MiB} or {@code 1.5 GiB}. */
+    /** An amount of memory for a message, such as {@code 512 MiB} or {@code 1.5 GiB}. */
     public static String memory(long bytes) {
         double mebibytes = Math.max(0, bytes) / ((double) STEP * STEP);
         return mebibytes >= STEP

@@ -17,9 +17,9 @@ public record AddressChange(SortedSet<Ipv4Address> added, SortedSet<Ipv4Address>
 
     static AddressChange between(List<Ipv4Address> before, List<Ipv4Address> after) {
         var added = new TreeSet<Ipv4Address>();
-        var gone = new TreeSet<Ipv4Address>();
-        ListChanges.between(before, after, Comparator.naturalOrder(), added::add, gone::add);
-        return new AddressChange(added, gone);
+        var removed = new TreeSet<Ipv4Address>();
+        ListChanges.between(before, after, Comparator.naturalOrder(), added::add, removed::add);
+        return new AddressChange(added, removed);
     }
 
     List<Ipv4Address> appliedTo(List<Ipv4Address> before) {

@@ -23,13 +23,13 @@ final class Assignments {
     private Assignments() {}
 
     static TaskAssignment of(ClusterState state, Task task) {
-        var own = state.spec(task.spec());
+        var taskSpec = state.spec(task.spec());
         var spec = state.services()
                 .get(task.service())
                 .filter(service -> !service.version().equals(task.version()))
                 .flatMap(service -> state.specs().get(service.spec()))
-                .map(current -> ProjectLifecycle.updated(own, current))
-                .orElse(own);
+                .map(current -> ProjectLifecycle.updated(taskSpec, current))
+                .orElse(taskSpec);
         var files = new ArrayList<AssignedFile>();
         for (var reference : spec.container().secrets()) {
             secret(state, reference, task)
@@ -97,10 +97,10 @@ final class Assignments {
      * versions. Each task must use those of its own stack, because the others will be deleted. Objects that existed
      * when the task was created therefore sort first, newest first.
      */
-    private static <T> List<T> newestFor(Task task, Stream<T> named, Function<T, Instant> createdAt) {
-        return named.sorted(
-                        Comparator.comparing((T item) -> createdAt.apply(item).isAfter(task.createdAt()))
-                                .thenComparing(createdAt, Comparator.reverseOrder()))
+    private static <T> List<T> newestFor(Task task, Stream<T> candidates, Function<T, Instant> createdAt) {
+        return candidates
+                .sorted(Comparator.comparing((T item) -> createdAt.apply(item).isAfter(task.createdAt()))
+                        .thenComparing(createdAt, Comparator.reverseOrder()))
                 .toList();
     }
 

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /** Updates the {@link DnsHost}s of each network from one state to the next, at a cost proportional to what changed. */
 final class DnsHosts {
-    private static final int SHORT_ID = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     private final Zones zones;
     private final SortedMap<NetworkId, Table<Ipv4Address, DnsHost>> changed = new TreeMap<>();
@@ -52,7 +52,7 @@ final class DnsHosts {
      *
      * @param tasks the tasks that changed, or whose node changed
      * @param services the services that changed
-     * @param joined the networks whose standalone containers changed
+     * @param attachedNetworks the networks whose standalone containers changed
      */
     static Zones next(
             Zones zones,
@@ -60,7 +60,7 @@ final class DnsHosts {
             ClusterState after,
             Collection<TaskKey> tasks,
             Collection<ServiceId> services,
-            Collection<NetworkId> joined) {
+            Collection<NetworkId> attachedNetworks) {
         if (before.settings().namesTasks() != after.settings().namesTasks()) {
             return of(zones, after);
         }
@@ -76,7 +76,7 @@ final class DnsHosts {
         var hosts = new DnsHosts(zones);
         // One transaction can release an address and assign it again, so all removals come first.
         touched.forEach(key -> before.tasks().get(key).ifPresent(hosts::remove));
-        for (var network : joined) {
+        for (var network : attachedNetworks) {
             AttachedContainers.on(before, network).forEach(container -> hosts.remove(network, container.address()));
             hosts.addAttached(after, network);
         }
@@ -110,21 +110,22 @@ final class DnsHosts {
                 .toLowerCase(Locale.ROOT);
         var shortId = task.status()
                 .container()
-                .map(id -> id.substring(0, Math.min(SHORT_ID, id.length())).toLowerCase(Locale.ROOT));
+                .map(id ->
+                        id.substring(0, Math.min(SHORT_ID_LENGTH, id.length())).toLowerCase(Locale.ROOT));
         var aliases = Stream.of(shortId, TaskHostname.of(state, task, spec), composeName(task, spec))
                 .flatMap(Optional::stream)
                 .toList();
         var stack = Namespace.of(spec).map(label -> label.toLowerCase(Locale.ROOT));
-        var stage = stateOf(task);
-        var virtualIps = stage == DnsHost.State.STARTING
+        var hostState = stateOf(task);
+        var virtualIps = hostState == DnsHost.State.STARTING
                 ? virtualIps(state, task.service())
                 : Immutable.<NetworkId, Ipv4Address>emptyMap();
-        for (var given : task.addresses()) {
-            var virtualIp = Optional.ofNullable(virtualIps.get(given.network()));
+        for (var taskAddress : task.addresses()) {
+            var virtualIp = Optional.ofNullable(virtualIps.get(taskAddress.network()));
             put(
-                    given.network(),
-                    given.address(),
-                    new DnsHost(name, aliases, Optional.of(task.service()), stack, stage, virtualIp));
+                    taskAddress.network(),
+                    taskAddress.address(),
+                    new DnsHost(name, aliases, Optional.of(task.service()), stack, hostState, virtualIp));
         }
     }
 
@@ -170,19 +171,19 @@ final class DnsHosts {
 
     private void remove(Task task) {
         if (isListed(task)) {
-            task.addresses().forEach(given -> remove(given.network(), given.address()));
+            task.addresses().forEach(taskAddress -> remove(taskAddress.network(), taskAddress.address()));
         }
     }
 
     private void put(NetworkId network, Ipv4Address address, DnsHost host) {
-        changed.put(network, on(network).with(address, host));
+        changed.put(network, hostsOn(network).with(address, host));
     }
 
     private void remove(NetworkId network, Ipv4Address address) {
-        changed.put(network, on(network).without(address));
+        changed.put(network, hostsOn(network).without(address));
     }
 
-    private Table<Ipv4Address, DnsHost> on(NetworkId network) {
+    private Table<Ipv4Address, DnsHost> hostsOn(NetworkId network) {
         return changed.getOrDefault(network, zones.of(network).toTasks().hosts());
     }
 }

@@ -21,10 +21,10 @@ import java.util.SortedMap;
  */
 public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Address, DnsHost> hosts) {
     /** Separates a name from its stack. Neither can contain it. */
-    private static final String OF = "/";
+    private static final String STACK_SEPARATOR = "/";
 
     /** Has no slash, because older nodes conclude from a slash that stacks share the network. */
-    private static final String SERVICE = "service ";
+    private static final String SERVICE_PREFIX = "service ";
 
     public DnsZone {
         names = Immutable.sorted((Map<String, List<Ipv4Address>>) names);
@@ -37,33 +37,33 @@ public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Addr
 
     /** Whether a service on the network has this full name, in lower case, with or without tasks. False from older managers. */
     public boolean hasService(String name) {
-        return names.containsKey(ofService(name));
+        return names.containsKey(serviceKey(name));
     }
 
     /** The key of the entry without addresses that marks a name as the full name of a service. */
-    static String ofService(String name) {
-        return SERVICE + name;
+    static String serviceKey(String name) {
+        return SERVICE_PREFIX + name;
     }
 
     /** Whether an alias would be mistaken for a marker or a stack-scoped name. No program can query such an alias. */
     static boolean isReserved(String alias) {
-        return alias.contains(OF) || alias.startsWith(SERVICE);
+        return alias.contains(STACK_SEPARATOR) || alias.startsWith(SERVICE_PREFIX);
     }
 
     /** The key of a name that is scoped to one stack. */
     public static String ofStack(String name, String stack) {
-        return name + OF + stack.toLowerCase(Locale.ROOT);
+        return name + STACK_SEPARATOR + stack.toLowerCase(Locale.ROOT);
     }
 
     /** Strips the stack, if any, from a name. */
-    public static String name(String ofStack) {
-        int end = ofStack.indexOf(OF);
-        return end < 0 ? ofStack : ofStack.substring(0, end);
+    public static String name(String scopedName) {
+        int end = scopedName.indexOf(STACK_SEPARATOR);
+        return end < 0 ? scopedName : scopedName.substring(0, end);
     }
 
     /** The stack of a stack-scoped name. */
-    public static Optional<String> stack(String ofStack) {
-        int end = ofStack.indexOf(OF);
-        return end < 0 ? Optional.empty() : Optional.of(ofStack.substring(end + OF.length()));
+    public static Optional<String> stack(String scopedName) {
+        int end = scopedName.indexOf(STACK_SEPARATOR);
+        return end < 0 ? Optional.empty() : Optional.of(scopedName.substring(end + STACK_SEPARATOR.length()));
     }
 }

@@ -26,9 +26,9 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
         var node = task.alive() ? task.node().flatMap(id -> address(state, id)) : Optional.<String>empty();
         var next = byNetwork;
         if (node.isPresent()) {
-            for (var given : task.addresses()) {
-                var known = next.get(given.network()).orElse(Table.empty());
-                next = next.with(given.network(), known.with(given.address(), node.get()));
+            for (var taskAddress : task.addresses()) {
+                var addresses = next.get(taskAddress.network()).orElse(Table.empty());
+                next = next.with(taskAddress.network(), addresses.with(taskAddress.address(), node.get()));
             }
         }
         return new Endpoints(next);
@@ -38,9 +38,12 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
     Endpoints without(Task task) {
         var next = byNetwork;
         if (task.alive() && task.node().isPresent()) {
-            for (var given : task.addresses()) {
-                var left = next.get(given.network()).orElse(Table.empty()).without(given.address());
-                next = left.isEmpty() ? next.without(given.network()) : next.with(given.network(), left);
+            for (var taskAddress : task.addresses()) {
+                var remaining =
+                        next.get(taskAddress.network()).orElse(Table.empty()).without(taskAddress.address());
+                next = remaining.isEmpty()
+                        ? next.without(taskAddress.network())
+                        : next.with(taskAddress.network(), remaining);
             }
         }
         return new Endpoints(next);
@@ -50,8 +53,8 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
         var address = address(state, node);
         var next = byNetwork;
         for (var container : address.isPresent() ? attached : List.<AttachedContainer>of()) {
-            var known = next.get(container.network()).orElse(Table.empty());
-            next = next.with(container.network(), known.with(container.address(), address.get()));
+            var addresses = next.get(container.network()).orElse(Table.empty());
+            next = next.with(container.network(), addresses.with(container.address(), address.get()));
         }
         return new Endpoints(next);
     }
@@ -59,27 +62,27 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
     Endpoints without(List<AttachedContainer> attached) {
         var next = byNetwork;
         for (var container : attached) {
-            var left = next.get(container.network()).orElse(Table.empty()).without(container.address());
-            next = left.isEmpty() ? next.without(container.network()) : next.with(container.network(), left);
+            var remaining = next.get(container.network()).orElse(Table.empty()).without(container.address());
+            next = remaining.isEmpty() ? next.without(container.network()) : next.with(container.network(), remaining);
         }
         return new Endpoints(next);
     }
 
     /** {@code bridges} comes from {@link NodeBridges}. */
     Endpoints with(NetworkId network, SortedMap<Ipv4Address, String> bridges) {
-        var known = byNetwork.get(network).orElse(Table.empty());
+        var addresses = byNetwork.get(network).orElse(Table.empty());
         for (var bridge : bridges.entrySet()) {
-            known = known.with(bridge.getKey(), bridge.getValue());
+            addresses = addresses.with(bridge.getKey(), bridge.getValue());
         }
-        return known.isEmpty() ? this : new Endpoints(byNetwork.with(network, known));
+        return addresses.isEmpty() ? this : new Endpoints(byNetwork.with(network, addresses));
     }
 
     Endpoints without(NetworkId network, SortedMap<Ipv4Address, String> bridges) {
-        var left = byNetwork.get(network).orElse(Table.empty());
+        var remaining = byNetwork.get(network).orElse(Table.empty());
         for (var bridge : bridges.keySet()) {
-            left = left.without(bridge);
+            remaining = remaining.without(bridge);
         }
-        return new Endpoints(left.isEmpty() ? byNetwork.without(network) : byNetwork.with(network, left));
+        return new Endpoints(remaining.isEmpty() ? byNetwork.without(network) : byNetwork.with(network, remaining));
     }
 
     /** The address at which the node receives overlay traffic, or empty if it has none. */

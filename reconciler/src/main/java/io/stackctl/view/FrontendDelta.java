@@ -89,15 +89,15 @@ public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMa
     }
 
     /** Returns empty if the change cannot be expressed as a delta and all frontends must be sent. */
-    static Optional<FrontendDelta> inDetail(List<Frontend> before, List<Frontend> after) {
+    static Optional<FrontendDelta> tryBetween(List<Frontend> before, List<Frontend> after) {
         if (before.equals(after)) {
             return Optional.of(NONE);
         }
-        return fits(before) && fits(after) ? Optional.of(between(before, after)) : Optional.empty();
+        return hasUniqueKeys(before) && hasUniqueKeys(after) ? Optional.of(between(before, after)) : Optional.empty();
     }
 
     /** Whether all keys are unique. A spec may list the same port twice. */
-    private static boolean fits(List<Frontend> frontends) {
+    private static boolean hasUniqueKeys(List<Frontend> frontends) {
         for (int next = 1; next < frontends.size(); next++) {
             if (Frontends.ORDER.compare(frontends.get(next - 1), frontends.get(next)) >= 0) {
                 return false;
@@ -115,17 +115,17 @@ public record FrontendDelta(List<Frontend> put, SortedSet<Key> removed, SortedMa
         if (!put.isEmpty()) {
             before.forEach(frontend -> old.put(Key.of(frontend), frontend));
         }
-        put.removeIf(now -> {
-            var was = old.get(Key.of(now));
-            if (was == null
-                    || !was.serviceName().equals(now.serviceName())
-                    || !was.transit().equals(now.transit())
-                    || !was.park().equals(now.park())
-                    || was.proxyProtocol() != now.proxyProtocol()
-                    || !was.alsoHeld().equals(now.alsoHeld())) {
+        put.removeIf(current -> {
+            var previous = old.get(Key.of(current));
+            if (previous == null
+                    || !previous.serviceName().equals(current.serviceName())
+                    || !previous.transit().equals(current.transit())
+                    || !previous.park().equals(current.park())
+                    || previous.proxyProtocol() != current.proxyProtocol()
+                    || !previous.alsoHeld().equals(current.alsoHeld())) {
                 return false;
             }
-            changed.put(Key.of(now), Tasks.between(was, now));
+            changed.put(Key.of(current), Tasks.between(previous, current));
             return true;
         });
         return new FrontendDelta(put, removed, changed);

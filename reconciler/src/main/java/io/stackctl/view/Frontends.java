@@ -26,20 +26,21 @@ final class Frontends {
 
     /** {@code before} is the previous result for the service, whose objects are reused where equal. */
     static List<Frontend> of(ClusterState state, Service service, List<Frontend> before) {
-        var now = of(state, service);
-        if (now.size() != before.size()) {
-            return now;
+        var current = of(state, service);
+        if (current.size() != before.size()) {
+            return current;
         }
         var shared = new ArrayList<Frontend>();
-        for (int i = 0; i < now.size(); i++) {
+        for (int i = 0; i < current.size(); i++) {
             var old = before.get(i).backends();
-            shared.add(now.get(i).with(ListChanges.sharing(old, now.get(i).backends(), BY_TASK)));
+            shared.add(current.get(i)
+                    .with(ListChanges.reusingEqual(old, current.get(i).backends(), BY_TASK)));
         }
         return shared.equals(before) ? before : List.copyOf(shared);
     }
 
-    static List<Frontend> inOrder(Table<ServiceId, List<Frontend>> ofServices) {
-        return ofServices.values().flatMap(List::stream).sorted(ORDER).toList();
+    static List<Frontend> inOrder(Table<ServiceId, List<Frontend>> byService) {
+        return byService.values().flatMap(List::stream).sorted(ORDER).toList();
     }
 
     /** Host-mode ports are omitted because the engine handles them. */
@@ -49,7 +50,7 @@ final class Frontends {
             return List.of();
         }
         var serving = ServiceDnsNames.serving(tasks);
-        var leaving = ServiceDnsNames.passedOnly(tasks);
+        var leaving = ServiceDnsNames.forwardedOnly(tasks);
         var transit = TransitPort.lookup(service.transit());
         return service.ports().stream()
                 .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)
@@ -77,20 +78,20 @@ final class Frontends {
                 transit.map(TransitPort::number),
                 port.park(),
                 port.proxyProtocol(),
-                alsoHeld(service, port));
+                parkedServicePort(service, port));
     }
 
     /**
      * Excludes PROXY protocol ports, whose header would be prepended to a container's data, and ports bound to one
      * address, which containers cannot reach.
      */
-    private static Optional<Frontend.ServicePort> alsoHeld(Service service, PortSpec port) {
-        boolean held = port.park().isPresent()
+    private static Optional<Frontend.ServicePort> parkedServicePort(Service service, PortSpec port) {
+        boolean parked = port.park().isPresent()
                 && port.protocol() == PortSpec.Protocol.TCP
                 && port.hostAddress().isEmpty()
                 && !port.proxyProtocol()
                 && !service.addresses().isEmpty();
-        return held
+        return parked
                 ? Optional.of(
                         new Frontend.ServicePort(List.copyOf(service.addresses().values()), port.target()))
                 : Optional.empty();

@@ -12,21 +12,21 @@ import java.util.Optional;
 final class GuardedViews {
     private GuardedViews() {}
 
-    static Table<NodeId, Table<TaskKey, TaskAssignment>> assigned(
-            ViewGuard guard, Table<NodeId, Table<TaskKey, TaskAssignment>> placed, ClusterState state, Task task) {
+    static Table<NodeId, Table<TaskKey, TaskAssignment>> withAssignment(
+            ViewGuard guard, Table<NodeId, Table<TaskKey, TaskAssignment>> byNode, ClusterState state, Task task) {
         if (task.node().isEmpty()) {
-            return placed;
+            return byNode;
         }
         var node = task.node().get();
-        var onNode = placed.get(node).orElse(Table.empty());
+        var onNode = byNode.get(node).orElse(Table.empty());
         return guard.<Optional<TaskAssignment>>attempt(
                         task.service(),
                         () -> FallbackAssignments.needed(state, task),
                         () -> Optional.of(Assignments.of(state, task)),
                         () -> FallbackAssignments.of(state, task, onNode.get(task.key())).stream()
                                 .findFirst())
-                .map(assignment -> placed.with(node, onNode.with(task.key(), assignment)))
-                .orElse(placed);
+                .map(assignment -> byNode.with(node, onNode.with(task.key(), assignment)))
+                .orElse(byNode);
     }
 
     static Endpoints with(ViewGuard guard, Endpoints endpoints, ClusterState state, Task task) {

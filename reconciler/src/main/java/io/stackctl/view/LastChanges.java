@@ -41,7 +41,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
                             changedNodes.addAll(network.ranges().keySet());
                         },
                         removed::add);
-        if (!removed.isEmpty() || concernsAll(before, after)) {
+        if (!removed.isEmpty() || affectsAllNodes(before, after)) {
             return everything(revision);
         }
         collect(before.byNode(), after.byNode(), changedNodes);
@@ -67,7 +67,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
     }
 
     @SuppressWarnings("ReferenceEquality") // An equal but distinct object only costs an extra comparison per node.
-    private static boolean concernsAll(Pictures before, Pictures after) {
+    private static boolean affectsAllNodes(Pictures before, Pictures after) {
         return before.common().nodes() != after.common().nodes()
                 || !before.frontends().equals(after.frontends())
                 || !before.state().logins().equals(after.state().logins())

@@ -10,40 +10,41 @@ final class ListChanges {
     private ListChanges() {}
 
     /** Returns the later list, reusing equal objects from the earlier list so that comparing them again is cheap. */
-    static <T> List<T> sharing(List<T> before, List<T> after, Comparator<T> order) {
+    static <T> List<T> reusingEqual(List<T> before, List<T> after, Comparator<T> order) {
         var shared = new ArrayList<T>(after.size());
-        int old = 0;
-        for (var is : after) {
-            while (old < before.size() && order.compare(before.get(old), is) < 0) {
-                old++;
+        int oldIndex = 0;
+        for (var current : after) {
+            while (oldIndex < before.size() && order.compare(before.get(oldIndex), current) < 0) {
+                oldIndex++;
             }
-            shared.add(old < before.size() && before.get(old).equals(is) ? before.get(old) : is);
+            shared.add(
+                    oldIndex < before.size() && before.get(oldIndex).equals(current) ? before.get(oldIndex) : current);
         }
         return List.copyOf(shared);
     }
 
-    /** {@code put} receives the new and changed elements, and {@code gone} receives the removed elements. */
-    static <T> void between(List<T> before, List<T> after, Comparator<T> order, Consumer<T> put, Consumer<T> gone) {
-        int old = 0;
-        int now = 0;
-        while (old < before.size() && now < after.size()) {
-            var was = before.get(old);
-            var is = after.get(now);
-            if (was.equals(is)) {
-                old++;
-                now++;
+    /** {@code put} receives the new and changed elements, and {@code removed} receives the removed elements. */
+    static <T> void between(List<T> before, List<T> after, Comparator<T> order, Consumer<T> put, Consumer<T> removed) {
+        int oldIndex = 0;
+        int newIndex = 0;
+        while (oldIndex < before.size() && newIndex < after.size()) {
+            var previous = before.get(oldIndex);
+            var current = after.get(newIndex);
+            if (previous.equals(current)) {
+                oldIndex++;
+                newIndex++;
                 continue;
             }
-            int first = order.compare(was, is);
-            if (first < 0) {
-                gone.accept(was);
+            int comparison = order.compare(previous, current);
+            if (comparison < 0) {
+                removed.accept(previous);
             } else {
-                put.accept(is);
+                put.accept(current);
             }
-            old += first <= 0 ? 1 : 0;
-            now += first >= 0 ? 1 : 0;
+            oldIndex += comparison <= 0 ? 1 : 0;
+            newIndex += comparison >= 0 ? 1 : 0;
         }
-        before.subList(old, before.size()).forEach(gone);
-        after.subList(now, after.size()).forEach(put);
+        before.subList(oldIndex, before.size()).forEach(removed);
+        after.subList(newIndex, after.size()).forEach(put);
     }
 }

@@ -22,13 +22,13 @@ final class NameTable {
 
     /** Finds the networks on which each of the services has names, in one pass for all of them. */
     static SortedMap<ServiceId, List<NetworkId>> networksOf(
-            Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> all,
+            Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> allNames,
             Collection<ServiceId> services) {
         var found = new TreeMap<ServiceId, List<NetworkId>>();
         services.forEach(id -> found.put(id, new ArrayList<>()));
         if (!found.isEmpty()) {
-            all.forEach((network, table) ->
-                    table.forEach((id, _) -> Optional.ofNullable(found.get(id)).ifPresent(own -> own.add(network))));
+            allNames.forEach((network, table) -> table.forEach(
+                    (id, _) -> Optional.ofNullable(found.get(id)).ifPresent(networks -> networks.add(network))));
         }
         return found;
     }
@@ -36,42 +36,44 @@ final class NameTable {
     /**
      * Replaces the service's names.
      *
-     * @param before the networks on which it has names in {@code all}
-     * @param named collects the networks whose names changed
+     * @param before the networks on which it has names in {@code allNames}
+     * @param changedNetworks collects the networks whose names changed
      */
     static Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> with(
             ClusterState state,
-            Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> all,
+            Table<NetworkId, Table<ServiceId, SortedMap<String, List<Ipv4Address>>>> allNames,
             ServiceId id,
             Optional<Service> service,
             List<NetworkId> before,
-            boolean restated,
-            SortedSet<NetworkId> named) {
-        var own = new TreeMap<NetworkId, SortedMap<String, List<Ipv4Address>>>();
+            boolean serviceChanged,
+            SortedSet<NetworkId> changedNetworks) {
+        var serviceNames = new TreeMap<NetworkId, SortedMap<String, List<Ipv4Address>>>();
         service.filter(found -> !found.removing()).ifPresent(found -> {
             var spec = state.spec(found);
             for (var attachment : spec.networks()) {
                 NetworkIndex.named(state, attachment.network())
                         .map(Network::id)
-                        .ifPresent(network -> own.put(
+                        .ifPresent(network -> serviceNames.put(
                                 network,
                                 ServiceDnsNames.of(
                                         spec, attachment, network, state.tasks().of(id))));
             }
         });
-        var result = all;
-        var left = before.stream().filter(network -> !own.containsKey(network)).toList();
-        for (var network : left) {
-            result = result.with(network, all.get(network).orElseThrow().without(id));
-            named.add(network);
+        var result = allNames;
+        var detached = before.stream()
+                .filter(network -> !serviceNames.containsKey(network))
+                .toList();
+        for (var network : detached) {
+            result = result.with(network, allNames.get(network).orElseThrow().without(id));
+            changedNetworks.add(network);
         }
-        for (var entry : own.entrySet()) {
+        for (var entry : serviceNames.entrySet()) {
             var table = result.get(entry.getKey()).orElse(Table.empty());
-            if (!restated && table.get(id).equals(Optional.of(entry.getValue()))) {
+            if (!serviceChanged && table.get(id).equals(Optional.of(entry.getValue()))) {
                 continue;
             }
             result = result.with(entry.getKey(), table.with(id, entry.getValue()));
-            named.add(entry.getKey());
+            changedNetworks.add(entry.getKey());
         }
         return result;
     }

@@ -13,29 +13,29 @@ public final class PartialPictures {
 
     /** Contains the cluster state but no views. An agent that received this would remove all its containers. */
     public static Pictures withoutViews(ClusterState state) {
-        var none = Pictures.of(ClusterState.EMPTY);
-        return new Pictures(state, none.byNode(), none.names(), none.frontends(), none.common());
+        var empty = Pictures.of(ClusterState.EMPTY);
+        return new Pictures(state, empty.byNode(), empty.names(), empty.frontends(), empty.common());
     }
 
     /** Keeps the tasks of the skipped workloads assigned, but omits their DNS names, addresses and published ports. */
     public static Pictures without(ClusterState state, SortedSet<Workload> skipped, ViewGuard guard) {
-        var rest = state;
+        var remaining = state;
         var tasks = new ArrayList<Task>();
         for (var service : state.services()) {
             if (skipped.contains(Workload.of(service))) {
-                rest = rest.with(new Change.RemoveService(service.id()));
+                remaining = remaining.with(new Change.RemoveService(service.id()));
                 state.tasks().of(service.id()).forEach((_, task) -> tasks.add(task));
             }
         }
         var partial = Pictures.of(
-                rest.with(tasks.stream()
+                remaining.with(tasks.stream()
                         .<Change>map(task -> new Change.RemoveTask(task.key()))
                         .toList()),
                 guard);
-        var placed = partial.byNode();
+        var byNode = partial.byNode();
         for (var task : tasks) {
-            placed = GuardedViews.assigned(guard, placed, state, task);
+            byNode = GuardedViews.withAssignment(guard, byNode, state, task);
         }
-        return new Pictures(state, placed, partial.names(), partial.frontends(), partial.common());
+        return new Pictures(state, byNode, partial.names(), partial.frontends(), partial.common());
     }
 }

@@ -41,10 +41,10 @@ public record PictureDelta(
         ServiceAddressDelta services,
         SortedMap<NetworkId, ZoneDelta> names,
         FrontendDelta ports) {
-    private static final BiFunction<DnsZone, DnsZone, ZoneDelta> NAMES = ZoneDelta::between;
+    private static final BiFunction<DnsZone, DnsZone, ZoneDelta> ZONE_DIFF = ZoneDelta::between;
 
-    private static final BiFunction<List<Frontend>, List<Frontend>, Optional<FrontendDelta>> PORTS =
-            FrontendDelta::inDetail;
+    private static final BiFunction<List<Frontend>, List<Frontend>, Optional<FrontendDelta>> FRONTEND_DIFF =
+            FrontendDelta::tryBetween;
 
     public PictureDelta {
         tasks = Immutable.sorted((Map<TaskKey, TaskAssignment>) tasks);
@@ -88,7 +88,7 @@ public record PictureDelta(
         return between(
                 before,
                 after,
-                put(before.zones(), after.zones()),
+                addedOrChanged(before.zones(), after.zones()),
                 before.frontends().equals(after.frontends()) ? Optional.empty() : Optional.of(after.frontends()),
                 Comparisons.ANEW,
                 Immutable.emptyMap(),
@@ -109,11 +109,11 @@ public record PictureDelta(
             if (old == null) {
                 zones.put(network, zone);
             } else if (!isSame(old, zone)) {
-                names.put(network, comparisons.between(old, zone, NAMES));
+                names.put(network, comparisons.between(old, zone, ZONE_DIFF));
             }
         });
         names.values().removeIf(ZoneDelta::isEmpty);
-        var ports = comparisons.between(before.frontends(), after.frontends(), PORTS);
+        var ports = comparisons.between(before.frontends(), after.frontends(), FRONTEND_DIFF);
         return between(
                 before,
                 after,
@@ -133,30 +133,31 @@ public record PictureDelta(
             SortedMap<NetworkId, ZoneDelta> names,
             FrontendDelta ports) {
         var endpoints = new TreeMap<NetworkId, SortedMap<Ipv4Address, String>>();
-        var gone = new TreeMap<NetworkId, SortedSet<Ipv4Address>>();
+        var removedAddresses = new TreeMap<NetworkId, SortedSet<Ipv4Address>>();
         after.endpoints()
-                .forEach((network, now) -> before.endpoints()
+                .forEach((network, current) -> before.endpoints()
                         .getOrDefault(network, Table.empty())
                         .forEachChange(
-                                now,
+                                current,
                                 (address, node) -> endpoints
                                         .computeIfAbsent(network, _ -> new TreeMap<>())
                                         .put(address, node),
-                                address -> gone.computeIfAbsent(network, _ -> new TreeSet<>())
+                                address -> removedAddresses
+                                        .computeIfAbsent(network, _ -> new TreeSet<>())
                                         .add(address)));
         return new PictureDelta(
-                put(before.tasks(), after.tasks()),
+                addedOrChanged(before.tasks(), after.tasks()),
                 removed(before.tasks(), after.tasks()),
-                put(before.networks(), after.networks()),
+                addedOrChanged(before.networks(), after.networks()),
                 removed(before.networks(), after.networks()),
                 zones,
                 removed(before.zones(), after.zones()),
                 frontends,
                 endpoints,
-                gone,
+                removedAddresses,
                 after.transit()
-                        .filter(now -> before.transit()
-                                .filter(old -> old.equalTo(now, comparisons))
+                        .filter(current -> before.transit()
+                                .filter(old -> old.equalTo(current, comparisons))
                                 .isEmpty()),
                 ServiceAddressDelta.between(before, after, comparisons),
                 names,
@@ -181,7 +182,7 @@ public record PictureDelta(
 
     /** Returns the node's desired state after applying this delta. */
     public NodePicture appliedTo(NodePicture before, io.stackctl.cluster.Revision revision) {
-        var reached = endpointsAfter(before);
+        var newEndpoints = endpointsAfter(before);
         return new NodePicture(
                 revision,
                 before.node(),
@@ -189,9 +190,9 @@ public record PictureDelta(
                 merged(before.networks(), networks, removedNetworks),
                 zonesAfter(before),
                 ports.appliedTo(frontends.orElse(before.frontends())),
-                reached,
+                newEndpoints,
                 transit.or(before::transit),
-                services.appliedTo(before, Immutable.sorted(reached.keySet())));
+                services.appliedTo(before, Immutable.sorted(newEndpoints.keySet())));
     }
 
     private SortedMap<NetworkId, DnsZone> zonesAfter(NodePicture before) {
@@ -210,24 +211,25 @@ public record PictureDelta(
                 after.remove(id);
             }
         });
-        removedEndpoints.forEach((network, addresses) -> after.computeIfPresent(network, (_, known) -> {
-            var left = known;
+        removedEndpoints.forEach((network, addresses) -> after.computeIfPresent(network, (_, table) -> {
+            var remaining = table;
             for (var address : addresses) {
-                left = left.without(address);
+                remaining = remaining.without(address);
             }
-            return left;
+            return remaining;
         }));
         endpoints.forEach((network, addresses) -> {
-            var known = after.getOrDefault(network, Table.empty());
+            var table = after.getOrDefault(network, Table.empty());
             for (var entry : addresses.entrySet()) {
-                known = known.with(entry.getKey(), entry.getValue());
+                table = table.with(entry.getKey(), entry.getValue());
             }
-            after.put(network, known);
+            after.put(network, table);
         });
         return after;
     }
 
-    private static <K extends Comparable<K>, V> SortedMap<K, V> put(SortedMap<K, V> before, SortedMap<K, V> after) {
+    private static <K extends Comparable<K>, V> SortedMap<K, V> addedOrChanged(
+            SortedMap<K, V> before, SortedMap<K, V> after) {
         var put = new TreeMap<K, V>();
         after.forEach((key, value) -> {
             if (!value.equals(before.get(key))) {

@@ -68,18 +68,18 @@ public record Pictures(
         var tasks = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty();
         var endpoints = Endpoints.NONE;
         for (var task : state.tasks().values().toList()) {
-            tasks = GuardedViews.assigned(guard, tasks, state, task);
+            tasks = GuardedViews.withAssignment(guard, tasks, state, task);
             endpoints = GuardedViews.with(guard, endpoints, state, task);
         }
         var services = ServiceAddresses.NONE;
         for (var service : state.services()) {
             services = GuardedViews.with(guard, services, state, service);
         }
-        var joined = new TreeSet<NetworkId>();
+        var attachedNetworks = new TreeSet<NetworkId>();
         for (var node : state.nodes()) {
             var attached = AttachedContainers.of(state, node.id());
             endpoints = endpoints.with(state, node.id(), attached);
-            attached.forEach(container -> joined.add(container.network()));
+            attached.forEach(container -> attachedNetworks.add(container.network()));
         }
         for (var network : state.networks()) {
             endpoints = endpoints.with(network.id(), NodeBridges.of(state, network.id()));
@@ -90,7 +90,7 @@ public record Pictures(
                         guard,
                         state.services().keys().toList(),
                         new TreeSet<>(),
-                        joined,
+                        attachedNetworks,
                         endpoints,
                         TransitNodes.of(state),
                         services);
@@ -108,7 +108,7 @@ public record Pictures(
     public Pictures next(ClusterState after, List<Change> changes, ViewGuard guard) {
         var services = new TreeSet<ServiceId>();
         var tasks = new TreeSet<TaskKey>();
-        var moved = new TreeSet<NodeId>();
+        var changedNodes = new TreeSet<NodeId>();
         var networks = new TreeSet<NetworkId>();
         var deleted = new TreeSet<AssignedFile.ContentKey>();
         for (var change : changes) {
@@ -129,8 +129,8 @@ public record Pictures(
                 case Change.RemoveService(var id) -> services.add(id);
                 case Change.PutNetwork(var network) -> networks.add(network.id());
                 case Change.RemoveNetwork(var id) -> networks.add(id);
-                case Change.PutNode(var node) -> moved.add(node.id());
-                case Change.RemoveNode(var id) -> moved.add(id);
+                case Change.PutNode(var node) -> changedNodes.add(node.id());
+                case Change.RemoveNode(var id) -> changedNodes.add(id);
                 case Change.RemoveSecret(var id) ->
                     deleted.add(new AssignedFile.ContentKey(AssignedFile.Kind.SECRET, id.value()));
                 case Change.RemoveConfig(var id) ->
@@ -161,49 +161,50 @@ public record Pictures(
                         Change.NoteUse _ -> {}
             }
         }
-        tasks.addAll(mounting(deleted));
-        services.addAll(renamed(after, networks));
-        var bridged = NodeBridges.changed(state, after, networks, moved);
-        var joined = new TreeSet<NetworkId>();
-        var attached = attached(withoutBridges(bridged), after, moved, joined);
-        moved.removeIf(node -> Endpoints.address(state, node).equals(Endpoints.address(after, node))
+        tasks.addAll(tasksMounting(deleted));
+        services.addAll(servicesOnRenamedNetworks(after, networks));
+        var bridgeNetworks = NodeBridges.changed(state, after, networks, changedNodes);
+        var attachedNetworks = new TreeSet<NetworkId>();
+        var attached = withAttached(withoutBridges(bridgeNetworks), after, changedNodes, attachedNetworks);
+        changedNodes.removeIf(node -> Endpoints.address(state, node).equals(Endpoints.address(after, node))
                 && transit(state, node).equals(transit(after, node))
                 && TransitNodes.isDown(state, node) == TransitNodes.isDown(after, node)
                 && TransitNodes.key(state, node).equals(TransitNodes.key(after, node))
                 && TransitNodes.hasIpv6(state, node) == TransitNodes.hasIpv6(after, node)
                 && TaskHostname.unchanged(state, after, node));
-        for (var node : moved) {
-            byNode.get(node).ifPresent(placed -> placed.keys().forEach(tasks::add));
+        for (var node : changedNodes) {
+            byNode.get(node).ifPresent(assignments -> assignments.keys().forEach(tasks::add));
         }
-        var restated = new TreeSet<>(services);
+        var changedServices = new TreeSet<>(services);
         tasks.forEach(key -> services.add(key.service()));
-        var placed = byNode;
+        var assignments = byNode;
         for (var key : tasks) {
             var task = after.tasks().get(key);
-            placed = without(placed, key, task.flatMap(Task::node));
-            placed = task.isPresent() ? GuardedViews.assigned(guard, placed, after, task.get()) : placed;
+            assignments = without(assignments, key, task.flatMap(Task::node));
+            assignments =
+                    task.isPresent() ? GuardedViews.withAssignment(guard, assignments, after, task.get()) : assignments;
         }
-        return new Pictures(after, placed, names, frontends, common)
-                .withZones(DnsHosts.next(common.zones(), state, after, tasks, restated, joined))
+        return new Pictures(after, assignments, names, frontends, common)
+                .withZones(DnsHosts.next(common.zones(), state, after, tasks, changedServices, attachedNetworks))
                 .withServices(
                         guard,
                         services,
-                        restated,
-                        joined,
-                        withBridges(endpoints(guard, attached, after, tasks), after, bridged),
-                        moved.isEmpty() ? common.nodes() : TransitNodes.of(after),
+                        changedServices,
+                        attachedNetworks,
+                        withBridges(endpoints(guard, attached, after, tasks), after, bridgeNetworks),
+                        changedNodes.isEmpty() ? common.nodes() : TransitNodes.of(after),
                         addresses(guard, after, services));
     }
 
     /** The assignments of a project's tasks include settings of their service's current spec. */
     private boolean changesProjectSpec(ClusterState after, ServiceId id) {
-        var was = state.services().get(id).map(Service::spec);
-        var is = after.services().get(id).map(Service::spec);
-        return !was.equals(is)
-                && (is.flatMap(after.specs()::get)
+        var previous = state.services().get(id).map(Service::spec);
+        var current = after.services().get(id).map(Service::spec);
+        return !previous.equals(current)
+                && (current.flatMap(after.specs()::get)
                                 .filter(ProjectLifecycle::applies)
                                 .isPresent()
-                        || was.flatMap(state.specs()::get)
+                        || previous.flatMap(state.specs()::get)
                                 .filter(ProjectLifecycle::applies)
                                 .isPresent()
                         || after.tasks()
@@ -216,7 +217,7 @@ public record Pictures(
     }
 
     /** Tasks that have ended stay assigned, and may outlive their secrets and configs. */
-    private List<TaskKey> mounting(Collection<AssignedFile.ContentKey> contents) {
+    private List<TaskKey> tasksMounting(Collection<AssignedFile.ContentKey> contents) {
         return contents.isEmpty()
                 ? List.of()
                 : byNode.values()
@@ -243,10 +244,10 @@ public record Pictures(
             next = state.services().get(id).map(next::without).orElse(next);
         }
         for (var id : touched) {
-            var put = next;
+            var accumulated = next;
             next = after.services()
                     .get(id)
-                    .map(service -> GuardedViews.with(guard, put, after, service))
+                    .map(service -> GuardedViews.with(guard, accumulated, after, service))
                     .orElse(next);
         }
         return next;
@@ -255,18 +256,18 @@ public record Pictures(
     /**
      * Updates the endpoints with the standalone containers that these nodes now report.
      *
-     * @param joined collects the networks whose DNS names may have changed
+     * @param attachedNetworks collects the networks whose DNS names may have changed
      */
-    private Endpoints attached(
-            Endpoints before, ClusterState after, SortedSet<NodeId> nodes, SortedSet<NetworkId> joined) {
+    private Endpoints withAttached(
+            Endpoints before, ClusterState after, SortedSet<NodeId> nodes, SortedSet<NetworkId> attachedNetworks) {
         var next = before;
         for (var node : nodes) {
-            var was = AttachedContainers.of(state, node);
-            var is = AttachedContainers.of(after, node);
-            if (!was.equals(is) || !Endpoints.address(state, node).equals(Endpoints.address(after, node))) {
-                next = next.without(was).with(after, node, is);
-                was.forEach(container -> joined.add(container.network()));
-                is.forEach(container -> joined.add(container.network()));
+            var previous = AttachedContainers.of(state, node);
+            var current = AttachedContainers.of(after, node);
+            if (!previous.equals(current) || !Endpoints.address(state, node).equals(Endpoints.address(after, node))) {
+                next = next.without(previous).with(after, node, current);
+                previous.forEach(container -> attachedNetworks.add(container.network()));
+                current.forEach(container -> attachedNetworks.add(container.network()));
             }
         }
         return next;
@@ -279,10 +280,10 @@ public record Pictures(
             next = state.tasks().get(key).map(next::without).orElse(next);
         }
         for (var key : touched) {
-            var put = next;
+            var accumulated = next;
             next = after.tasks()
                     .get(key)
-                    .map(task -> GuardedViews.with(guard, put, after, task))
+                    .map(task -> GuardedViews.with(guard, accumulated, after, task))
                     .orElse(next);
         }
         return next;
@@ -308,20 +309,20 @@ public record Pictures(
      * The services for which a network name may now refer to a different network. Empty if the network only got
      * addresses.
      */
-    private List<ServiceId> renamed(ClusterState after, Collection<NetworkId> networks) {
+    private List<ServiceId> servicesOnRenamedNetworks(ClusterState after, Collection<NetworkId> networks) {
         var changed = new TreeSet<String>();
         for (var id : networks) {
-            var was = state.networks()
+            var previous = state.networks()
                     .get(id)
                     .filter(network -> !network.removing())
                     .map(Network::name);
-            var is = after.networks()
+            var current = after.networks()
                     .get(id)
                     .filter(network -> !network.removing())
                     .map(Network::name);
-            if (!was.equals(is)) {
-                was.ifPresent(changed::add);
-                is.ifPresent(changed::add);
+            if (!previous.equals(current)) {
+                previous.ifPresent(changed::add);
+                current.ifPresent(changed::add);
             }
         }
         if (changed.isEmpty()) {
@@ -341,37 +342,45 @@ public record Pictures(
         var tasks = new TreeMap<TaskKey, TaskAssignment>();
         var networks = new TreeMap<NetworkId, NetworkAssignment>();
         var zones = new TreeMap<NetworkId, DnsZone>();
-        var reached = new TreeMap<NetworkId, Table<Ipv4Address, String>>();
-        var served = new TreeMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>();
-        boolean addressed = state.nodes()
+        var endpoints = new TreeMap<NetworkId, Table<Ipv4Address, String>>();
+        var virtualIps = new TreeMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>();
+        boolean supportsVirtualIps = state.nodes()
                 .get(node)
                 .filter(it -> it.description().serviceAddresses())
                 .isPresent();
         byNode.get(node).orElse(Table.empty()).forEach(tasks::put);
-        var present = networksOf(tasks.values());
+        var networkIds = networksOf(tasks.values());
         NetworkIndex.withRanges(state)
                 .filter(network -> network.ranges().containsKey(node))
-                .forEach(network -> present.add(network.id()));
-        for (var id : present) {
+                .forEach(network -> networkIds.add(network.id()));
+        for (var id : networkIds) {
             Assignments.of(state, id, node).ifPresent(network -> {
                 networks.put(id, network);
                 network.tunnel().ifPresent(_ -> {
-                    reached.put(id, common.endpoints().of(id));
-                    served.put(id, common.services().of(id));
+                    endpoints.put(id, common.endpoints().of(id));
+                    virtualIps.put(id, common.services().of(id));
                 });
             });
             var zone = common.zones().of(id);
-            zones.put(id, addressed && served.containsKey(id) ? zone.toServices() : zone.toTasks());
+            zones.put(id, supportsVirtualIps && virtualIps.containsKey(id) ? zone.toServices() : zone.toTasks());
         }
         return new NodePicture(
-                state.revision(), node, tasks, networks, zones, common.frontends(), reached, transit(node), served);
+                state.revision(),
+                node,
+                tasks,
+                networks,
+                zones,
+                common.frontends(),
+                endpoints,
+                transit(node),
+                virtualIps);
     }
 
     private Optional<Transit> transit(NodeId node) {
         return transit(state, node)
-                .filter(own -> common.nodes().ways().containsKey(own))
-                .map(own -> new Transit(
-                        own,
+                .filter(address -> common.nodes().ways().containsKey(address))
+                .map(address -> new Transit(
+                        address,
                         state.settings().dataPathPort(),
                         state.settings().dataPathRange().prefix(),
                         common.nodes(),
@@ -384,65 +393,66 @@ public record Pictures(
 
     private static SortedSet<NetworkId> networksOf(Collection<TaskAssignment> tasks) {
         var ids = new TreeSet<NetworkId>();
-        tasks.forEach(task -> task.addresses().forEach(given -> ids.add(given.network())));
+        tasks.forEach(task -> task.addresses().forEach(taskAddress -> ids.add(taskAddress.network())));
         return ids;
     }
 
-    /** Removes a task from its previous node, unless that node is {@code still}. */
+    /** Removes a task from its previous node, unless that node is {@code currentNode}. */
     private Table<NodeId, Table<TaskKey, TaskAssignment>> without(
-            Table<NodeId, Table<TaskKey, TaskAssignment>> placed, TaskKey key, Optional<NodeId> still) {
-        var was = state.tasks().get(key).flatMap(Task::node);
-        if (was.isEmpty() || was.equals(still)) {
-            return placed;
+            Table<NodeId, Table<TaskKey, TaskAssignment>> assignments, TaskKey key, Optional<NodeId> currentNode) {
+        var previous = state.tasks().get(key).flatMap(Task::node);
+        if (previous.isEmpty() || previous.equals(currentNode)) {
+            return assignments;
         }
-        var rest = placed.get(was.get()).orElse(Table.empty()).without(key);
-        return rest.isEmpty() ? placed.without(was.get()) : placed.with(was.get(), rest);
+        var remaining = assignments.get(previous.get()).orElse(Table.empty()).without(key);
+        return remaining.isEmpty() ? assignments.without(previous.get()) : assignments.with(previous.get(), remaining);
     }
 
     /**
-     * {@code touched} lists the services whose names, ports or tasks may have changed, and {@code restated} the subset
-     * that changed themselves. {@code joined} lists the networks whose standalone containers changed.
+     * {@code touched} lists the services whose names, ports or tasks may have changed, and {@code changedServices} the subset
+     * that changed themselves. {@code attachedNetworks} lists the networks whose standalone containers changed.
      */
     @SuppressWarnings("ReferenceEquality") // An equal but distinct table only costs an extra sort.
     private Pictures withServices(
             ViewGuard guard,
             Collection<ServiceId> touched,
-            SortedSet<ServiceId> restated,
-            SortedSet<NetworkId> joined,
+            SortedSet<ServiceId> changedServices,
+            SortedSet<NetworkId> attachedNetworks,
             Endpoints endpoints,
             TransitNodes nodes,
             ServiceAddresses addresses) {
         var allNames = names;
         var allFrontends = frontends;
-        var named = new TreeSet<>(joined);
-        var namedOn = NameTable.networksOf(names, touched);
+        var changedZones = new TreeSet<>(attachedNetworks);
+        var networksByService = NameTable.networksOf(names, touched);
         for (var id : touched) {
             var service = state.services().get(id);
-            var known = allNames;
+            var previousNames = allNames;
             allNames = guard.attempt(
                     id,
                     () -> true,
                     () -> NameTable.with(
                             state,
-                            known,
+                            previousNames,
                             id,
                             service,
-                            namedOn.getOrDefault(id, List.of()),
-                            restated.contains(id),
-                            named),
-                    () -> known);
+                            networksByService.getOrDefault(id, List.of()),
+                            changedServices.contains(id),
+                            changedZones),
+                    () -> previousNames);
             var before = allFrontends.get(id).orElse(List.of());
-            var own = service.map(found ->
+            var serviceFrontends = service.map(found ->
                             guard.attempt(id, () -> true, () -> Frontends.of(state, found, before), () -> before))
                     .orElse(List.of());
-            if (!own.equals(before)) {
-                allFrontends = own.isEmpty() ? allFrontends.without(id) : allFrontends.with(id, own);
+            if (!serviceFrontends.equals(before)) {
+                allFrontends =
+                        serviceFrontends.isEmpty() ? allFrontends.without(id) : allFrontends.with(id, serviceFrontends);
             }
         }
-        var zones = common.zones().with(state, allNames, named);
-        boolean same = allFrontends == frontends;
-        var inOrder = same ? common.frontends() : Frontends.inOrder(allFrontends);
-        var all = new Common(zones, inOrder, endpoints, nodes, addresses);
-        return new Pictures(state, byNode, allNames, allFrontends, all);
+        var zones = common.zones().with(state, allNames, changedZones);
+        boolean frontendsUnchanged = allFrontends == frontends;
+        var inOrder = frontendsUnchanged ? common.frontends() : Frontends.inOrder(allFrontends);
+        var newCommon = new Common(zones, inOrder, endpoints, nodes, addresses);
+        return new Pictures(state, byNode, allNames, allFrontends, newCommon);
     }
 }

@@ -34,14 +34,14 @@ public record PoolUse(long all, long used) {
     private static long used(Subnet pool, int prefix, Iterable<Subnet> subnets) {
         long size = 1L << (32 - prefix);
         long end = pool.base().unsigned() + pool.size();
-        var pieces = new TreeSet<Long>();
+        var blocks = new TreeSet<Long>();
         for (var subnet : subnets) {
             long from = Math.max(pool.base().unsigned(), subnet.base().unsigned() / size * size);
             long to = Math.min(end, subnet.base().unsigned() + subnet.size());
-            for (long piece = from; piece < to; piece += size) {
-                pieces.add(piece);
+            for (long block = from; block < to; block += size) {
+                blocks.add(block);
             }
         }
-        return pieces.size();
+        return blocks.size();
     }
 }

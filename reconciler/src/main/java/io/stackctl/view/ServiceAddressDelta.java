@@ -24,7 +24,8 @@ public record ServiceAddressDelta(
         SortedMap<NetworkId, SortedSet<Ipv4Address>> removed) {
     public static final ServiceAddressDelta NONE = new ServiceAddressDelta(Immutable.emptyMap(), Immutable.emptyMap());
 
-    private static final BiFunction<List<Ipv4Address>, List<Ipv4Address>, AddressChange> TASKS = AddressChange::between;
+    private static final BiFunction<List<Ipv4Address>, List<Ipv4Address>, AddressChange> ADDRESS_DIFF =
+            AddressChange::between;
 
     public ServiceAddressDelta {
         changed = Immutable.sorted((Map<NetworkId, SortedMap<Ipv4Address, AddressChange>>) changed);
@@ -34,12 +35,12 @@ public record ServiceAddressDelta(
     static ServiceAddressDelta between(NodePicture before, NodePicture after, Comparisons comparisons) {
         var changed = new TreeMap<NetworkId, SortedMap<Ipv4Address, AddressChange>>();
         var removed = new TreeMap<NetworkId, SortedSet<Ipv4Address>>();
-        after.services().forEach((network, now) -> {
+        after.services().forEach((network, current) -> {
             var old = before.services().getOrDefault(network, Table.empty());
             old.forEachChange(
-                    now,
+                    current,
                     (address, tasks) -> changed.computeIfAbsent(network, _ -> new TreeMap<>())
-                            .put(address, comparisons.between(old.get(address).orElse(List.of()), tasks, TASKS)),
+                            .put(address, comparisons.between(old.get(address).orElse(List.of()), tasks, ADDRESS_DIFF)),
                     address -> removed.computeIfAbsent(network, _ -> new TreeSet<>())
                             .add(address));
         });
@@ -50,20 +51,20 @@ public record ServiceAddressDelta(
         return changed.isEmpty() && removed.isEmpty();
     }
 
-    /** {@code tunnelled} lists the networks of the resulting state that span nodes. */
+    /** {@code overlays} lists the networks of the resulting state that span nodes. */
     SortedMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>> appliedTo(
-            NodePicture before, SortedSet<NetworkId> tunnelled) {
+            NodePicture before, SortedSet<NetworkId> overlays) {
         var after = new TreeMap<NetworkId, Table<Ipv4Address, List<Ipv4Address>>>();
-        for (var network : tunnelled) {
-            var known = before.services().getOrDefault(network, Table.empty());
+        for (var network : overlays) {
+            var table = before.services().getOrDefault(network, Table.empty());
             for (var address : removed.getOrDefault(network, new TreeSet<>())) {
-                known = known.without(address);
+                table = table.without(address);
             }
             for (var entry : changed.getOrDefault(network, new TreeMap<>()).entrySet()) {
-                var tasks = known.get(entry.getKey()).orElse(List.of());
-                known = known.with(entry.getKey(), entry.getValue().appliedTo(tasks));
+                var tasks = table.get(entry.getKey()).orElse(List.of());
+                table = table.with(entry.getKey(), entry.getValue().appliedTo(tasks));
             }
-            after.put(network, known);
+            after.put(network, table);
         }
         return after;
     }

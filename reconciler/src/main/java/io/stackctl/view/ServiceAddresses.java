@@ -21,9 +21,9 @@ public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Addr
 
     ServiceAddresses with(ClusterState state, Service service) {
         var next = byNetwork;
-        for (var own : service.addresses().entrySet()) {
-            var network = own.getKey();
-            next = next.with(network, of(next, network).with(own.getValue(), serving(state, service, network)));
+        for (var virtualIp : service.addresses().entrySet()) {
+            var network = virtualIp.getKey();
+            next = next.with(network, of(next, network).with(virtualIp.getValue(), serving(state, service, network)));
         }
         return new ServiceAddresses(next);
     }
@@ -31,9 +31,9 @@ public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Addr
     /** Pass the service as it was when it was added. */
     ServiceAddresses without(Service service) {
         var next = byNetwork;
-        for (var own : service.addresses().entrySet()) {
-            var left = of(next, own.getKey()).without(own.getValue());
-            next = left.isEmpty() ? next.without(own.getKey()) : next.with(own.getKey(), left);
+        for (var virtualIp : service.addresses().entrySet()) {
+            var remaining = of(next, virtualIp.getKey()).without(virtualIp.getValue());
+            next = remaining.isEmpty() ? next.without(virtualIp.getKey()) : next.with(virtualIp.getKey(), remaining);
         }
         return new ServiceAddresses(next);
     }

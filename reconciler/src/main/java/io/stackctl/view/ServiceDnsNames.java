@@ -49,15 +49,15 @@ final class ServiceDnsNames {
 
     /** The tasks that the load balancers send traffic to, in slot order. */
     static List<Task> serving(Table<TaskId, Task> tasks) {
-        return those(tasks, task -> task.serving() instanceof Serving.In && task.alive());
+        return select(tasks, task -> task.serving() instanceof Serving.In && task.alive());
     }
 
     /**
      * The tasks that accept only forwarded traffic: tasks that are finishing their connections, and tasks that wait for
      * their own node to be ready.
      */
-    static List<Task> passedOnly(Table<TaskId, Task> tasks) {
-        return those(
+    static List<Task> forwardedOnly(Table<TaskId, Task> tasks) {
+        return select(
                 tasks,
                 task -> task.alive()
                         && (task.going() || (task.serving() instanceof Serving.Pending pending && pending.entering())));
@@ -65,7 +65,7 @@ final class ServiceDnsNames {
 
     /** The tasks whose process is running and that will serve once they are healthy. */
     private static List<Task> starting(Table<TaskId, Task> tasks) {
-        return those(tasks, ServiceDnsNames::isStarting);
+        return select(tasks, ServiceDnsNames::isStarting);
     }
 
     static boolean isStarting(Task task) {
@@ -75,21 +75,21 @@ final class ServiceDnsNames {
                 && !task.status().halted();
     }
 
-    private static List<Task> those(Table<TaskId, Task> tasks, Predicate<Task> which) {
-        var those = new ArrayList<Task>();
+    private static List<Task> select(Table<TaskId, Task> tasks, Predicate<Task> filter) {
+        var selected = new ArrayList<Task>();
         for (var task : tasks) {
-            if (which.test(task)) {
-                those.add(task);
+            if (filter.test(task)) {
+                selected.add(task);
             }
         }
-        those.sort(BY_SLOT);
-        return those;
+        selected.sort(BY_SLOT);
+        return selected;
     }
 
     static Optional<Ipv4Address> addressOn(Task task, NetworkId network) {
-        for (var given : task.addresses()) {
-            if (given.network().equals(network)) {
-                return Optional.of(given.address());
+        for (var taskAddress : task.addresses()) {
+            if (taskAddress.network().equals(network)) {
+                return Optional.of(taskAddress.address());
             }
         }
         return Optional.empty();

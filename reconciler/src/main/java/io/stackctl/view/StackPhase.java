@@ -25,20 +25,20 @@ public enum StackPhase {
     REMOVING;
 
     /**
-     * Finds a stack by name. Returns a stack that is being removed only if {@code removingToo} is set and no live stack
+     * Finds a stack by name. Returns a stack that is being removed only if {@code includeRemoving} is set and no live stack
      * has the name.
      */
-    public static Optional<Stack> find(ClusterState state, String name, boolean removingToo) {
-        Optional<Stack> dying = Optional.empty();
+    public static Optional<Stack> find(ClusterState state, String name, boolean includeRemoving) {
+        Optional<Stack> removing = Optional.empty();
         for (var stack : state.stacks()) {
             if (stack.name().equals(name) && !stack.removing()) {
                 return Optional.of(stack);
             }
             if (stack.name().equals(name)) {
-                dying = Optional.of(stack);
+                removing = Optional.of(stack);
             }
         }
-        return removingToo ? dying : Optional.empty();
+        return includeRemoving ? removing : Optional.empty();
     }
 
     /** The services of a stack, sorted by name. */

@@ -16,10 +16,10 @@ import java.util.Optional;
 /** Computes the hostname of a task's container for use as a DNS name. */
 final class TaskHostname {
     /** The longest hostname that Linux accepts. */
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     /** Far above what a hostname needs. Managers expand the template at every change of a task. */
-    private static final long TEMPLATE_WORK = 16 << 10;
+    private static final long TEMPLATE_BUDGET = 16 << 10;
 
     private TaskHostname() {}
 
@@ -34,17 +34,17 @@ final class TaskHostname {
                         : Optional.of(text))
                 // DnsZone reserves the slash.
                 .filter(name -> !name.isEmpty()
-                        && name.length() <= LONGEST
+                        && name.length() <= MAX_LENGTH
                         && DnsZone.stack(name).isEmpty())
                 .map(name -> name.toLowerCase(Locale.ROOT));
     }
 
     /** Whether templates expand the same for tasks on that node in both states. */
     static boolean unchanged(ClusterState before, ClusterState after, NodeId id) {
-        var was = before.nodes().get(id).map(Node::description);
-        var is = after.nodes().get(id).map(Node::description);
-        return was.map(Node.Description::hostname).equals(is.map(Node.Description::hostname))
-                && was.map(Node.Description::platform).equals(is.map(Node.Description::platform));
+        var previous = before.nodes().get(id).map(Node::description);
+        var current = after.nodes().get(id).map(Node::description);
+        return previous.map(Node.Description::hostname).equals(current.map(Node.Description::hostname))
+                && previous.map(Node.Description::platform).equals(current.map(Node.Description::platform));
     }
 
     /** A spec from {@link RunOnce#like} copies the hostname of a service, and must not receive that service's connections. */
@@ -66,7 +66,7 @@ final class TaskHostname {
                 node.description().platform());
         try {
             return Optional.of(
-                    GoTemplate.parse(template, TaskPlaceholders.FUNCTIONS).applyStrictly(data, TEMPLATE_WORK));
+                    GoTemplate.parse(template, TaskPlaceholders.FUNCTIONS).applyStrictly(data, TEMPLATE_BUDGET));
         } catch (TemplateException _) {
             return Optional.empty();
         }

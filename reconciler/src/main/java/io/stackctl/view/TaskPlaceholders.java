@@ -32,26 +32,26 @@ public final class TaskPlaceholders {
     public static Value data(
             TaskKey task, Slot slot, ServiceSpec spec, NodeId node, String hostname, Platform platform) {
         var data = new LinkedHashMap<String, Value>();
-        var ofNode = new LinkedHashMap<String, Value>();
-        var ofPlatform = new LinkedHashMap<String, Value>();
-        ofPlatform.put("Architecture", Value.of(platform.architecture()));
-        ofPlatform.put("OS", Value.of(platform.os()));
-        ofNode.put("Hostname", Value.of(hostname));
-        ofNode.put("ID", Value.of(node.value()));
-        ofNode.put("Platform", new Value.Struct(ofPlatform));
-        data.put("Node", new Value.Struct(ofNode));
+        var nodeFields = new LinkedHashMap<String, Value>();
+        var platformFields = new LinkedHashMap<String, Value>();
+        platformFields.put("Architecture", Value.of(platform.architecture()));
+        platformFields.put("OS", Value.of(platform.os()));
+        nodeFields.put("Hostname", Value.of(hostname));
+        nodeFields.put("ID", Value.of(node.value()));
+        nodeFields.put("Platform", new Value.Struct(platformFields));
+        data.put("Node", new Value.Struct(nodeFields));
 
-        var ofService = new LinkedHashMap<String, Value>();
-        ofService.put("ID", Value.of(task.service().value()));
-        ofService.put("Labels", Value.of(spec.labels()));
-        ofService.put("Name", Value.of(spec.name()));
-        data.put("Service", new Value.Struct(ofService));
+        var serviceFields = new LinkedHashMap<String, Value>();
+        serviceFields.put("ID", Value.of(task.service().value()));
+        serviceFields.put("Labels", Value.of(spec.labels()));
+        serviceFields.put("Name", Value.of(spec.name()));
+        data.put("Service", new Value.Struct(serviceFields));
 
-        var ofTask = new LinkedHashMap<String, Value>();
-        ofTask.put("ID", Value.of(task.task().value()));
-        ofTask.put("Name", Value.of(containerName(spec.name(), slot, task.task())));
-        ofTask.put("Slot", Value.of(slot.suffix()));
-        data.put("Task", new Value.Struct(ofTask));
+        var taskFields = new LinkedHashMap<String, Value>();
+        taskFields.put("ID", Value.of(task.task().value()));
+        taskFields.put("Name", Value.of(containerName(spec.name(), slot, task.task())));
+        taskFields.put("Slot", Value.of(slot.suffix()));
+        data.put("Task", new Value.Struct(taskFields));
         return new Value.Struct(data);
     }
 

@@ -51,17 +51,17 @@ public record TransitNodes(
         var keys = new TreeMap<Ipv4Address, String>();
         var ipv6 = new TreeSet<Ipv4Address>();
         for (var node : state.nodes()) {
-            node.transit().ifPresent(own -> {
-                Endpoints.address(state, node.id()).ifPresent(address -> nodeAddresses.put(own, address));
+            node.transit().ifPresent(transitAddress -> {
+                Endpoints.address(state, node.id()).ifPresent(address -> nodeAddresses.put(transitAddress, address));
                 if (isDown(state, node.id())) {
-                    down.add(own);
+                    down.add(transitAddress);
                 }
                 var key = key(state, node.id());
                 if (!key.isEmpty()) {
-                    keys.put(own, key);
+                    keys.put(transitAddress, key);
                 }
                 if (node.hasIpv6()) {
-                    ipv6.add(own);
+                    ipv6.add(transitAddress);
                 }
             });
         }

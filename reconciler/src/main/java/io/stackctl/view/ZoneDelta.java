@@ -59,13 +59,13 @@ public record ZoneDelta(
         var names = new TreeMap<String, List<Ipv4Address>>(before.names());
         names.keySet().removeAll(removed);
         changed.forEach((name, change) -> names.put(name, change.appliedTo(names.getOrDefault(name, List.of()))));
-        var known = before.hosts();
+        var updatedHosts = before.hosts();
         for (var address : removedHosts) {
-            known = known.without(address);
+            updatedHosts = updatedHosts.without(address);
         }
         for (var host : hosts.entrySet()) {
-            known = known.with(host.getKey(), host.getValue());
+            updatedHosts = updatedHosts.with(host.getKey(), host.getValue());
         }
-        return new DnsZone(names, known);
+        return new DnsZone(names, updatedHosts);
     }
 }

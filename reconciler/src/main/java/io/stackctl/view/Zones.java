@@ -22,7 +22,7 @@ import java.util.TreeSet;
 public record Zones(Table<NetworkId, Zone> byNetwork) {
     public static final Zones NONE = new Zones(Table.empty());
 
-    private static final String TASKS = "tasks.";
+    private static final String TASKS_PREFIX = "tasks.";
     private static final Zone EMPTY = new Zone(new DnsZone(new TreeMap<>()), new DnsZone(new TreeMap<>()));
 
     /**
@@ -44,11 +44,11 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
             Collection<NetworkId> networks) {
         var next = byNetwork;
         for (var network : networks) {
-            var ofServices = names.get(network).orElse(Table.empty());
+            var byService = names.get(network).orElse(Table.empty());
             next = put(
                     next,
                     network,
-                    zone(state, network, ofServices, of(network).toTasks().hosts()));
+                    zone(state, network, byService, of(network).toTasks().hosts()));
         }
         return new Zones(next);
     }
@@ -86,49 +86,49 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
     private static Zone zone(
             ClusterState state,
             NetworkId network,
-            Table<ServiceId, SortedMap<String, List<Ipv4Address>>> ofServices,
+            Table<ServiceId, SortedMap<String, List<Ipv4Address>>> byService,
             Table<Ipv4Address, DnsHost> hosts) {
         var toTasks = new TreeMap<String, List<Ipv4Address>>();
         var toServices = new TreeMap<String, List<Ipv4Address>>();
-        boolean shared = shared(state, ofServices);
+        boolean shared = isShared(state, byService);
         var byFullName = new TreeMap<String, Service>();
-        ofServices
+        byService
                 .keys()
                 .flatMap(id -> state.services().get(id).stream())
                 .forEach(service -> byFullName.put(service.name().toLowerCase(Locale.ROOT), service));
-        ofServices.forEach((id, names) -> {
+        byService.forEach((id, names) -> {
             var service = state.services().get(id);
             var stack = shared ? stack(state, service) : Optional.<String>empty();
-            var address = service.flatMap(found -> address(state, found, network));
-            var own = address.isPresent()
-                    ? own(state, service.orElseThrow(), network)
+            var address = service.flatMap(found -> virtualIp(state, found, network));
+            var virtualIpNames = address.isPresent()
+                    ? serviceNames(state, service.orElseThrow(), network)
                     : Immutable.<String>sorted(new TreeSet<>());
             names.forEach((name, tasks) -> {
                 if (DnsZone.isReserved(name)) {
                     return;
                 }
-                var backends = own.contains(name) ? List.of(address.orElseThrow()) : tasks;
-                var host = name.startsWith(TASKS) ? name.substring(TASKS.length()) : name;
+                var backends = virtualIpNames.contains(name) ? List.of(address.orElseThrow()) : tasks;
+                var host = name.startsWith(TASKS_PREFIX) ? name.substring(TASKS_PREFIX.length()) : name;
                 var fullName = service.map(Service::name).orElse("");
-                var holder = Optional.ofNullable(byFullName.get(host)).filter(_ -> !fullName.equalsIgnoreCase(host));
-                if (holder.isEmpty()) {
-                    toTasks.merge(name, tasks, Zones::joined);
-                    toServices.merge(name, backends, Zones::joined);
+                var nameOwner = Optional.ofNullable(byFullName.get(host)).filter(_ -> !fullName.equalsIgnoreCase(host));
+                if (nameOwner.isEmpty()) {
+                    toTasks.merge(name, tasks, Zones::union);
+                    toServices.merge(name, backends, Zones::union);
                 }
                 // A standalone service named db must not take the queries of a stack for its own db.
-                stack.filter(of -> holder.isEmpty()
-                                || (!stack(state, holder).equals(stack)
-                                        && (!host.contains("_") || fullName.equalsIgnoreCase(of + "_" + host))))
-                        .map(of -> DnsZone.ofStack(name, of))
-                        .ifPresent(ofStack -> {
-                            toTasks.merge(ofStack, tasks, Zones::joined);
-                            toServices.merge(ofStack, backends, Zones::joined);
+                stack.filter(stackName -> nameOwner.isEmpty()
+                                || (!stack(state, nameOwner).equals(stack)
+                                        && (!host.contains("_") || fullName.equalsIgnoreCase(stackName + "_" + host))))
+                        .map(stackName -> DnsZone.ofStack(name, stackName))
+                        .ifPresent(scopedName -> {
+                            toTasks.merge(scopedName, tasks, Zones::union);
+                            toServices.merge(scopedName, backends, Zones::union);
                         });
             });
         });
         for (var name : byFullName.keySet()) {
-            toTasks.put(DnsZone.ofService(name), List.of());
-            toServices.put(DnsZone.ofService(name), List.of());
+            toTasks.put(DnsZone.serviceKey(name), List.of());
+            toServices.put(DnsZone.serviceKey(name), List.of());
         }
         for (var attached : AttachedContainers.on(state, network)) {
             for (var name : attached.names()) {
@@ -144,9 +144,9 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
     }
 
     /** Whether services of several stacks use the network. Standalone services together count as one more stack. */
-    private static boolean shared(
-            ClusterState state, Table<ServiceId, SortedMap<String, List<Ipv4Address>>> ofServices) {
-        return ofServices
+    private static boolean isShared(
+            ClusterState state, Table<ServiceId, SortedMap<String, List<Ipv4Address>>> byService) {
+        return byService
                         .keys()
                         .map(id -> stack(state, state.services().get(id)))
                         .distinct()
@@ -163,27 +163,27 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
      * A service that was switched to {@code dnsrr} keeps its virtual IP for a while for clients that cached it, but DNS
      * no longer returns it.
      */
-    private static Optional<Ipv4Address> address(ClusterState state, Service service, NetworkId network) {
+    private static Optional<Ipv4Address> virtualIp(ClusterState state, Service service, NetworkId network) {
         return state.spec(service).endpointMode() == EndpointMode.VIP
                 ? Optional.ofNullable(service.addresses().get(network))
                 : Optional.empty();
     }
 
-    private static SortedSet<String> own(ClusterState state, Service service, NetworkId network) {
+    private static SortedSet<String> serviceNames(ClusterState state, Service service, NetworkId network) {
         var spec = state.spec(service);
         var name = state.networks().get(network).orElseThrow().name();
-        var own = new TreeSet<String>();
+        var names = new TreeSet<String>();
         for (var attachment : spec.networks()) {
             if (attachment.network().equals(name)) {
-                own.addAll(attachment.names(spec.name()));
+                names.addAll(attachment.names(spec.name()));
             }
         }
-        return own;
+        return names;
     }
 
-    private static List<Ipv4Address> joined(List<Ipv4Address> some, List<Ipv4Address> more) {
-        var all = new TreeSet<>(some);
-        all.addAll(more);
+    private static List<Ipv4Address> union(List<Ipv4Address> first, List<Ipv4Address> second) {
+        var all = new TreeSet<>(first);
+        all.addAll(second);
         return List.copyOf(all);
     }
 }

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides which nodes a service's group allows. An instance serves one tick or one plan. */
 final class GroupAffinity {
-    private static final int SERVICES_NAMED = 5;
+    private static final int MAX_LISTED_SERVICES = 5;
 
     /** A group that can run on one node, and where it is. */
-    record Located(ServiceGroup group, Result where) {}
+    record LocatedGroup(ServiceGroup group, Result location) {}
 
     private final VolumeIndex index;
 
@@ -37,22 +37,24 @@ final class GroupAffinity {
     }
 
     /** If the whole group cannot run on one node, only the services that share namespaces stay together. */
-    Optional<Located> of(ClusterState state, ServiceSpec spec) {
+    Optional<LocatedGroup> of(ClusterState state, ServiceSpec spec) {
         return ServiceGroup.of(state, index, spec)
                 .flatMap(group ->
-                        together(state, group).or(() -> together(state, group.sharingNamespaces(state, index, spec))));
+                        colocate(state, group).or(() -> colocate(state, group.sharingNamespaces(state, index, spec))));
     }
 
-    private Optional<Located> together(ClusterState state, ServiceGroup group) {
+    private Optional<LocatedGroup> colocate(ClusterState state, ServiceGroup group) {
         if (group.members().size() < 2) {
             return Optional.empty();
         }
-        var where = locate(state, group);
+        var location = locate(state, group);
         var first = chosen.get(key(group));
-        if (where instanceof Result.Open && first != null) {
-            where = new Result.On(first, Optional.empty());
+        if (location instanceof Result.Open && first != null) {
+            location = new Result.On(first, Optional.empty());
         }
-        return where instanceof Result.NoCommonNode ? Optional.empty() : Optional.of(new Located(group, where));
+        return location instanceof Result.NoCommonNode
+                ? Optional.empty()
+                : Optional.of(new LocatedGroup(group, location));
     }
 
     @SuppressWarnings("ReferenceEquality") // The cache is valid only for the same state object.
@@ -72,8 +74,8 @@ final class GroupAffinity {
     }
 
     /** The nodes for the group's next task. The first task goes where the others will fit too, if there is such a node. */
-    SortedSet<NodeId> nodes(NodeLoads loads, Located located) {
-        if (!(located.where() instanceof Result.Open(var nodes))) {
+    SortedSet<NodeId> nodes(NodeLoads loads, LocatedGroup located) {
+        if (!(located.location() instanceof Result.Open(var nodes))) {
             return new TreeSet<>(node(located).stream().toList());
         }
         var tasks = new TreeMap<SpecKey, Integer>();
@@ -85,26 +87,26 @@ final class GroupAffinity {
         return withCapacity.isEmpty() ? nodes : withCapacity;
     }
 
-    void placed(Located located, NodeId node) {
+    void recordPlacement(LocatedGroup located, NodeId node) {
         chosen.putIfAbsent(key(located.group()), node);
     }
 
-    static Optional<NodeId> node(Located located) {
-        return located.where() instanceof Result.On(var node, var _) ? Optional.of(node) : Optional.empty();
+    static Optional<NodeId> node(LocatedGroup located) {
+        return located.location() instanceof Result.On(var node, var _) ? Optional.of(node) : Optional.empty();
     }
 
     /** Whether the task is on a node that it could keep, but its group is on another node or is going to another one. */
     boolean isSeparated(ClusterState state, ServiceSpec spec, Task task) {
-        var own = task.node().flatMap(state.nodes()::get).filter(Node::keepsTasks);
-        if (own.isEmpty() || VolumeMount.isOneOff(spec) || !index.stays(spec.name())) {
+        var currentNode = task.node().flatMap(state.nodes()::get).filter(Node::keepsTasks);
+        if (currentNode.isEmpty() || VolumeMount.isOneOff(spec) || !index.isRetained(spec.name())) {
             return false;
         }
         var nodes = of(state, spec)
-                .map(located -> located.where() instanceof Result.Open(var open)
+                .map(located -> located.location() instanceof Result.Open(var open)
                         ? List.copyOf(open)
                         : node(located).stream().toList())
                 .orElse(List.of());
-        return !nodes.contains(own.get().id())
+        return !nodes.contains(currentNode.get().id())
                 && nodes.stream().flatMap(id -> state.nodes().get(id).stream()).anyMatch(Node::takesNewTasks)
                 && mayLeave(state, spec, task, nodes);
     }
@@ -119,13 +121,13 @@ final class GroupAffinity {
     }
 
     /** Explains why a task of the group has no node. */
-    String whyNot(ClusterState state, NodeLoads loads, SpecKey key, Located located) {
+    String pendingReason(ClusterState state, NodeLoads loads, SpecKey key, LocatedGroup located) {
         var spec = state.spec(key);
-        var own = RunOnce.source(spec).orElse(spec.name());
+        var serviceName = RunOnce.source(spec).orElse(spec.name());
         var others = list(located.group().names().stream()
-                .filter(name -> !name.equals(own))
+                .filter(name -> !name.equals(serviceName))
                 .toList());
-        if (!(located.where() instanceof Result.On(var node, var volume))) {
+        if (!(located.location() instanceof Result.On(var node, var volume))) {
             return "must share a node with " + others + ", but no node can run all of them now";
         }
         var rejection = Scheduler.whyNot(loads, key, Optional.of(node));
@@ -148,8 +150,8 @@ final class GroupAffinity {
     }
 
     private static String list(List<String> names) {
-        int more = names.size() - SERVICES_NAMED;
-        return String.join(", ", names.subList(0, Math.min(names.size(), SERVICES_NAMED)))
+        int more = names.size() - MAX_LISTED_SERVICES;
+        return String.join(", ", names.subList(0, Math.min(names.size(), MAX_LISTED_SERVICES)))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 }

@@ -53,13 +53,13 @@ final class GroupLocation {
     private final List<Member> members;
 
     /** The members that run on one node. A global service only limits the choice with its constraints. */
-    private final List<Member> placed;
+    private final List<Member> singleNodeMembers;
 
     private GroupLocation(ClusterState state, VolumeIndex index, ServiceGroup group) {
         this.state = state;
         this.index = index;
         this.members = group.members();
-        this.placed = members.stream()
+        this.singleNodeMembers = members.stream()
                 .filter(member -> !member.spec().mode().onEachNode())
                 .toList();
     }
@@ -69,8 +69,9 @@ final class GroupLocation {
     }
 
     private Result locate() {
-        var conflicting =
-                placed.stream().filter(GroupLocation::needsSeveralNodes).findFirst();
+        var conflicting = singleNodeMembers.stream()
+                .filter(GroupLocation::needsSeveralNodes)
+                .findFirst();
         if (conflicting.isPresent()) {
             return new Result.NoCommonNode(
                     "the replicas of " + conflicting.get().name()
@@ -93,11 +94,11 @@ final class GroupLocation {
             return new Result.NoCommonNode(
                     "no node is large enough for all of their reservations; lower the reservations");
         }
-        var anchors = placed.stream().flatMap(this::anchors).toList();
+        var anchors = singleNodeMembers.stream().flatMap(this::anchors).toList();
         return anchors.isEmpty() ? withMostTasks(nodes) : anchored(anchors, nodes);
     }
 
-    private Result anchored(List<Anchor> anchors, SortedSet<NodeId> possible) {
+    private Result anchored(List<Anchor> anchors, SortedSet<NodeId> eligible) {
         var nodes = new TreeSet<>(anchors.getFirst().nodes());
         var narrowest = anchors.getFirst();
         for (var anchor : anchors) {
@@ -109,7 +110,7 @@ final class GroupLocation {
             narrowest = narrows ? anchor : narrowest;
         }
         // The data of a removed node still counts until an operator forgets it.
-        nodes.removeIf(node -> state.nodes().contains(node) && !possible.contains(node));
+        nodes.removeIf(node -> state.nodes().contains(node) && !eligible.contains(node));
         if (nodes.isEmpty()) {
             return new Result.NoCommonNode(describe(narrowest)
                     + ", which their constraints or reservations exclude; change those, or " + remedy(narrowest));
@@ -121,15 +122,15 @@ final class GroupLocation {
 
     private Result withMostTasks(SortedSet<NodeId> nodes) {
         var counts = new TreeMap<NodeId, Integer>();
-        placed.stream()
-                .flatMap(this::located)
+        singleNodeMembers.stream()
+                .flatMap(this::placedTasks)
                 .map(task -> task.node().orElseThrow())
                 .filter(node -> nodes.contains(node))
                 .forEach(node -> counts.merge(node, 1, Integer::sum));
         return counts.entrySet().stream()
                 .max(Map.Entry.<NodeId, Integer>comparingByValue()
                         .thenComparing(Map.Entry::getKey, Comparator.reverseOrder()))
-                .<Result>map(most -> new Result.On(most.getKey(), Optional.empty()))
+                .<Result>map(best -> new Result.On(best.getKey(), Optional.empty()))
                 .orElseGet(() -> new Result.Open(nodes));
     }
 
@@ -147,7 +148,7 @@ final class GroupLocation {
         // Once its volumes have moved, a task follows them regardless of what else it leaves behind.
         if (anchors.isEmpty()) {
             var allowed = Constraints.all(spec.placement().constraints());
-            located(member)
+            placedTasks(member)
                     .filter(task -> !member.dependent() || usesHost(spec) || mayHaveUnrecordedData(task))
                     .flatMap(task -> task.node().flatMap(state.nodes()::get).stream())
                     .filter(allowed)
@@ -167,7 +168,7 @@ final class GroupLocation {
     }
 
     /** For each slot that is being filled, the newest task that has a node, unless tasks must leave that node. */
-    private Stream<Task> located(Member member) {
+    private Stream<Task> placedTasks(Member member) {
         return places(member).stream()
                 .filter(place -> place.staying().stream().anyMatch(Task::alive))
                 .flatMap(place -> Stream.concat(place.staying().reversed().stream(), place.tasks().reversed().stream())
@@ -208,8 +209,8 @@ final class GroupLocation {
         boolean exclusivePort = spec.ports().stream()
                 .anyMatch(port -> port.mode() == PortSpec.PublishMode.HOST
                         && port.published().isPresent());
-        int most = exclusivePort ? 1 : spec.placement().maxReplicasPerNode();
-        return most > 0 && replicas(spec) > most;
+        int maxPerNode = exclusivePort ? 1 : spec.placement().maxReplicasPerNode();
+        return maxPerNode > 0 && replicas(spec) > maxPerNode;
     }
 
     /** The size of a node whose engine is not responding is unknown, and must not break up its group. */
@@ -221,7 +222,7 @@ final class GroupLocation {
     }
 
     private double total(ToLongFunction<ServiceSpec> reserved) {
-        return placed.stream()
+        return singleNodeMembers.stream()
                 .mapToDouble(member -> (double) reserved.applyAsLong(member.spec()) * replicas(member.spec()))
                 .sum();
     }
@@ -240,7 +241,7 @@ final class GroupLocation {
     private boolean isMovable(Anchor anchor) {
         return anchor.volume()
                 .filter(volume -> !VolumeReasons.isNew(state, volume))
-                .filter(volume -> placed.stream()
+                .filter(volume -> singleNodeMembers.stream()
                         .flatMap(member -> DataDirectory.of(member.spec()).stream())
                         .noneMatch(directory -> directory.volume().equals(volume)))
                 .isPresent();

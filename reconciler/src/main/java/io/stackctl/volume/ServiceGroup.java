@@ -29,11 +29,11 @@ record ServiceGroup(List<Member> members) {
     static Optional<ServiceGroup> of(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         // A pre-deploy command belongs to the spec that waits for it.
         return RunOnce.source(spec)
-                .map(source -> waiting(state, spec, source).or(() -> current(state, index, spec, source)))
-                .orElseGet(() -> current(state, index, spec, spec.name()))
-                .filter(first ->
-                        Colocation.any(first.spec()) && !first.spec().mode().onEachNode())
-                .map(first -> around(state, index, first, (_, _) -> true));
+                .map(source -> waitingMember(state, spec, source).or(() -> currentMember(state, index, spec, source)))
+                .orElseGet(() -> currentMember(state, index, spec, spec.name()))
+                .filter(first -> Colocation.hasPeers(first.spec())
+                        && !first.spec().mode().onEachNode())
+                .map(first -> connectedTo(state, index, first, (_, _) -> true));
     }
 
     /** The part of the group that shared namespaces connect to the service. Unlike the rest, it cannot run apart. */
@@ -43,33 +43,33 @@ record ServiceGroup(List<Member> members) {
                 .filter(member -> member.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-        return around(
+        return connectedTo(
                 state,
                 index,
                 first,
-                (one, other) -> SharedNamespaces.joins(one, other) || SharedNamespaces.joins(other, one));
+                (left, right) -> SharedNamespaces.joins(left, right) || SharedNamespaces.joins(right, left));
     }
 
-    private static ServiceGroup around(
+    private static ServiceGroup connectedTo(
             ClusterState state, VolumeIndex index, Member first, BiPredicate<ServiceSpec, ServiceSpec> linked) {
         var found = new TreeMap<String, Member>();
         found.put(first.name(), first);
-        var open = new ArrayDeque<>(List.of(first.spec()));
-        while (!open.isEmpty()) {
-            var spec = open.remove();
+        var queue = new ArrayDeque<>(List.of(first.spec()));
+        while (!queue.isEmpty()) {
+            var spec = queue.remove();
             for (var name : Colocation.peers(spec)) {
                 if (found.containsKey(name) && found.get(name).dependent()) {
                     continue;
                 }
-                current(state, index, spec, name)
-                        .or(() -> waiting(state, spec, name))
+                currentMember(state, index, spec, name)
+                        .or(() -> waitingMember(state, spec, name))
                         .filter(peer -> linked.test(spec, peer.spec()))
                         .ifPresent(peer -> {
                             boolean dependent = !peer.spec().mode().onEachNode()
                                     && Colocation.peers(peer.spec()).contains(spec.name());
                             found.put(name, new Member(peer.key(), peer.spec(), dependent));
                             if (dependent) {
-                                open.add(peer.spec());
+                                queue.add(peer.spec());
                             }
                         });
             }
@@ -77,27 +77,28 @@ record ServiceGroup(List<Member> members) {
         return new ServiceGroup(List.copyOf(found.values()));
     }
 
-    private static Optional<Member> current(ClusterState state, VolumeIndex index, ServiceSpec beside, String name) {
-        return index.service(name).map(Service::spec).flatMap(key -> member(state, beside, key));
+    private static Optional<Member> currentMember(
+            ClusterState state, VolumeIndex index, ServiceSpec sibling, String name) {
+        return index.service(name).map(Service::spec).flatMap(key -> member(state, sibling, key));
     }
 
     /** A service of the revision that waits for pre-deploy commands. Those create the first volumes, and so choose the node. */
-    private static Optional<Member> waiting(ClusterState state, ServiceSpec beside, String name) {
+    private static Optional<Member> waitingMember(ClusterState state, ServiceSpec sibling, String name) {
         return state.stacks()
                 .values()
-                .filter(stack -> Namespace.of(beside).equals(Optional.of(stack.name())))
+                .filter(stack -> Namespace.of(sibling).equals(Optional.of(stack.name())))
                 .flatMap(stack -> Release.of(state, stack).stream())
                 .filter(release -> release.revision().waits())
                 .flatMap(release -> release.revision().services().values().stream())
-                .flatMap(key -> member(state, beside, key).stream())
+                .flatMap(key -> member(state, sibling, key).stream())
                 .filter(member -> member.name().equals(name))
                 .findFirst();
     }
 
-    private static Optional<Member> member(ClusterState state, ServiceSpec beside, SpecKey key) {
+    private static Optional<Member> member(ClusterState state, ServiceSpec sibling, SpecKey key) {
         return state.specs()
                 .get(key)
-                .filter(spec -> Namespace.of(spec).equals(Namespace.of(beside)))
+                .filter(spec -> Namespace.of(spec).equals(Namespace.of(sibling)))
                 .map(spec -> new Member(key, spec, true));
     }
 

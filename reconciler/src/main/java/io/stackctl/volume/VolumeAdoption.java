@@ -79,9 +79,9 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             return uses;
         }
         for (var spec : services) {
-            boolean placed = !spec.mode().onEachNode() && RunOnce.source(spec).isEmpty();
+            boolean pinned = !spec.mode().onEachNode() && RunOnce.source(spec).isEmpty();
             for (var mount : AnonymousVolumes.mounts(spec)) {
-                if (placed && mount instanceof MountSpec.Volume volume && !volume.disposable()) {
+                if (pinned && mount instanceof MountSpec.Volume volume && !volume.disposable()) {
                     VolumeNames.of(spec, volume)
                             .forEach(name -> uses.computeIfAbsent(name, _ -> new ArrayList<>())
                                     .add(new Use(spec, volume)));
@@ -123,23 +123,23 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         }
 
         void decide(String name, List<Use> uses) {
-            if (!having(name, Found.SHARED).isEmpty()) {
+            if (!nodesWith(name, Found.SHARED).isEmpty()) {
                 return;
             }
             var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
             var allowed = allowed(uses);
-            var data = having(name, Found.DATA);
-            var empty = having(name, Found.EMPTY);
-            boolean exists = !data.isEmpty() || !empty.isEmpty();
+            var withData = nodesWith(name, Found.DATA);
+            var empty = nodesWith(name, Found.EMPTY);
+            boolean exists = !withData.isEmpty() || !empty.isEmpty();
             // Old and incomplete copies were given up on purpose.
-            data.removeAll(volume.copies().keySet());
+            withData.removeAll(volume.copies().keySet());
             empty.removeAll(volume.copies().keySet());
-            if (!data.isEmpty()) {
-                choose(volume, uses, data, empty, allowed);
+            if (!withData.isEmpty()) {
+                choose(volume, uses, withData, empty, allowed);
                 return;
             }
             if (volume.copies().isEmpty() && uses.stream().anyMatch(Use::external)) {
-                reportSilentNodes(name, allowed, exists);
+                reportUnresponsiveNodes(name, allowed, exists);
             }
             empty.retainAll(allowed);
             if (empty.size() == 1
@@ -154,39 +154,40 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         private void choose(
                 LocalVolume volume,
                 List<Use> uses,
-                SortedSet<NodeId> data,
+                SortedSet<NodeId> withData,
                 SortedSet<NodeId> empty,
                 SortedSet<NodeId> allowed) {
-            var usable = new TreeSet<>(data);
+            var usable = new TreeSet<>(withData);
             usable.retainAll(allowed);
-            int written = uses.stream().mapToInt(Use::copies).max().orElse(0);
-            var head = "volume " + volume.name() + " already has data on " + VolumeReasons.names(state, data);
-            if (written == 0 && usable.equals(allowed)) {
+            int writableCopies = uses.stream().mapToInt(Use::copies).max().orElse(0);
+            var prefix = "volume " + volume.name() + " already has data on " + VolumeReasons.names(state, withData);
+            if (writableCopies == 0 && usable.equals(allowed)) {
                 // It was filled on every node that may read it, so it ties nothing down.
                 return;
             }
-            if (data.size() == 1) {
+            if (withData.size() == 1) {
                 // If constraints exclude the node, the planner refuses the service.
-                adopt(volume, data);
+                adopt(volume, withData);
                 if (!empty.isEmpty()) {
-                    notes.add(head + "; its tasks use that copy, because it is empty on "
+                    notes.add(prefix + "; its tasks use that copy, because it is empty on "
                             + VolumeReasons.names(state, empty));
                 }
             } else if (usable.size() == 1) {
                 adopt(volume, usable);
-                notes.add(head + "; its tasks use the copy on " + VolumeReasons.names(state, usable)
+                notes.add(prefix + "; its tasks use the copy on " + VolumeReasons.names(state, usable)
                         + ", because placement constraints exclude the others");
-            } else if (!usable.isEmpty() && (written == 0 || written >= usable.size() || separated(uses, usable))) {
+            } else if (!usable.isEmpty()
+                    && (writableCopies == 0 || writableCopies >= usable.size() || isSeparated(uses, usable))) {
                 adopt(volume, usable);
-                notes.add(head + "; its tasks use the separate copies on " + VolumeReasons.names(state, usable));
+                notes.add(prefix + "; its tasks use the separate copies on " + VolumeReasons.names(state, usable));
             } else {
-                refusals.add(head + "; choose the copy to use with `stackctl volume move --use-existing "
+                refusals.add(prefix + "; choose the copy to use with `stackctl volume move --use-existing "
                         + volume.name() + " NODE`, and run the command again");
             }
         }
 
         /** Whether each service's constraints leave it exactly one of the nodes. */
-        private boolean separated(List<Use> uses, SortedSet<NodeId> nodes) {
+        private boolean isSeparated(List<Use> uses, SortedSet<NodeId> nodes) {
             return uses.stream()
                     .allMatch(use -> allowed(List.of(use)).stream()
                                     .filter(node -> nodes.contains(node))
@@ -195,13 +196,14 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         }
 
         /** An external volume is expected to exist, so its data may well be on a node that could not be asked. */
-        private void reportSilentNodes(String name, SortedSet<NodeId> allowed, boolean exists) {
-            var silent = new TreeSet<>(allowed);
-            silent.removeAll(survey.nodes().keySet());
-            if (silent.isEmpty()) {
+        private void reportUnresponsiveNodes(String name, SortedSet<NodeId> allowed, boolean exists) {
+            var unresponsive = new TreeSet<>(allowed);
+            unresponsive.removeAll(survey.nodes().keySet());
+            if (unresponsive.isEmpty()) {
                 return;
             }
-            var unknown = "may have its data on " + VolumeReasons.names(state, silent) + ", which did not respond";
+            var unknown =
+                    "may have its data on " + VolumeReasons.names(state, unresponsive) + ", which did not respond";
             if (exists) {
                 notes.add("external volume " + name + " is empty, but " + unknown);
             } else {
@@ -223,7 +225,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             changes.add(new Change.PutVolume(located));
         }
 
-        private SortedSet<NodeId> having(String name, Found found) {
+        private SortedSet<NodeId> nodesWith(String name, Found found) {
             var nodes = new TreeSet<NodeId>();
             survey.nodes().forEach((node, volumes) -> {
                 if (volumes.get(name) == found && state.nodes().contains(node)) {

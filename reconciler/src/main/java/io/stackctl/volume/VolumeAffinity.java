@@ -55,7 +55,7 @@ public final class VolumeAffinity {
         this.index = index;
         this.spec = spec;
         this.allowed = Constraints.all(spec.placement().constraints());
-        this.mounts = VolumeRecords.pinning(state, index, spec, slot);
+        this.mounts = VolumeRecords.pinningMounts(state, index, spec, slot);
         this.located = mounts.stream()
                 .flatMap(mount -> state.volumes().get(mount.name()).stream())
                 .filter(volume -> !holders(volume).isEmpty())
@@ -67,18 +67,19 @@ public final class VolumeAffinity {
         if (mounts.isEmpty()) {
             return new Nodes.Any();
         }
-        var claimed =
-                located.stream().filter(volume -> claimed(volume).isPresent()).toList();
+        var claimed = located.stream()
+                .filter(volume -> claimedNode(volume).isPresent())
+                .toList();
         return claimed.isEmpty() ? unclaimed() : pinned(claimed);
     }
 
     private Nodes pinned(List<LocalVolume> claimed) {
-        var node = claimed(claimed.getFirst()).orElseThrow();
+        var node = claimedNode(claimed.getFirst()).orElseThrow();
         for (var volume : located) {
-            boolean there = claimed(volume)
+            boolean available = claimedNode(volume)
                     .map(node::equals)
                     .orElseGet(() -> volume.isOn(node) || getsOwnCopy(volume) || hasAnotherReplicaWith(volume));
-            if (!there) {
+            if (!available) {
                 return new Nodes.Split(List.of(claimed.getFirst(), volume));
             }
         }
@@ -91,7 +92,7 @@ public final class VolumeAffinity {
         if (needed.isEmpty()) {
             return located.isEmpty() ? firstPlacement() : new Nodes.Any();
         }
-        var siblings = siblings();
+        var siblings = siblingsPerNode();
         var holders = holders(needed.getFirst());
         needed.forEach(volume -> holders.retainAll(holders(volume)));
         if (holders.isEmpty()) {
@@ -105,11 +106,13 @@ public final class VolumeAffinity {
         // A further replica spreads, unless another service's data is what it needs.
         var sharers = sharers(needed);
         if (sharers.isEmpty() && !replicasShare()) {
-            inherited(needed.getFirst()).filter(node -> holders.contains(node)).ifPresent(node -> sharers.add(node));
+            inheritedNode(needed.getFirst())
+                    .filter(node -> holders.contains(node))
+                    .ifPresent(node -> sharers.add(node));
         }
-        int most = sharers.isEmpty() && writes() && !replicasShare() ? 1 : replicasPerNode();
+        int maxPerNode = sharers.isEmpty() && writes() && !replicasShare() ? 1 : replicasPerNode();
         narrow(holders, node -> sharers.contains(node));
-        holders.removeIf(node -> siblings.getOrDefault(node, 0) >= most || !allows(node));
+        holders.removeIf(node -> siblings.getOrDefault(node, 0) >= maxPerNode || !allows(node));
         if (holders.isEmpty()) {
             return new Nodes.Any();
         }
@@ -123,11 +126,11 @@ public final class VolumeAffinity {
     }
 
     /** The node of this slot's data under the name that the service had before a rename. */
-    private Optional<NodeId> inherited(LocalVolume volume) {
+    private Optional<NodeId> inheritedNode(LocalVolume volume) {
         return volume.claims()
                 .keys()
                 .filter(other ->
-                        other.slot() == claim.slot() && !isOwn(other.service()) && !index.stays(other.service()))
+                        other.slot() == claim.slot() && !isOwn(other.service()) && !index.isRetained(other.service()))
                 .max(Comparator.comparing(
                         other -> index.service(other.service()).isPresent()))
                 .flatMap(volume.claims()::get);
@@ -214,19 +217,19 @@ public final class VolumeAffinity {
     }
 
     private boolean hasAnotherReplicaWith(LocalVolume volume) {
-        return siblings().keySet().stream().anyMatch(volume::isOn);
+        return siblingsPerNode().keySet().stream().anyMatch(volume::isOn);
     }
 
     /** The node of this slot's data. A pre-deploy command or a {@code run} uses the data of its service's first replica. */
-    private Optional<NodeId> claimed(LocalVolume volume) {
-        var own = RunOnce.source(spec).isPresent()
+    private Optional<NodeId> claimedNode(LocalVolume volume) {
+        var ownClaim = RunOnce.source(spec).isPresent()
                 ? volume.claims().keys().filter(other -> isOwn(other.service())).findFirst()
                 : Optional.of(claim).filter(_ -> !VolumeMount.isOneOff(spec));
-        return own.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, node));
+        return ownClaim.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, node));
     }
 
     /** How many other replicas of this service have their data on each node. */
-    private SortedMap<NodeId, Integer> siblings() {
+    private SortedMap<NodeId, Integer> siblingsPerNode() {
         var counts = new TreeMap<NodeId, Integer>();
         if (VolumeMount.isOneOff(spec)) {
             return counts;
@@ -251,7 +254,7 @@ public final class VolumeAffinity {
             index.users()
                     .pinned(volume.name())
                     .filter(user -> !isOwn(user.spec().name())
-                            && index.stays(user.spec().name()))
+                            && index.isRetained(user.spec().name()))
                     .forEach(user -> {
                         var inUse = VolumeRecords.inUse(state, index, user.spec());
                         volume.claims().forEach((other, node) -> {
@@ -270,8 +273,8 @@ public final class VolumeAffinity {
                         && port.published().isPresent())) {
             return 1;
         }
-        int most = spec.placement().maxReplicasPerNode();
-        return most == 0 ? Integer.MAX_VALUE : most;
+        int maxPerNode = spec.placement().maxReplicasPerNode();
+        return maxPerNode == 0 ? Integer.MAX_VALUE : maxPerNode;
     }
 
     private boolean replicasShare() {

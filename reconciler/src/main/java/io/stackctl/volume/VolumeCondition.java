@@ -12,13 +12,13 @@ public enum VolumeCondition {
     REPLACED;
 
     /** Why no task may start with the volume, and the commands that help; empty if one may. */
-    public Optional<String> obstacle(String volume, String node) {
-        var head = "volume " + volume;
+    public Optional<String> blockingReason(String volume, String node) {
+        var prefix = "volume " + volume;
         return switch (this) {
             case INTACT -> Optional.empty();
-            case MISSING -> Optional.of(head + " has disappeared from node " + node + remedy(volume, node));
+            case MISSING -> Optional.of(prefix + " has disappeared from node " + node + remedy(volume, node));
             case REPLACED ->
-                Optional.of(head + " was deleted and created again on node " + node + remedy(volume, node));
+                Optional.of(prefix + " was deleted and created again on node " + node + remedy(volume, node));
         };
     }
 

@@ -40,7 +40,7 @@ final class VolumeIndex {
     }
 
     /** Whether the service exists, and is not waiting to be pruned. */
-    boolean stays(String name) {
+    boolean isRetained(String name) {
         return service(name)
                 .filter(service -> Release.of(state, service)
                         .filter(release -> release.key(service.id()).isEmpty())

@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
  */
 public record VolumeMount(String name, boolean readOnly, boolean pins) {
     /** Bounds the work of one template; a name needs a few steps. */
-    private static final long TEMPLATE_WORK = 10_000;
+    private static final long TEMPLATE_BUDGET = 10_000;
 
     /** Whether the spec mounts any named, node-local volume or data directory. Cheaper than {@link #of}. */
     public static boolean any(ServiceSpec spec) {
@@ -53,7 +53,7 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
                 boolean pins = !volume.disposable() && !spec.mode().onEachNode();
                 stableName(volume.name().orElseThrow(), spec, slot)
                         .ifPresent(name ->
-                                mounts.merge(name, new VolumeMount(name, volume.readOnly(), pins), VolumeMount::both));
+                                mounts.merge(name, new VolumeMount(name, volume.readOnly(), pins), VolumeMount::merge));
             }
         }
         for (var directory : DataDirectory.of(spec)) {
@@ -92,8 +92,8 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
                 : 1;
     }
 
-    private static VolumeMount both(VolumeMount one, VolumeMount other) {
-        return new VolumeMount(one.name, one.readOnly && other.readOnly, one.pins || other.pins);
+    private static VolumeMount merge(VolumeMount first, VolumeMount second) {
+        return new VolumeMount(first.name, first.readOnly && second.readOnly, first.pins || second.pins);
     }
 
     private static boolean hasPlaceholders(ServiceSpec spec) {
@@ -120,6 +120,6 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     private static String expand(GoTemplate template, ServiceSpec spec, Slot slot, String id) {
         var task = new TaskKey(new ServiceId(id), new TaskId(id));
         return template.applyStrictly(
-                TaskPlaceholders.data(task, slot, spec, new NodeId(id), id, new Platform(id, id)), TEMPLATE_WORK);
+                TaskPlaceholders.data(task, slot, spec, new NodeId(id), id, new Platform(id, id)), TEMPLATE_BUDGET);
     }
 }

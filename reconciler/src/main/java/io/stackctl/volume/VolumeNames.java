@@ -22,14 +22,14 @@ public final class VolumeNames {
         var kept = AnonymousVolumes.mounts(spec).stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume && !volume.disposable())
                 .toList();
-        return names(spec, kept, only -> VolumeMount.of(only, slot));
+        return names(spec, kept, filtered -> VolumeMount.of(filtered, slot));
     }
 
     private static List<String> names(
             ServiceSpec spec, List<MountSpec> mounts, Function<ServiceSpec, List<VolumeMount>> expand) {
         // Resolved first, so that the volumes of the image are not added again.
-        var only =
+        var filtered =
                 AnonymousVolumes.resolved(spec).withContainer(spec.container().withMounts(mounts));
-        return expand.apply(only).stream().map(VolumeMount::name).toList();
+        return expand.apply(filtered).stream().map(VolumeMount::name).toList();
     }
 }

@@ -47,9 +47,9 @@ public final class VolumeOperations {
         var index = new VolumeIndex(state);
         var groups = new GroupAffinity(index);
         var found = new TreeMap<String, LocalVolume>();
-        var open = new ArrayDeque<>(List.of(name));
-        while (!open.isEmpty()) {
-            var volume = state.volumes().get(open.remove()).filter(known -> known.isOn(from));
+        var queue = new ArrayDeque<>(List.of(name));
+        while (!queue.isEmpty()) {
+            var volume = state.volumes().get(queue.remove()).filter(known -> known.isOn(from));
             if (volume.isEmpty() || found.put(volume.get().name(), volume.get()) != null) {
                 continue;
             }
@@ -59,12 +59,12 @@ public final class VolumeOperations {
                     .values()
                     .filter(other -> claims.stream()
                             .anyMatch(claim -> other.claims().get(claim).equals(Optional.of(from))))
-                    .forEach(other -> open.add(other.name()));
+                    .forEach(other -> queue.add(other.name()));
             users.pinned(volume.get().name())
                     .filter(user -> VolumeMount.isOneOff(user.spec()))
                     .flatMap(user -> VolumeMount.of(user.spec()).stream())
                     .filter(VolumeMount::pins)
-                    .forEach(mount -> open.add(mount.name()));
+                    .forEach(mount -> queue.add(mount.name()));
             // A group that is apart already is brought together by moving its members one by one.
             users.pinned(volume.get().name())
                     .flatMap(user -> groups.of(state, user.spec()).stream())
@@ -75,7 +75,7 @@ public final class VolumeOperations {
                             && DataDirectory.of(member.spec()).isEmpty())
                     .flatMap(member -> VolumeMount.of(member.spec()).stream())
                     .filter(VolumeMount::pins)
-                    .forEach(mount -> open.add(mount.name()));
+                    .forEach(mount -> queue.add(mount.name()));
         }
         return List.copyOf(found.values());
     }
@@ -135,12 +135,12 @@ public final class VolumeOperations {
             if (volume.busy()) {
                 return busy(state, volume);
             }
-            var once = tasks(state, volume.name(), transfer::involves)
+            var oneOff = tasks(state, volume.name(), transfer::involves)
                     .filter(task ->
-                            task.wanted() && VolumeMount.isOneOff(state.spec(task.spec())) && !lost(state, task))
+                            task.wanted() && VolumeMount.isOneOff(state.spec(task.spec())) && !isLost(state, task))
                     .findFirst();
-            if (once.isPresent()) {
-                return refused("job " + state.spec(once.get().spec()).name() + " is using volume " + volume.name()
+            if (oneOff.isPresent()) {
+                return refused("job " + state.spec(oneOff.get().spec()).name() + " is using volume " + volume.name()
                         + "; wait until it has finished, or stop it");
             }
             // An old copy stays marked as such, so that a retry does not take it for disposable.
@@ -156,7 +156,7 @@ public final class VolumeOperations {
         return state.volumes()
                 .values()
                 .filter(volume -> volume.transfer()
-                        .filter(its -> its.id().equals(transfer))
+                        .filter(current -> current.id().equals(transfer))
                         .isPresent())
                 .toList();
     }
@@ -165,7 +165,7 @@ public final class VolumeOperations {
     public static List<Task> stopping(ClusterState state, String transfer) {
         return of(state, transfer).stream()
                 .flatMap(volume -> tasks(state, volume.name(), volume.transfer().orElseThrow()::involves))
-                .filter(task -> task.wanted() || !lost(state, task))
+                .filter(task -> task.wanted() || !isLost(state, task))
                 .distinct()
                 .toList();
     }
@@ -175,8 +175,8 @@ public final class VolumeOperations {
                 state,
                 transfer,
                 volume -> volume.with(volume.transfer()
-                        .map(its ->
-                                new Transfer(its.id(), its.from(), its.to(), now.plus(Limits.VOLUME_TRANSFER_LEASE)))));
+                        .map(current -> new Transfer(
+                                current.id(), current.from(), current.to(), now.plus(Limits.VOLUME_TRANSFER_LEASE)))));
     }
 
     /** Switches the location of all volumes of the transfer, and lets their tasks start again. */
@@ -192,8 +192,8 @@ public final class VolumeOperations {
         var after = volume.with(Optional.empty()).with(transfer.to(), Copy.CURRENT);
         if (transfer.from().isEmpty()) {
             // A global service's copy must not attract the replicas that use the volume elsewhere.
-            boolean beside = !volume.claims().isEmpty() && !volume.isOn(transfer.to());
-            return beside ? after.without(transfer.to()) : after;
+            boolean extraCopy = !volume.claims().isEmpty() && !volume.isOn(transfer.to());
+            return extraCopy ? after.without(transfer.to()) : after;
         }
         for (var claim : volume.claimsOn(transfer.from().get())) {
             after = after.with(claim, transfer.to());
@@ -219,10 +219,10 @@ public final class VolumeOperations {
     }
 
     /** The nodes on which tasks that mount the volume wait, because it or another of their volumes has disappeared. */
-    public static SortedSet<NodeId> waitedForOn(ClusterState state, String name) {
+    public static SortedSet<NodeId> nodesWaitingFor(ClusterState state, String name) {
         var nodes = new TreeSet<NodeId>();
         tasks(state, name, _ -> true)
-                .filter(task -> task.volumeWait().isPresent() && !lost(state, task))
+                .filter(task -> task.volumeWait().isPresent() && !isLost(state, task))
                 .forEach(task -> task.node().ifPresent(nodes::add));
         return nodes;
     }
@@ -232,7 +232,7 @@ public final class VolumeOperations {
      * that already wait on the node keep that location: only the node has to accept that the data is gone.
      */
     public static Outcome forget(ClusterState state, String name, NodeId node) {
-        if (waitedForOn(state, name).contains(node)) {
+        if (nodesWaitingFor(state, name).contains(node)) {
             return new Outcome.Accepted(List.of());
         }
         var volume = state.volumes().get(name).filter(known -> known.isOn(node));
@@ -256,12 +256,12 @@ public final class VolumeOperations {
         if (volume.filter(LocalVolume::busy).isPresent()) {
             return Optional.of(busy(state, volume.get()).reason());
         }
-        boolean old = volume.filter(known -> known.copies().containsKey(node) && !known.isOn(node))
+        boolean outdated = volume.filter(known -> known.copies().containsKey(node) && !known.isOn(node))
                 .isPresent();
-        var services =
-                new TreeSet<>(old ? List.<String>of() : VolumeUsers.of(state).names(name));
+        var services = new TreeSet<>(
+                outdated ? List.<String>of() : VolumeUsers.of(state).names(name));
         tasks(state, name, node::equals)
-                .filter(task -> !lost(state, task))
+                .filter(task -> !isLost(state, task))
                 .forEach(task -> services.add(state.spec(task.spec()).name()));
         return services.isEmpty()
                 ? Optional.empty()
@@ -276,15 +276,15 @@ public final class VolumeOperations {
 
     /** {@code untracked}: other nodes may have the volume without a location, so its owner must stay on record. */
     public static Outcome remove(ClusterState state, String name, NodeId node, boolean untracked) {
-        var obstacle = inUse(state, name, node);
-        if (obstacle.isPresent()) {
-            return refused(obstacle.get());
+        var reason = inUse(state, name, node);
+        if (reason.isPresent()) {
+            return refused(reason.get());
         }
         return new Outcome.Accepted(state.volumes().get(name).map(volume -> volume.without(node)).stream()
-                .<Change>map(rest ->
-                        rest.copies().isEmpty() && !(untracked && rest.owner().isPresent())
-                                ? new Change.RemoveVolume(name)
-                                : new Change.PutVolume(rest))
+                .<Change>map(remaining -> remaining.copies().isEmpty()
+                                && !(untracked && remaining.owner().isPresent())
+                        ? new Change.RemoveVolume(name)
+                        : new Change.PutVolume(remaining))
                 .toList());
     }
 
@@ -299,7 +299,7 @@ public final class VolumeOperations {
     }
 
     /** Whether the task is on a node that is down or was removed. */
-    public static boolean lost(ClusterState state, Task task) {
+    public static boolean isLost(ClusterState state, Task task) {
         return task.node()
                 .flatMap(state.nodes()::get)
                 .filter(node -> node.status().state() != Node.State.DOWN)
@@ -311,7 +311,7 @@ public final class VolumeOperations {
             return refused(
                     VolumeReasons.restoring(volume.name(), volume.restores().getFirst()));
         }
-        return refused(VolumeReasons.transferred(
+        return refused(VolumeReasons.transferring(
                                 state, volume.name(), volume.transfer().orElseThrow())
                         .substring(Task.VOLUME_WAIT.length())
                 + "; wait for that. An interrupted transfer expires after " + Limits.VOLUME_TRANSFER_LEASE.toSeconds()

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /** Explains why a volume holds a task back. Each text names the volume, its node, and the commands that help. */
 public final class VolumeReasons {
-    private static final int NODES_NAMED = 5;
+    private static final int MAX_LISTED_NODES = 5;
 
     private VolumeReasons() {}
 
@@ -29,22 +29,24 @@ public final class VolumeReasons {
     /** {@code rejection}: why the scheduler does not use the node. */
     static String unavailable(ClusterState state, String volume, NodeId id, String rejection) {
         var name = name(state, id);
-        var head = Task.VOLUME_WAIT + "volume " + volume + " is on node " + name;
+        var prefix = Task.VOLUME_WAIT + "volume " + volume + " is on node " + name;
         if (isNew(state, volume)) {
-            return Task.VOLUME_WAIT + "node " + name + " " + hasCopy(rejection);
+            return Task.VOLUME_WAIT + "node " + name + " " + writableCopyReason(rejection);
         }
         var found = state.nodes().get(id);
         if (found.isEmpty()) {
-            return head + ", which was removed from the cluster; " + orRestore(state, volume, name) + removed(volume);
+            return prefix + ", which was removed from the cluster; " + restoreHint(state, volume, name)
+                    + removed(volume);
         }
         var node = found.get();
         if (node.status().state() != Node.State.READY) {
-            return head + ", which is down; bring the node back, or " + orRestore(state, volume, name) + lost(volume);
+            return prefix + ", which is down; bring the node back, or " + restoreHint(state, volume, name)
+                    + lost(volume);
         }
         return switch (node.availability()) {
-            case ACTIVE -> head + " (" + rejection + "); " + move(volume);
-            case PAUSE -> head + ", which is paused; " + activate(name) + move(volume);
-            case DRAIN -> head + ", which is drained; " + activate(name) + move(volume);
+            case ACTIVE -> prefix + " (" + rejection + "); " + move(volume);
+            case PAUSE -> prefix + ", which is paused; " + activateHint(name) + move(volume);
+            case DRAIN -> prefix + ", which is drained; " + activateHint(name) + move(volume);
         };
     }
 
@@ -57,13 +59,13 @@ public final class VolumeReasons {
     }
 
     /** Describes the node on which a new volume must take over a writable copy. */
-    public static String hasCopy(String rejection) {
+    public static String writableCopyReason(String rejection) {
         return "holds what tasks wrote to a bound directory, but cannot run the service: " + rejection
                 + "; upgrade or activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
                 + " `stackctl cp` and remove the service that wrote them";
     }
 
-    private static String activate(String node) {
+    private static String activateHint(String node) {
         return "run `stackctl node update --availability active " + node + "`, or ";
     }
 
@@ -88,16 +90,16 @@ public final class VolumeReasons {
     }
 
     public static String names(ClusterState state, Collection<NodeId> nodes) {
-        int more = nodes.size() - NODES_NAMED;
+        int more = nodes.size() - MAX_LISTED_NODES;
         return nodes.stream()
                         .map(node -> name(state, node))
                         .sorted()
-                        .limit(NODES_NAMED)
+                        .limit(MAX_LISTED_NODES)
                         .collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    static String transferred(ClusterState state, String volume, LocalVolume.Transfer transfer) {
+    static String transferring(ClusterState state, String volume, LocalVolume.Transfer transfer) {
         return Task.VOLUME_WAIT + "volume " + volume + " is being "
                 + transfer.from()
                         .map(from -> "moved from node " + name(state, from))
@@ -119,7 +121,7 @@ public final class VolumeReasons {
     }
 
     /** Suggests a restore if the volume has a backup. */
-    private static String orRestore(ClusterState state, String volume, String node) {
+    private static String restoreHint(ClusterState state, String volume, String node) {
         // Without --from, the other replicas would be restored too.
         var from = state.volumes()
                 .get(volume)

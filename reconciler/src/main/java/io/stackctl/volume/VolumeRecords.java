@@ -22,8 +22,8 @@ final class VolumeRecords {
     private VolumeRecords() {}
 
     /** The mounts that tie the slot to a node. None until every manager can store locations. */
-    static List<VolumeMount> pinning(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
-        if (!state.settings().locatesVolumes() || runsBesideGlobalService(state, index, spec)) {
+    static List<VolumeMount> pinningMounts(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
+        if (!state.settings().locatesVolumes() || isDerivedFromGlobalService(state, index, spec)) {
             return List.of();
         }
         return VolumeMount.of(spec, slot).stream()
@@ -31,7 +31,7 @@ final class VolumeRecords {
                 .toList();
     }
 
-    private static boolean runsBesideGlobalService(ClusterState state, VolumeIndex index, ServiceSpec spec) {
+    private static boolean isDerivedFromGlobalService(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         return RunOnce.source(spec)
                 .flatMap(index::service)
                 .filter(source -> state.spec(source).mode().onEachNode())
@@ -65,10 +65,11 @@ final class VolumeRecords {
     }
 
     /** The volumes whose record changes when the slot's task is on the node. Jobs record a copy, but no claim. */
-    static List<LocalVolume> placed(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot, NodeId node) {
+    static List<LocalVolume> afterPlacement(
+            ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot, NodeId node) {
         var changed = new ArrayList<LocalVolume>();
         var claim = claim(spec, slot);
-        for (var mount : pinning(state, index, spec, slot)) {
+        for (var mount : pinningMounts(state, index, spec, slot)) {
             var before = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
             boolean recorded = before.isOn(node)
                     && (VolumeMount.isOneOff(spec) || before.claims().get(claim).equals(Optional.of(node)));
@@ -80,8 +81,8 @@ final class VolumeRecords {
                 after = withoutUnusedClaims(state, index, after, spec, node).with(claim, node);
             }
             for (var other : before.nodes()) {
-                boolean left = before.claims().get(claim).equals(Optional.of(other)) || failsOver(state, other);
-                if (left && !other.equals(node) && after.claimsOn(other).isEmpty()) {
+                boolean vacated = before.claims().get(claim).equals(Optional.of(other)) || failsOver(state, other);
+                if (vacated && !other.equals(node) && after.claimsOn(other).isEmpty()) {
                     after = after.retiredOn(other);
                 }
             }
@@ -102,17 +103,17 @@ final class VolumeRecords {
     private static LocalVolume withoutUnusedClaims(
             ClusterState state, VolumeIndex index, LocalVolume volume, ServiceSpec spec, NodeId node) {
         var inUse = inUse(state, index, spec);
-        var rest = volume.claimsOn(node).stream()
+        var remaining = volume.claimsOn(node).stream()
                 .filter(claim -> claim.service().equals(spec.name()) && !inUse.test(claim))
                 .findFirst()
                 .map(volume::without)
                 .orElse(volume);
-        if (rest.claims().size() >= Limits.VOLUME_CLAIMS) {
+        if (remaining.claims().size() >= Limits.VOLUME_CLAIMS) {
             var existing = index.users().names(volume.name());
-            for (var claim : rest.claims().keys().toList()) {
-                rest = existing.contains(claim.service()) ? rest : rest.without(claim);
+            for (var claim : remaining.claims().keys().toList()) {
+                remaining = existing.contains(claim.service()) ? remaining : remaining.without(claim);
             }
         }
-        return rest;
+        return remaining;
     }
 }

@@ -60,14 +60,14 @@ public final class VolumeScheduler {
 
     /** Whether the tasks of a service with this spec are placed together with other services. */
     public boolean isGrouped(ClusterState state, ServiceSpec spec) {
-        return (Colocation.any(spec) || RunOnce.source(spec).isPresent())
+        return (Colocation.hasPeers(spec) || RunOnce.source(spec).isPresent())
                 && ServiceGroup.of(state, index, spec).isPresent();
     }
 
     /** Whether the task has to move to the node of its service's group. It never has to leave its data for that. */
     public boolean isSeparatedFromGroup(ClusterState state, Task task) {
-        var spec = current(state, task.spec());
-        return Colocation.any(spec) && groups.isSeparated(state, spec, task);
+        var spec = currentSpec(state, task.spec());
+        return Colocation.hasPeers(spec) && groups.isSeparated(state, spec, task);
     }
 
     /** Why the service's group cannot run on one node; empty if it can. */
@@ -81,7 +81,7 @@ public final class VolumeScheduler {
     }
 
     /** A task of an earlier spec belongs to the group that its service is in now. */
-    private static ServiceSpec current(ClusterState state, SpecKey key) {
+    private static ServiceSpec currentSpec(ClusterState state, SpecKey key) {
         return state.spec(state.services().get(key.service()).map(Service::spec).orElse(key));
     }
 
@@ -103,29 +103,30 @@ public final class VolumeScheduler {
     public Decision place(ClusterState state, NodeLoads loads, SpecKey key, Slot slot) {
         var spec = state.spec(key);
         var allowed = allowed(state, spec, slot);
-        var obstacle = transfer(state, spec, slot, allowed).or(() -> tooMany(state, spec, slot));
-        if (obstacle.isPresent()) {
-            return new Decision.Waiting(obstacle.get());
+        var blocker = transferReason(state, spec, slot, allowed).or(() -> limitReason(state, spec, slot));
+        if (blocker.isPresent()) {
+            return new Decision.Waiting(blocker.get());
         }
-        var group = groups.of(state, current(state, key));
-        var shared = group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> withData(nodes, allowed));
-        if (shared.isPresent()) {
+        var group = groups.of(state, currentSpec(state, key));
+        var groupNodes = group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> withData(nodes, allowed));
+        if (groupNodes.isPresent()) {
             var chosen = Scheduler.placeOne(
-                            loads, key, id -> shared.get().contains(id) && !hasOldCopy(state, spec, slot, id))
-                    .or(() -> Scheduler.placeOne(loads, key, id -> shared.get().contains(id)));
+                            loads, key, id -> groupNodes.get().contains(id) && !hasOldCopy(state, spec, slot, id))
+                    .or(() -> Scheduler.placeOne(
+                            loads, key, id -> groupNodes.get().contains(id)));
             if (chosen.isPresent()) {
-                groups.placed(group.orElseThrow(), chosen.get());
+                groups.recordPlacement(group.orElseThrow(), chosen.get());
                 return new Decision.Placed(chosen.get(), records(state, spec, slot, chosen.get()));
             }
             return new Decision.Waiting(
                     allowed instanceof VolumeAffinity.Nodes.Only
-                            ? whyNot(state, loads, key, slot, allowed)
-                            : groups.whyNot(state, loads, key, group.orElseThrow()));
+                            ? pendingReason(state, loads, key, slot, allowed)
+                            : groups.pendingReason(state, loads, key, group.orElseThrow()));
         }
         var node = switch (allowed) {
             case VolumeAffinity.Nodes.Any _ ->
-                Scheduler.placeOne(loads, key, id -> fills(slot, id) && !hasOldCopy(state, spec, slot, id))
-                        .or(() -> Scheduler.placeOne(loads, key, id -> fills(slot, id)));
+                Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id) && !hasOldCopy(state, spec, slot, id))
+                        .or(() -> Scheduler.placeOne(loads, key, id -> matchesSlot(slot, id)));
             case VolumeAffinity.Nodes.Preferred(var nodes) ->
                 Scheduler.placeOne(loads, key, id -> nodes.contains(id))
                         .or(() -> Scheduler.placeOne(loads, key, _ -> true));
@@ -134,7 +135,7 @@ public final class VolumeScheduler {
             case VolumeAffinity.Nodes.Split _ -> Optional.<NodeId>empty();
         };
         return node.<Decision>map(id -> new Decision.Placed(id, records(state, spec, slot, id)))
-                .orElseGet(() -> new Decision.Waiting(whyNot(state, loads, key, slot, allowed)));
+                .orElseGet(() -> new Decision.Waiting(pendingReason(state, loads, key, slot, allowed)));
     }
 
     /** Those of a group's nodes that the task's volumes allow; empty if its data is elsewhere. */
@@ -145,30 +146,30 @@ public final class VolumeScheduler {
                 Optional.of(Immutable.sorted(nodes.stream()
                                 .filter(node -> group.contains(node))
                                 .toList()))
-                        .filter(both -> !both.isEmpty());
+                        .filter(common -> !common.isEmpty());
             case VolumeAffinity.Nodes.Split _ -> Optional.empty();
         };
     }
 
     /** A task that is meant to start with an empty volume avoids the nodes that have outdated data under its name. */
     private boolean hasOldCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
-        return VolumeRecords.pinning(state, index, spec, slot).stream()
+        return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
                 .flatMap(mount -> state.volumes().get(mount.name()).stream())
                 .anyMatch(volume -> volume.copies().containsKey(node) && !volume.isOn(node));
     }
 
-    private static boolean fills(Slot slot, NodeId node) {
-        return !(slot instanceof Slot.OnNode(var own)) || own.equals(node);
+    private static boolean matchesSlot(Slot slot, NodeId node) {
+        return !(slot instanceof Slot.OnNode(var slotNode)) || slotNode.equals(node);
     }
 
     /** The changes that record the slot's volumes on the node; empty if they are recorded already. */
     public List<Change> records(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
-        return VolumeRecords.placed(state, index, spec, slot, node).stream()
+        return VolumeRecords.afterPlacement(state, index, spec, slot, node).stream()
                 .<Change>map(Change.PutVolume::new)
                 .toList();
     }
 
-    private static String whyNot(
+    private static String pendingReason(
             ClusterState state, NodeLoads loads, SpecKey key, Slot slot, VolumeAffinity.Nodes allowed) {
         return switch (allowed) {
             case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ ->
@@ -182,7 +183,7 @@ public final class VolumeScheduler {
     }
 
     /** A transfer or a restore stops only the tasks that could be placed on its source or target. */
-    private static Optional<String> transfer(
+    private static Optional<String> transferReason(
             ClusterState state, ServiceSpec spec, Slot slot, VolumeAffinity.Nodes allowed) {
         for (var mount : VolumeMount.of(spec, slot)) {
             var volume = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
@@ -193,7 +194,7 @@ public final class VolumeScheduler {
             }
             var transfer = volume.transfer();
             if (transfer.isPresent() && mayUse(transfer.get()::involves, slot, allowed)) {
-                return Optional.of(VolumeReasons.transferred(state, mount.name(), transfer.get()));
+                return Optional.of(VolumeReasons.transferring(state, mount.name(), transfer.get()));
             }
         }
         return Optional.empty();
@@ -207,11 +208,11 @@ public final class VolumeScheduler {
                 || nodes.stream().anyMatch(involved);
     }
 
-    private Optional<String> tooMany(ClusterState state, ServiceSpec spec, Slot slot) {
+    private Optional<String> limitReason(ClusterState state, ServiceSpec spec, Slot slot) {
         if (state.volumes().size() < Limits.VOLUMES) {
             return Optional.empty();
         }
-        return VolumeRecords.pinning(state, index, spec, slot).stream()
+        return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
                 .filter(mount -> !state.volumes().contains(mount.name()))
                 .findFirst()
                 .map(mount -> VolumeReasons.tooMany(mount.name()));

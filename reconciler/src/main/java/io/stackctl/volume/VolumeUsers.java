@@ -81,12 +81,12 @@ public final class VolumeUsers {
     /** The given volumes, and all that are connected to them through services that mount several. */
     SortedSet<String> connected(Collection<String> volumes) {
         var found = new TreeSet<>(volumes);
-        var open = new ArrayDeque<>(found);
-        while (!open.isEmpty()) {
-            pinned(open.remove())
+        var queue = new ArrayDeque<>(found);
+        while (!queue.isEmpty()) {
+            pinned(queue.remove())
                     .flatMap(user -> VolumeMount.of(user.spec(), new Slot.Replica(1)).stream())
                     .filter(mount -> mount.pins() && found.add(mount.name()))
-                    .forEach(mount -> open.add(mount.name()));
+                    .forEach(mount -> queue.add(mount.name()));
         }
         return found;
     }

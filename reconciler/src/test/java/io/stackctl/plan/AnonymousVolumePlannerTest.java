@@ -174,7 +174,7 @@ class AnonymousVolumePlannerTest {
     }
 
     private static StackSpec project(ServiceSpec service) {
-        return plain(AnonymousVolumes.kept(service, AnonymousVolumes.FIRST, List.of()));
+        return plain(AnonymousVolumes.withGeneration(service, AnonymousVolumes.FIRST_GENERATION, List.of()));
     }
 
     private void run(StackSpec stack, String volume) {

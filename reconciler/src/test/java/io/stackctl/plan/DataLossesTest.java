@@ -154,7 +154,7 @@ class DataLossesTest {
 
     private List<String> losses(StackSpec stack) {
         return deploys.accepted(stack, Deploys.PRUNE).dataLoss().stream()
-                .map(DataLoss::sentence)
+                .map(DataLoss::message)
                 .toList();
     }
 

@@ -13,7 +13,7 @@ class SecretMaskingTest {
             strings = {"postgres://app:pw@db/app", "redis://:pw@cache", "amqp://a::@mq", "x=1;pass=2", "-----BEGIN KEY"
             })
     void valuesWithAPasswordAreHidden(String value) {
-        assertThat(SecretMasking.hides("URL", value)).isTrue();
+        assertThat(SecretMasking.shouldMask("URL", value)).isTrue();
     }
 
     @ParameterizedTest
@@ -21,7 +21,7 @@ class SecretMaskingTest {
             strings = {"https://example.org:8443/@me", "http://app@host:80", "http://a:@host", "a:b@c", "compass=north"
             })
     void othersAreShown(String value) {
-        assertThat(SecretMasking.hides("URL", value)).isFalse();
+        assertThat(SecretMasking.shouldMask("URL", value)).isFalse();
     }
 
     @ParameterizedTest
@@ -38,7 +38,7 @@ class SecretMaskingTest {
                 "traefik.http.middlewares.a.basicauth.users"
             })
     void namesOfPasswordsAreRecognized(String name) {
-        assertThat(SecretMasking.hides(name, "hunter2")).isTrue();
+        assertThat(SecretMasking.shouldMask(name, "hunter2")).isTrue();
     }
 
     @ParameterizedTest
@@ -57,7 +57,7 @@ class SecretMaskingTest {
                 "https://a.example/?api_key=x"
             })
     void embeddedPasswordsAreRecognized(String value) {
-        assertThat(SecretMasking.hides("command", value)).isTrue();
+        assertThat(SecretMasking.shouldMask("command", value)).isTrue();
     }
 
     @ParameterizedTest
@@ -70,11 +70,12 @@ class SecretMaskingTest {
         "LOG_LEVEL, debug"
     })
     void ordinaryFieldsAreShown(String name, String value) {
-        assertThat(SecretMasking.hides(name, value)).isFalse();
+        assertThat(SecretMasking.shouldMask(name, value)).isFalse();
     }
 
     @Test
     void aLongValueTakesNoLonger() {
-        assertThat(SecretMasking.hides("URL", "://" + "a:".repeat(1_000_000))).isFalse();
+        assertThat(SecretMasking.shouldMask("URL", "://" + "a:".repeat(1_000_000)))
+                .isFalse();
     }
 }

@@ -83,7 +83,7 @@ class IndirectionTest {
 
     @Test
     void theVolumesThatLabelsDeriveAreCheckedUnderTheirNames() {
-        var kept = AnonymousVolumes.kept(WEB, AnonymousVolumes.FIRST, List.of("/var/lib/my_data"));
+        var kept = AnonymousVolumes.withGeneration(WEB, AnonymousVolumes.FIRST_GENERATION, List.of("/var/lib/my_data"));
         var admins = volume("shop_web.1.var.lib.my_data", "", "o", "bind", "device", "/etc");
         var project = Records.with(volume("shop_site", ""), "labels", map(ArchiveConfigs.SOURCE_LABEL, "site"));
 

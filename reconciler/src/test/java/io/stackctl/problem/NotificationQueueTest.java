@@ -33,7 +33,7 @@ class NotificationQueueTest {
     private List<Webhook.Notification> deliverAll(Problems problems) {
         var sent = new ArrayList<Webhook.Notification>();
         for (update(problems); !webhook.queue().isEmpty(); update(problems)) {
-            assertThat(webhook.queue()).hasSizeLessThanOrEqualTo(ProblemLimits.QUEUE);
+            assertThat(webhook.queue()).hasSizeLessThanOrEqualTo(ProblemLimits.MAX_QUEUE_SIZE);
             sent.add(webhook.queue().getFirst());
             attempt(Optional.empty());
         }
@@ -42,8 +42,8 @@ class NotificationQueueTest {
 
     @Test
     void moreProblemsThanTheQueueHoldsAreEachReportedOnceUpToTheLimitOfOpenProblems() {
-        var begun = deliverAll(nodesDown(ProblemLimits.OPEN + 50));
-        assertThat(begun).hasSize(ProblemLimits.OPEN).noneMatch(Webhook.Notification::resolved);
+        var begun = deliverAll(nodesDown(ProblemLimits.MAX_OPEN_PROBLEMS + 50));
+        assertThat(begun).hasSize(ProblemLimits.MAX_OPEN_PROBLEMS).noneMatch(Webhook.Notification::resolved);
         assertThat(begun).extracting(Webhook.Notification::problem).doesNotHaveDuplicates();
 
         var ended = deliverAll(nodesDown(0));
@@ -57,7 +57,7 @@ class NotificationQueueTest {
     @Test
     void aNotificationIsDroppedAfterItsLastAttemptOrAPermanentFailure() {
         update(nodesDown(3));
-        for (int attempt = 0; attempt < ProblemLimits.ATTEMPTS; attempt++) {
+        for (int attempt = 0; attempt < ProblemLimits.MAX_ATTEMPTS; attempt++) {
             assertThat(webhook.queue()).hasSize(3);
             attempt(Optional.of(new NotificationQueue.Failure("HTTP status 503", true)));
         }
@@ -86,6 +86,6 @@ class NotificationQueueTest {
         assertThat(problems.active().getFirst().subject()).isEqualTo("web forged");
         assertThat(problems.active().getFirst().message()).isEqualTo("exit 1: unhealthy");
         assertThat(problems.active().getLast().message())
-                .isEqualTo(Character.toString(0x1F600).repeat(ProblemLimits.MESSAGE_LENGTH - 3) + "...");
+                .isEqualTo(Character.toString(0x1F600).repeat(ProblemLimits.MAX_MESSAGE_LENGTH - 3) + "...");
     }
 }

@@ -50,9 +50,9 @@ class AddressBookTest {
         var state = ClusterState.EMPTY.with(
                 List.of(new Change.PutNetwork(NETWORK), new Change.PutTask(lives), new Change.PutTask(ended)));
         var book = new AddressUsage();
-        book.learn(state, List.of(NETWORK.id()));
-        assertThat(book.free(NETWORK, address("10.9.0.2"))).isFalse();
-        assertThat(book.free(NETWORK, address("10.9.0.3"))).isTrue();
+        book.load(state, List.of(NETWORK.id()));
+        assertThat(book.isFree(NETWORK, address("10.9.0.2"))).isFalse();
+        assertThat(book.isFree(NETWORK, address("10.9.0.3"))).isTrue();
         assertThat(book.next(NETWORK)).contains(address("10.9.0.3"));
     }
 
@@ -65,29 +65,29 @@ class AddressBookTest {
                 new NetworkSpec("open", "overlay", Immutable.emptyMap(), false, true, Immutable.emptyMap(), List.of());
         var network = network("10.9.0.0/26", Optional.empty()).with(spec);
         var book = new AddressUsage();
-        book.learn(ClusterState.EMPTY.with(new Change.PutNetwork(network)), List.of(network.id()));
-        var part = book.part(network);
+        book.load(ClusterState.EMPTY.with(new Change.PutNetwork(network)), List.of(network.id()));
+        var part = book.freeRange(network);
         assertThat(part).hasToString("Optional[10.9.0.48/28]");
-        book.hold(network, part.orElseThrow());
+        book.markUsed(network, part.orElseThrow());
         var given = new ArrayList<Ipv4Address>();
         var now = network;
         for (var next = book.next(now); next.isPresent(); next = book.next(now)) {
-            book.hold(now, next.get());
+            book.markUsed(now, next.get());
             given.add(next.get());
             now = now.with(now.gateways(), next);
         }
         assertThat(given).hasSize(46).startsWith(address("10.9.0.2")).endsWith(address("10.9.0.47"));
-        assertThat(book.part(network)).isEmpty();
+        assertThat(book.freeRange(network)).isEmpty();
     }
 
     /** Allocates addresses until the network has none left. */
     private static List<String> all(Network network) {
         var book = new AddressUsage();
-        book.learn(ClusterState.EMPTY.with(new Change.PutNetwork(network)), List.of(network.id()));
+        book.load(ClusterState.EMPTY.with(new Change.PutNetwork(network)), List.of(network.id()));
         var given = new ArrayList<String>();
         var now = network;
         for (var next = book.next(now); next.isPresent(); next = book.next(now)) {
-            book.hold(now, next.get());
+            book.markUsed(now, next.get());
             given.add(next.get().toString());
             now = now.with(now.gateways(), next);
         }

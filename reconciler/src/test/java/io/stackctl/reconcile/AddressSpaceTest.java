@@ -78,7 +78,7 @@ class AddressSpaceTest {
     void whereNothingIsLeftTheNodesThatHaveItAreNamed() {
         var host = host("10.0.0.9", "10.0.0.0/23", "10.0.2.0/23");
         assertThat(served(host).subnet()).isEmpty();
-        assertThat(Subnets.whyNone(state(host), served(host)))
+        assertThat(Subnets.waitReason(state(host), served(host)))
                 .isEqualTo(
                         "all address pools of the cluster are in use by networks or by the addresses and routes of these nodes: n0; specify a subnet for the network");
     }
@@ -91,7 +91,7 @@ class AddressSpaceTest {
     private static Network served(ClusterState state) {
         var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
         var draft = new Draft(state, observed, () -> "id", TickWork.everything(state));
-        Subnets.give(draft);
+        Subnets.allocate(draft);
         return draft.state().networks().values().findFirst().orElseThrow();
     }
 

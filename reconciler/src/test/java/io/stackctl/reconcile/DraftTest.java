@@ -36,6 +36,6 @@ class DraftTest {
             put++;
         }
         assertThat(put).isEqualTo(Limits.CHARACTERS_PER_TICK / Limits.MESSAGE_LENGTH);
-        assertThat(draft.full()).isTrue();
+        assertThat(draft.isFull()).isTrue();
     }
 }

@@ -28,26 +28,26 @@ class RequestExpiryTest {
     @Test
     void theyGoInBatchesWhenTheOldestIsTooOld() {
         var responses = responds(100);
-        var due = RequestExpiry.due(responses).orElseThrow();
+        var due = RequestExpiry.nextExpiry(responses).orElseThrow();
         assertThat(due).isEqualTo(BEGIN.plusSeconds(1).plus(Limits.REQUEST_AGE).plus(Limits.REQUEST_AGE_SLACK));
-        assertThat(RequestExpiry.through(responses, due.minusNanos(1))).isEmpty();
-        assertThat(RequestExpiry.through(responses, due)).contains(new Revision(61));
+        assertThat(RequestExpiry.expiredThrough(responses, due.minusNanos(1))).isEmpty();
+        assertThat(RequestExpiry.expiredThrough(responses, due)).contains(new Revision(61));
     }
 
     @Test
     void theyGoWhenThereAreTooManyHoweverYoung() {
         int most = Limits.REQUESTS + Limits.REQUESTS_AT_ONCE;
         var responses = responds(most);
-        assertThat(RequestExpiry.through(responses, BEGIN)).isEmpty();
+        assertThat(RequestExpiry.expiredThrough(responses, BEGIN)).isEmpty();
         responses = responses.with(
                 List.of(new RequestId("one-more")), new Answered(new Revision(most + 1), BEGIN.plusSeconds(most)));
-        var through = RequestExpiry.through(responses, BEGIN).orElseThrow();
+        var through = RequestExpiry.expiredThrough(responses, BEGIN).orElseThrow();
         assertThat(responses.after(through).size()).isEqualTo(Limits.REQUESTS);
     }
 
     @Test
     void thereIsNothingToForgetOfNothing() {
-        assertThat(RequestExpiry.due(Answers.NONE)).isEmpty();
-        assertThat(RequestExpiry.through(Answers.NONE, BEGIN)).isEmpty();
+        assertThat(RequestExpiry.nextExpiry(Answers.NONE)).isEmpty();
+        assertThat(RequestExpiry.expiredThrough(Answers.NONE, BEGIN)).isEmpty();
     }
 }

@@ -95,7 +95,7 @@ class SchedulerPropertiesTest {
                     .filter(candidate -> Filters.pass(demand, candidate))
                     .min((one, other) -> one.compareTo(other))
                     .ifPresent(candidate -> {
-                        candidate.take(demand);
+                        candidate.reserve(demand);
                         chosen.add(candidate.node().id());
                     });
         }

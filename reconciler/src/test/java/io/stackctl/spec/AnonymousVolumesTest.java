@@ -27,13 +27,13 @@ class AnonymousVolumesTest {
     @Test
     void eachReplicaHasAVolumeForEachPathOfTheFileAndOfTheImage() {
         var plain = service(volume(Optional.empty(), "/store/"));
-        var kept = AnonymousVolumes.kept(plain, 1, List.of("/store", "/var/lib/mysql"));
+        var kept = AnonymousVolumes.withGeneration(plain, 1, List.of("/store", "/var/lib/mysql"));
 
         assertThat(names(plain)).isEmpty();
         assertThat(names(kept))
                 .containsExactly(
                         "shop_db.1.store", "shop_db.1.var.lib.mysql", "shop_db.2.store", "shop_db.2.var.lib.mysql");
-        assertThat(names(AnonymousVolumes.kept(plain, 3, List.of())))
+        assertThat(names(AnonymousVolumes.withGeneration(plain, 3, List.of())))
                 .containsExactly("shop_db.1-v3.store", "shop_db.2-v3.store");
         assertThat(names(kept.withMode(new Mode.Global())))
                 .containsExactly("shop_db.global.store", "shop_db.global.var.lib.mysql");
@@ -50,7 +50,7 @@ class AnonymousVolumesTest {
 
     @Test
     void jobsAndOneOffTasksGetNewVolumes() {
-        var kept = AnonymousVolumes.kept(service(volume(Optional.empty(), "/store")), 1, List.of("/data"));
+        var kept = AnonymousVolumes.withGeneration(service(volume(Optional.empty(), "/store")), 1, List.of("/data"));
 
         assertThat(names(kept.withMode(new Mode.ReplicatedJob(1, 1)))).isEmpty();
         assertThat(names(RunOnce.like(kept, "shop_db-run", kept.container().command(), new Mode.Replicated(1))))
@@ -61,7 +61,7 @@ class AnonymousVolumesTest {
     void everyPathHasAValidNameOfItsOwnFromWhichItCanBeRead() {
         var paths = List.of(
                 "/a/b", "/a.b", "/a-b", "/a--2eb", "/a/.b", "/a./b", "/a-/b", "/a-", "/a b/ü$1", "/a-.b", "/a/-b");
-        var names = names(AnonymousVolumes.kept(service().withMode(new Mode.Replicated(1)), 2, paths));
+        var names = names(AnonymousVolumes.withGeneration(service().withMode(new Mode.Replicated(1)), 2, paths));
 
         assertThat(names).hasSameSizeAs(paths).allMatch(name -> name.matches("[A-Za-z0-9_.-]+"));
         assertThat(names.stream()
@@ -75,7 +75,7 @@ class AnonymousVolumesTest {
     @Test
     void longPathsAreShortenedAndStayApart() {
         var parent = "/x".repeat(300);
-        var names = names(AnonymousVolumes.kept(service(), 1, List.of(parent + "/a", parent + "/b")));
+        var names = names(AnonymousVolumes.withGeneration(service(), 1, List.of(parent + "/a", parent + "/b")));
 
         assertThat(names).hasSize(4).allMatch(name -> name.length() < 200);
         assertThat(AnonymousVolumeName.parse("shop_db", names.getFirst()))

@@ -42,35 +42,37 @@ record CommandIndexEntry(int count, Optional<String> type, List<Part> parts) {
     }
 
     /** Returns the entry for the command that the line names; empty if there is none or the command needs picocli. */
-    static Optional<CommandIndexEntry> of(Path forms, String... line) {
-        if (line.length == 0) {
+    static Optional<CommandIndexEntry> of(Path indexFile, String... arguments) {
+        if (arguments.length == 0) {
             return Optional.empty();
         }
-        try (var lines = Files.newBufferedReader(forms)) {
+        try (var lines = Files.newBufferedReader(indexFile)) {
             for (var next = lines.readLine(); next != null; next = lines.readLine()) {
                 // A cheap check skips most lines, which belong to other commands.
-                int count = next.startsWith("\t") || !next.contains(line[0]) ? 0 : named(next, line);
+                int count = next.startsWith("\t") || !next.contains(arguments[0]) ? 0 : matchLength(next, arguments);
                 if (count > 0) {
                     return read(count, lines);
                 }
             }
             return Optional.empty();
-        } catch (IOException gone) {
+        } catch (IOException missing) {
             // The file can be missing during a package upgrade.
             return Optional.empty();
         }
     }
 
     /** Returns how many leading arguments match one of the names, or 0 if no name matches. */
-    private static int named(String names, String... line) {
+    private static int matchLength(String names, String... arguments) {
         for (var name : names.split("\t", -1)) {
             var fields = name.split(" ", -1);
-            int same = 0;
-            while (same < fields.length && same < line.length && fields[same].equals(line[same])) {
-                same++;
+            int matched = 0;
+            while (matched < fields.length
+                    && matched < arguments.length
+                    && fields[matched].equals(arguments[matched])) {
+                matched++;
             }
-            if (same == fields.length) {
-                return same;
+            if (matched == fields.length) {
+                return matched;
             }
         }
         return 0;

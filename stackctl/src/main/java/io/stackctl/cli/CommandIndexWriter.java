@@ -37,7 +37,7 @@ final class CommandIndexWriter {
     static final String LIST = "list";
     static final String ARGUMENT = "argument";
     static final String ARGUMENTS = "arguments";
-    static final String SOME_ARGUMENTS = "some-arguments";
+    static final String REQUIRED_ARGUMENTS = "some-arguments";
 
     /** The class of the command. */
     static final String TYPE = "type";
@@ -55,10 +55,10 @@ final class CommandIndexWriter {
     /** Takes one argument: the output file. */
     public static void main(String[] arguments) throws IOException {
         var lines = new ArrayList<String>();
-        for (var words : commands()) {
-            var branch = CommandTree.named(words.toArray(String[]::new)).orElseThrow();
-            lines.add(names(words, branch));
-            form(words, branch).forEach(part -> lines.add("\t" + part));
+        for (var commandPath : commands()) {
+            var branch = CommandTree.named(commandPath.toArray(String[]::new)).orElseThrow();
+            lines.add(names(commandPath, branch));
+            entryLines(commandPath, branch).forEach(part -> lines.add("\t" + part));
         }
         Files.write(Path.of(arguments[0]), lines);
     }
@@ -68,30 +68,31 @@ final class CommandIndexWriter {
      */
     private static List<List<String>> commands() {
         return Manual.commands().stream()
-                .filter(words -> !words.isEmpty())
-                .sorted(Comparator.comparingInt(words -> isGroup(words) ? -words.size() : Integer.MIN_VALUE))
+                .filter(commandPath -> !commandPath.isEmpty())
+                .sorted(Comparator.comparingInt(
+                        commandPath -> isGroup(commandPath) ? -commandPath.size() : Integer.MIN_VALUE))
                 .toList();
     }
 
-    private static boolean isGroup(List<String> words) {
-        return !CommandTree.named(words.toArray(String[]::new))
+    private static boolean isGroup(List<String> commandPath) {
+        return !CommandTree.named(commandPath.toArray(String[]::new))
                 .orElseThrow()
                 .children()
                 .isEmpty();
     }
 
-    private static String names(List<String> words, Branch branch) {
-        var group = words.subList(0, words.size() - 1);
+    private static String names(List<String> commandPath, Branch branch) {
+        var group = commandPath.subList(0, commandPath.size() - 1);
         return branch.names().stream()
                 .map(name -> Stream.concat(group.stream(), Stream.of(name)).collect(Collectors.joining(" ")))
                 .collect(Collectors.joining("\t"));
     }
 
-    private static List<String> form(List<String> words, Branch branch) {
+    private static List<String> entryLines(List<String> commandPath, Branch branch) {
         var context = CommandContext.ofProcess();
         var command = branch.instantiate(context);
-        var parts =
-                command.flatMap(_ -> parts(context, Manual.line(context, words).getCommandSpec()));
+        var parts = command.flatMap(
+                _ -> parts(context, Manual.line(context, commandPath).getCommandSpec()));
         if (parts.isEmpty()) {
             return List.of(PARSER + "\t-\t-");
         }
@@ -108,33 +109,35 @@ final class CommandIndexWriter {
     /** Empty for a command that needs picocli. */
     private static Optional<List<String>> parts(CommandContext context, CommandSpec command) {
         var object = command.userObject();
-        boolean more = command.args().stream()
+        boolean hasDefaultOrRequired = command.args().stream()
                 .anyMatch(part -> part.defaultValue() != null || (part.isOption() && part.required()));
         if (object instanceof SpecCustomizer
-                || more
+                || hasDefaultOrRequired
                 || command.parser().stopAtPositional()
-                || !fields(object.getClass()).stream().allMatch(CommandIndexWriter::plain)) {
+                || !fields(object.getClass()).stream().allMatch(CommandIndexWriter::isSupported)) {
             return Optional.empty();
         }
         var parts = new ArrayList<String>();
         for (var option : command.options()) {
             var kind = kind(option);
             if (kind.isPresent() && !option.usageHelp()) {
-                parts.add(kind.get() + "\t" + String.join(" ", option.names()) + "\t" + place(context, object, option));
+                parts.add(kind.get() + "\t" + String.join(" ", option.names()) + "\t"
+                        + memberPath(context, object, option));
             }
         }
         for (var argument : command.positionalParameters()) {
             boolean list = argument.type() == List.class;
             // Without its argument, such a command needs picocli to find the project.
-            int least = object instanceof ProjectCommand ? 1 : argument.arity().min();
-            boolean one = argument.type() == String.class
-                    && least == 1
+            int minArity =
+                    object instanceof ProjectCommand ? 1 : argument.arity().min();
+            boolean single = argument.type() == String.class
+                    && minArity == 1
                     && argument.arity().max() == 1;
-            if (!one && !list) {
+            if (!single && !list) {
                 return Optional.empty();
             }
-            var kind = one ? ARGUMENT : least == 0 ? ARGUMENTS : SOME_ARGUMENTS;
-            parts.add(kind + "\t-\t" + place(context, object, argument));
+            var kind = single ? ARGUMENT : minArity == 0 ? ARGUMENTS : REQUIRED_ARGUMENTS;
+            parts.add(kind + "\t-\t" + memberPath(context, object, argument));
         }
         return Optional.of(parts);
     }
@@ -147,11 +150,11 @@ final class CommandIndexWriter {
         if (option.type() == String.class) {
             return Optional.of(TEXT);
         }
-        boolean texts = option.type() == List.class && option.auxiliaryTypes()[0] == String.class;
-        return texts && option.splitRegex().isEmpty() ? Optional.of(LIST) : Optional.empty();
+        boolean stringList = option.type() == List.class && option.auxiliaryTypes()[0] == String.class;
+        return stringList && option.splitRegex().isEmpty() ? Optional.of(LIST) : Optional.empty();
     }
 
-    private static String place(CommandContext context, Object command, ArgSpec part) {
+    private static String memberPath(CommandContext context, Object command, ArgSpec part) {
         if (part.userObject() instanceof Method method) {
             return method.getName() + METHOD;
         }
@@ -162,13 +165,13 @@ final class CommandIndexWriter {
     }
 
     /** Returns the dotted path to the field, through mixins. */
-    private static Optional<String> path(Object owner, Field sought) {
+    private static Optional<String> path(Object owner, Field target) {
         for (var field : fields(owner.getClass())) {
-            if (field.equals(sought)) {
+            if (field.equals(target)) {
                 return Optional.of(name(owner, field));
             }
             if (field.isAnnotationPresent(Mixin.class)) {
-                var found = path(FastParser.value(owner, field), sought);
+                var found = path(FastParser.value(owner, field), target);
                 if (found.isPresent()) {
                     return found.map(path -> name(owner, field) + "." + path);
                 }
@@ -181,13 +184,13 @@ final class CommandIndexWriter {
      * Prefers an accessor with the field's name, because reading a field reflectively makes the JDK generate a class.
      */
     private static String name(Object owner, Field field) {
-        boolean returned = Arrays.stream(owner.getClass().getDeclaredMethods())
+        boolean hasAccessor = Arrays.stream(owner.getClass().getDeclaredMethods())
                 .anyMatch(method -> method.getName().equals(field.getName())
                         && method.getParameterCount() == 0
                         && method.getReturnType() == field.getType()
                         && !field.getType().isPrimitive()
                         && field.getType() != String.class);
-        return returned ? field.getName() + METHOD : field.getName();
+        return hasAccessor ? field.getName() + METHOD : field.getName();
     }
 
     private static List<Field> fields(Class<?> type) {
@@ -197,7 +200,7 @@ final class CommandIndexWriter {
     }
 
     /** Whether {@link FastParser} supports all picocli annotations on the field. */
-    private static boolean plain(Field field) {
+    private static boolean isSupported(Field field) {
         return Arrays.stream(field.getAnnotations())
                 .filter(annotation -> annotation.annotationType().getName().startsWith("picocli."))
                 .allMatch(annotation -> annotation instanceof Option

@@ -19,7 +19,8 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class CommandTree {
     /** Global options that take the next argument as their value. */
-    private static final Set<String> WITH_VALUE = Set.of("-H", "--host", "--context", "--color", "--certificate");
+    private static final Set<String> OPTIONS_WITH_VALUE =
+            Set.of("-H", "--host", "--context", "--color", "--certificate");
 
     private CommandTree() {}
 
@@ -27,9 +28,9 @@ public final class CommandTree {
     static Optional<Branch> named(String... line) {
         Optional<Branch> found = Optional.empty();
         var level = Commands.ALL;
-        for (var word : line) {
+        for (var name : line) {
             var next = level.stream()
-                    .filter(branch -> branch.names().contains(word))
+                    .filter(branch -> branch.names().contains(name))
                     .findFirst();
             if (next.isEmpty()) {
                 break;
@@ -41,36 +42,36 @@ public final class CommandTree {
     }
 
     static CommandLine build(CommandContext context, String... arguments) {
-        var root = line(new Stackctl(context));
+        var root = commandLine(new Stackctl(context));
         root.addMixin("globals", context.globals());
-        grow(root, context, Commands.ALL, arguments, 0);
-        complete(root);
+        addSubcommands(root, context, Commands.ALL, arguments, 0);
+        customize(root);
         return root;
     }
 
-    private static void complete(CommandLine line) {
+    private static void customize(CommandLine line) {
         if (line.getCommand() instanceof SpecCustomizer command) {
-            command.complete(line.getCommandSpec());
+            command.customize(line.getCommandSpec());
         }
-        line.getSubcommands().values().stream().distinct().forEach(CommandTree::complete);
+        line.getSubcommands().values().stream().distinct().forEach(CommandTree::customize);
     }
 
-    private static void grow(
+    private static void addSubcommands(
             CommandLine parent, CommandContext context, List<Branch> level, String[] arguments, int from) {
-        int at = from;
-        while (at < arguments.length && arguments[at].startsWith("-")) {
-            at += WITH_VALUE.contains(arguments[at]) ? 2 : 1;
+        int index = from;
+        while (index < arguments.length && arguments[index].startsWith("-")) {
+            index += OPTIONS_WITH_VALUE.contains(arguments[index]) ? 2 : 1;
         }
-        String word = at < arguments.length ? arguments[at] : "";
-        boolean known = level.stream().anyMatch(branch -> branch.names().contains(word));
+        String name = index < arguments.length ? arguments[index] : "";
+        boolean known = level.stream().anyMatch(branch -> branch.names().contains(name));
         for (Branch branch : level) {
-            if (!known || branch.names().contains(word)) {
-                var child = line(branch.factory().apply(context));
+            if (!known || branch.names().contains(name)) {
+                var child = commandLine(branch.factory().apply(context));
                 if (parent.getCommand() instanceof Stackctl && child.getCommand() instanceof ProjectCommand command) {
                     makeArgumentOptional(child.getCommandSpec(), command);
                 }
                 if (known) {
-                    grow(child, context, branch.children(), arguments, at + 1);
+                    addSubcommands(child, context, branch.children(), arguments, index + 1);
                 }
                 parent.addSubcommand(
                         branch.names().getFirst(),
@@ -80,16 +81,16 @@ public final class CommandTree {
         }
     }
 
-    private static CommandLine line(Object command) {
+    private static CommandLine commandLine(Object command) {
         var line = new CommandLine(command);
         line.addMixin("help", new HelpOption());
 
-        List.copyOf(line.getCommandSpec().options()).forEach(option -> takeDocker(line, option));
+        List.copyOf(line.getCommandSpec().options()).forEach(option -> allowExplicitBoolean(line, option));
         return line;
     }
 
     /** Lets a boolean flag take a value after an equals sign, as in Docker: {@code --detach=false}. */
-    private static void takeDocker(CommandLine line, OptionSpec option) {
+    private static void allowExplicitBoolean(CommandLine line, OptionSpec option) {
         if (option.type() == boolean.class && !option.usageHelp()) {
             line.getCommandSpec().remove(option);
             line.getCommandSpec()

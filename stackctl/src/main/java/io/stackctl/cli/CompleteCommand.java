@@ -41,8 +41,8 @@ final class CompleteCommand implements Callable<Integer> {
         var command = !before.isEmpty() && before.getFirst().equals(HELP) ? before.subList(1, before.size()) : before;
         var line = Stackctl.line(context, command.toArray(String[]::new));
         // The line may select a cluster; parsing it stores that choice in the context.
-        for (var candidate : Completion.of(line, command, words.getLast(), new ClusterNames(context)::of)) {
-            context.printLine(candidate.word() + "\t" + candidate.meaning());
+        for (var candidate : Completion.of(line, command, words.getLast(), new ClusterNames(context)::lookUp)) {
+            context.printLine(candidate.word() + "\t" + candidate.description());
         }
         return ExitCode.SUCCESS.number();
     }

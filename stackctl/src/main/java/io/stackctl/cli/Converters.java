@@ -37,7 +37,7 @@ final class Converters {
         commandLine.registerConverter(OutputChoice.class, text -> choice(OutputChoice.class, text));
         commandLine.registerConverter(
                 CompletionCommand.Shell.class, text -> choice(CompletionCommand.Shell.class, text));
-        commandLine.registerConverter(TopCommand.By.class, text -> choice(TopCommand.By.class, text));
+        commandLine.registerConverter(TopCommand.Grouping.class, text -> choice(TopCommand.Grouping.class, text));
         commandLine.registerConverter(InspectCommand.Type.class, text -> choice(InspectCommand.Type.class, text));
     }
 

@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
 import io.stackctl.cli.commands.dashboard.DashboardServer;
-import io.stackctl.cli.commands.dashboard.DashboardServer.CommandLines;
+import io.stackctl.cli.commands.dashboard.DashboardServer.CommandRunner;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
                     + "can act as you."
         })
 final class DashboardCommand implements Callable<Integer> {
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final CommandContext context;
 
@@ -44,8 +44,8 @@ final class DashboardCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (port < 0 || port > LAST_PORT) {
-            throw CommandException.error("--port must be a number from 1 to " + LAST_PORT);
+        if (port < 0 || port > MAX_PORT) {
+            throw CommandException.error("--port must be a number from 1 to " + MAX_PORT);
         }
         try (var client = context.connect()) {
             // Fail here if there is no cluster, rather than serve an empty page.
@@ -55,15 +55,15 @@ final class DashboardCommand implements Callable<Integer> {
                 context.terminal().out().flush();
                 // Block until a signal stops the process.
                 new CountDownLatch(1).await();
-            } catch (IOException taken) {
-                throw CommandException.error("cannot listen on port " + port + ": " + taken.getMessage());
+            } catch (IOException failure) {
+                throw CommandException.error("cannot listen on port " + port + ": " + failure.getMessage());
             }
         }
         return ExitCode.SUCCESS.number();
     }
 
     /** Runs a command with the same connection options as the dashboard. */
-    private CommandLines.Result run(List<String> line) {
+    private CommandRunner.Result run(List<String> line) {
         var output = new ByteArrayOutputStream();
         var stream = new PrintStream(output, true, StandardCharsets.UTF_8);
         var terminal = new Terminal(stream, stream, InputStream.nullInputStream(), false, false);
@@ -71,8 +71,9 @@ final class DashboardCommand implements Callable<Integer> {
         options.host = context.globals().host;
         options.context = context.globals().context;
         options.certificate = context.globals().certificate;
-        var own = new CommandContext(terminal, context.environment(), context.clock(), context.connector(), options);
-        int code = Stackctl.run(own, line.toArray(String[]::new));
-        return new CommandLines.Result(code, output.toString(StandardCharsets.UTF_8));
+        var childContext =
+                new CommandContext(terminal, context.environment(), context.clock(), context.connector(), options);
+        int code = Stackctl.run(childContext, line.toArray(String[]::new));
+        return new CommandRunner.Result(code, output.toString(StandardCharsets.UTF_8));
     }
 }

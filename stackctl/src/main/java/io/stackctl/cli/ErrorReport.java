@@ -31,10 +31,10 @@ final class ErrorReport {
     }
 
     private static String text(ClusterException failure) {
-        String sentence = text((Exception) failure);
-        var text = new StringBuilder(sentence);
+        String message = text((Exception) failure);
+        var text = new StringBuilder(message);
         failure.details().stream()
-                .filter(detail -> !sentence.contains(detail))
+                .filter(detail -> !message.contains(detail))
                 .forEach(detail -> text.append("\n  ").append(detail));
         return text.toString();
     }

@@ -30,18 +30,18 @@ final class FastParser {
     }
 
     /** Returns the command with its options and arguments set; empty if picocli must parse the line. */
-    static Optional<Callable<?>> command(CommandContext context, Path forms, String... line) {
-        var form = CommandIndexEntry.of(forms, line);
-        if (form.isEmpty()) {
+    static Optional<Callable<?>> command(CommandContext context, Path indexFile, String... line) {
+        var entry = CommandIndexEntry.of(indexFile, line);
+        if (entry.isEmpty()) {
             return Optional.empty();
         }
-        var rest = List.of(line).subList(form.get().count(), line.length);
-        var type = form.get().type();
+        var rest = List.of(line).subList(entry.get().count(), line.length);
+        var type = entry.get().type();
         Optional<Callable<?>> command = type.isPresent()
                 ? Optional.of(instantiate(type.get(), context))
                 : CommandTree.named(line).flatMap(branch -> branch.instantiate(context));
         return command.filter(
-                instance -> new FastParser(instance, context, form.get().parts()).read(rest));
+                instance -> new FastParser(instance, context, entry.get().parts()).parse(rest));
     }
 
     private static Callable<?> instantiate(String type, CommandContext context) {
@@ -49,53 +49,53 @@ final class FastParser {
             var constructor = Class.forName(type).getDeclaredConstructor(CommandContext.class);
             constructor.setAccessible(true);
             return (Callable<?>) constructor.newInstance(context);
-        } catch (ReflectiveOperationException otherProgram) {
-            throw new IllegalStateException("the command index belongs to a different build of stackctl", otherProgram);
+        } catch (ReflectiveOperationException staleIndex) {
+            throw new IllegalStateException("the command index belongs to a different build of stackctl", staleIndex);
         }
     }
 
     /** Assigns all values, or changes nothing and returns false. */
-    private boolean read(List<String> line) {
-        List<Given> given = new ArrayList<>();
+    private boolean parse(List<String> line) {
+        List<Binding> bindings = new ArrayList<>();
         List<String> arguments = new ArrayList<>();
-        for (int at = 0; at < line.size(); at++) {
-            var word = line.get(at);
-            if (!word.startsWith("-")) {
-                arguments.add(word);
+        for (int index = 0; index < line.size(); index++) {
+            var argument = line.get(index);
+            if (!argument.startsWith("-")) {
+                arguments.add(argument);
                 continue;
             }
-            int equals = word.startsWith("--") ? word.indexOf('=') : -1;
-            var option = option(equals < 0 ? word : word.substring(0, equals));
+            int equals = argument.startsWith("--") ? argument.indexOf('=') : -1;
+            var option = option(equals < 0 ? argument : argument.substring(0, equals));
             if (option.isEmpty()) {
                 return false;
             }
             if (option.get().kind().equals(CommandIndexWriter.FLAG)) {
                 // Leave boolean flags with an explicit value to picocli.
-                if (equals >= 0 || (at + 1 < line.size() && isValue(line.get(at + 1)))) {
+                if (equals >= 0 || (index + 1 < line.size() && isBooleanLiteral(line.get(index + 1)))) {
                     return false;
                 }
-                given.add(new Given(option.get(), ""));
+                bindings.add(new Binding(option.get(), ""));
             } else if (equals >= 0) {
-                given.add(new Given(option.get(), word.substring(equals + 1)));
-            } else if (at + 1 < line.size()) {
-                at++;
-                given.add(new Given(option.get(), line.get(at)));
+                bindings.add(new Binding(option.get(), argument.substring(equals + 1)));
+            } else if (index + 1 < line.size()) {
+                index++;
+                bindings.add(new Binding(option.get(), line.get(index)));
             } else {
                 return false;
             }
         }
-        if (!take(arguments, given)) {
+        if (!bindPositionals(arguments, bindings)) {
             return false;
         }
-        given.forEach(this::put);
+        bindings.forEach(this::assign);
         return true;
     }
 
     /** An option or parameter with its value from the command line. */
-    private record Given(Part part, String value) {}
+    private record Binding(Part part, String value) {}
 
-    private static boolean isValue(String word) {
-        return word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false");
+    private static boolean isBooleanLiteral(String argument) {
+        return argument.equalsIgnoreCase("true") || argument.equalsIgnoreCase("false");
     }
 
     private Optional<Part> option(String name) {
@@ -108,44 +108,46 @@ final class FastParser {
     }
 
     /** Returns false if there are too many or too few arguments. */
-    private boolean take(List<String> arguments, List<Given> given) {
-        int taken = 0;
+    private boolean bindPositionals(List<String> arguments, List<Binding> bindings) {
+        int consumed = 0;
         for (var part : parts) {
             switch (part.kind()) {
                 case CommandIndexWriter.ARGUMENT -> {
-                    if (taken == arguments.size()) {
+                    if (consumed == arguments.size()) {
                         return false;
                     }
-                    given.add(new Given(part, arguments.get(taken)));
-                    taken++;
+                    bindings.add(new Binding(part, arguments.get(consumed)));
+                    consumed++;
                 }
-                case CommandIndexWriter.ARGUMENTS, CommandIndexWriter.SOME_ARGUMENTS -> {
-                    if (taken == arguments.size() && part.kind().equals(CommandIndexWriter.SOME_ARGUMENTS)) {
+                case CommandIndexWriter.ARGUMENTS, CommandIndexWriter.REQUIRED_ARGUMENTS -> {
+                    if (consumed == arguments.size() && part.kind().equals(CommandIndexWriter.REQUIRED_ARGUMENTS)) {
                         return false;
                     }
-                    arguments.subList(taken, arguments.size()).forEach(value -> given.add(new Given(part, value)));
-                    taken = arguments.size();
+                    arguments
+                            .subList(consumed, arguments.size())
+                            .forEach(value -> bindings.add(new Binding(part, value)));
+                    consumed = arguments.size();
                 }
                 default -> {
                     // An option.
                 }
             }
         }
-        return taken == arguments.size();
+        return consumed == arguments.size();
     }
 
-    private void put(Given given) {
-        var names = given.part().path().split("\\.", -1);
+    private void assign(Binding binding) {
+        var names = binding.part().path().split("\\.", -1);
         boolean global = names[0].equals(CommandIndexWriter.GLOBALS);
         Object owner = global ? context.globals() : command;
-        for (int at = global ? 1 : 0; at < names.length - 1; at++) {
-            owner = isMethod(names[at]) ? call(owner, names[at]) : value(owner, field(owner, names[at]));
+        for (int index = global ? 1 : 0; index < names.length - 1; index++) {
+            owner = isMethod(names[index]) ? call(owner, names[index]) : value(owner, field(owner, names[index]));
         }
         var last = names[names.length - 1];
         if (isMethod(last)) {
-            setValue(owner, last, given);
+            setValue(owner, last, binding);
         } else {
-            set(owner, field(owner, last), given);
+            set(owner, field(owner, last), binding);
         }
     }
 
@@ -154,28 +156,28 @@ final class FastParser {
     }
 
     @SuppressWarnings("unchecked") // List parts are always lists of strings.
-    private static void setValue(Object owner, String method, Given given) {
-        if (given.part().isList()) {
-            ((List<String>) call(owner, method)).add(given.value());
+    private static void setValue(Object owner, String method, Binding binding) {
+        if (binding.part().isList()) {
+            ((List<String>) call(owner, method)).add(binding.value());
         } else {
-            call(owner, method, given.value());
+            call(owner, method, binding.value());
         }
     }
 
     @SuppressWarnings("unchecked") // List parts are always lists of strings.
-    private static void set(Object owner, Field field, Given given) {
+    private static void set(Object owner, Field field, Binding binding) {
         try {
-            if (given.part().isList()) {
+            if (binding.part().isList()) {
                 var values = (List<String>) field.get(owner);
                 if (!Modifier.isFinal(field.getModifiers())) {
                     values = new ArrayList<>(values);
                     field.set(owner, values);
                 }
-                values.add(given.value());
-            } else if (given.part().kind().equals(CommandIndexWriter.FLAG)) {
+                values.add(binding.value());
+            } else if (binding.part().kind().equals(CommandIndexWriter.FLAG)) {
                 field.setBoolean(owner, true);
             } else {
-                field.set(owner, given.value());
+                field.set(owner, binding.value());
             }
         } catch (IllegalAccessException impossible) {
             throw new IllegalStateException("the field " + field + " cannot be set", impossible);
@@ -190,8 +192,8 @@ final class FastParser {
                             values.length == 0 ? new Class<?>[0] : new Class<?>[] {String.class});
             method.setAccessible(true);
             return method.invoke(owner, (Object[]) values);
-        } catch (ReflectiveOperationException otherProgram) {
-            throw new IllegalStateException("the command index belongs to a different build of stackctl", otherProgram);
+        } catch (ReflectiveOperationException staleIndex) {
+            throw new IllegalStateException("the command index belongs to a different build of stackctl", staleIndex);
         }
     }
 
@@ -209,8 +211,8 @@ final class FastParser {
             var field = owner.getClass().getDeclaredField(name);
             field.setAccessible(true);
             return field;
-        } catch (NoSuchFieldException otherProgram) {
-            throw new IllegalStateException("the command index belongs to a different build of stackctl", otherProgram);
+        } catch (NoSuchFieldException staleIndex) {
+            throw new IllegalStateException("the command index belongs to a different build of stackctl", staleIndex);
         }
     }
 }

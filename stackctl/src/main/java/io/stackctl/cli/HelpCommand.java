@@ -19,7 +19,7 @@ final class HelpCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Parameters(arity = "0..*", paramLabel = "COMMAND", description = "Command name, followed by any subcommand names")
-    private List<String> words = new ArrayList<>();
+    private List<String> commandPath = new ArrayList<>();
 
     HelpCommand(CommandContext context) {
         this.context = context;
@@ -27,11 +27,11 @@ final class HelpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandException {
-        var line = CommandTree.build(context, words.toArray(String[]::new));
-        for (String word : words) {
-            var next = line.getSubcommands().get(word);
+        var line = CommandTree.build(context, commandPath.toArray(String[]::new));
+        for (String name : commandPath) {
+            var next = line.getSubcommands().get(name);
             if (next == null) {
-                throw CommandException.error("unknown command: stackctl " + String.join(" ", words));
+                throw CommandException.error("unknown command: stackctl " + String.join(" ", commandPath));
             }
             line = next;
         }

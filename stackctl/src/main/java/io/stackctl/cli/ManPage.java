@@ -81,19 +81,20 @@ final class ManPage {
     }
 
     private void commands(List<String> command, CommandLine line) {
-        var below = line.getSubcommands().values().stream()
+        var subcommands = line.getSubcommands().values().stream()
                 .distinct()
-                .filter(one -> !one.getCommandSpec().usageMessage().hidden())
+                .filter(subcommand ->
+                        !subcommand.getCommandSpec().usageMessage().hidden())
                 .toList();
-        if (!below.isEmpty()) {
+        if (!subcommands.isEmpty()) {
             section("COMMANDS");
         }
-        for (CommandLine one : below) {
-            var words = new ArrayList<>(command);
-            words.add(one.getCommandName());
+        for (CommandLine subcommand : subcommands) {
+            var commandPath = new ArrayList<>(command);
+            commandPath.add(subcommand.getCommandName());
             text.append(".TP\n");
-            reference(words);
-            text.append(oneLine(one.getCommandSpec().usageMessage().description()))
+            reference(commandPath);
+            text.append(oneLine(subcommand.getCommandSpec().usageMessage().description()))
                     .append('\n');
         }
     }

@@ -31,7 +31,7 @@ final class Manual {
             var line = line(CommandContext.ofProcess(), command);
             if (!line.getCommandSpec().usageMessage().hidden()) {
                 var directory = Files.createDirectories(help.resolve(String.join("/", command)));
-                Files.writeString(directory.resolve("--help"), Help.of(line, TerminalWidth.USUAL));
+                Files.writeString(directory.resolve("--help"), Help.of(line, TerminalWidth.DEFAULT_WIDTH));
                 Files.writeString(pages.resolve(ManPage.name(command) + ".1"), ManPage.of(command, line));
             }
         }
@@ -45,19 +45,19 @@ final class Manual {
         return all;
     }
 
-    private static void collect(List<String> above, List<Branch> level, List<List<String>> all) {
+    private static void collect(List<String> parentPath, List<Branch> level, List<List<String>> all) {
         for (Branch branch : level) {
-            var words = new ArrayList<>(above);
-            words.add(branch.names().getFirst());
-            all.add(List.copyOf(words));
-            collect(words, branch.children(), all);
+            var commandPath = new ArrayList<>(parentPath);
+            commandPath.add(branch.names().getFirst());
+            all.add(List.copyOf(commandPath));
+            collect(commandPath, branch.children(), all);
         }
     }
 
     static CommandLine line(CommandContext context, List<String> command) {
         var line = CommandTree.build(context, command.toArray(String[]::new));
-        for (String word : command) {
-            line = Objects.requireNonNull(line.getSubcommands().get(word));
+        for (String name : command) {
+            line = Objects.requireNonNull(line.getSubcommands().get(name));
         }
         return line;
     }

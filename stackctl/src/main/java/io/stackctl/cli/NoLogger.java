@@ -25,14 +25,15 @@ public final class NoLogger extends System.LoggerFinder implements System.Logger
     }
 
     @Override
-    public void log(Level level, @Nullable ResourceBundle texts, @Nullable String message, @Nullable Throwable thrown) {
+    public void log(
+            Level level, @Nullable ResourceBundle bundle, @Nullable String message, @Nullable Throwable thrown) {
         // Discarded.
     }
 
     @Override
     public void log(
             Level level,
-            @Nullable ResourceBundle texts,
+            @Nullable ResourceBundle bundle,
             @Nullable String format,
             @Nullable Object @Nullable ... parameters) {
         // Discarded.

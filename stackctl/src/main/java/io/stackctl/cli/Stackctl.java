@@ -56,10 +56,10 @@ public final class Stackctl implements Callable<Integer> {
     public static void main(String[] arguments) throws IOException {
         var context = CommandContext.ofProcess();
         var training = System.getProperty(TrainingRun.PROPERTY);
-        int code = training == null ? run(context, arguments) : TrainingRun.of(context, Path.of(training));
+        int code = training == null ? run(context, arguments) : TrainingRun.run(context, Path.of(training));
         context.terminal().flush();
         if (training == null && !System.getenv().containsKey(JAVA_OPTIONS)) {
-            endAtOnce(code);
+            halt(code);
         }
         System.exit(code);
     }
@@ -68,11 +68,11 @@ public final class Stackctl implements Callable<Integer> {
      * Halts the JVM, because everything is closed and an orderly shutdown is slow. Returns instead if a signal has
      * already started a shutdown, so that the commands' shutdown hooks can finish.
      */
-    private static void endAtOnce(int code) {
+    private static void halt(int code) {
         var probe = new Thread();
         try {
             Runtime.getRuntime().addShutdownHook(probe);
-        } catch (IllegalStateException endsAlready) {
+        } catch (IllegalStateException shuttingDown) {
             return;
         }
         Runtime.getRuntime().halt(code);
@@ -81,13 +81,13 @@ public final class Stackctl implements Callable<Integer> {
     /** Runs one command line, reports any failure, and returns the exit code. */
     public static int run(CommandContext original, String... arguments) {
         var context = TemplateOutput.adjust(original, List.of(arguments));
-        var forms = System.getProperty(FastParser.PROPERTY);
+        var indexFile = System.getProperty(FastParser.PROPERTY);
         try {
-            var plain = forms == null
+            var command = indexFile == null
                     ? Optional.<Callable<?>>empty()
-                    : FastParser.command(context, Path.of(forms), arguments);
-            if (plain.isPresent()) {
-                return (Integer) plain.get().call();
+                    : FastParser.command(context, Path.of(indexFile), arguments);
+            if (command.isPresent()) {
+                return (Integer) command.get().call();
             }
         } catch (Exception failure) {
             return report(context, failure);
@@ -156,7 +156,7 @@ public final class Stackctl implements Callable<Integer> {
 
     /** Returns the output of {@code --version}. */
     static String version() {
-        return "stackctl version " + Build.THIS.version() + "\n";
+        return "stackctl version " + Build.CURRENT.version() + "\n";
     }
 
     private static PrintWriter writer(PrintStream stream) {

@@ -20,12 +20,12 @@ final class TrainingRun {
      *
      * @return the exit code of the first command that failed, or 0
      */
-    static int of(CommandContext context, Path lines) throws IOException {
-        int worst = ExitCode.SUCCESS.number();
-        for (var line : Files.readAllLines(lines)) {
+    static int run(CommandContext context, Path commandFile) throws IOException {
+        int exitCode = ExitCode.SUCCESS.number();
+        for (var line : Files.readAllLines(commandFile)) {
             int code = Stackctl.run(context, line.strip().split(" +"));
-            worst = worst == ExitCode.SUCCESS.number() ? code : worst;
+            exitCode = exitCode == ExitCode.SUCCESS.number() ? code : exitCode;
         }
-        return worst;
+        return exitCode;
     }
 }

@@ -19,9 +19,9 @@ final class UsageErrors {
     private UsageErrors() {}
 
     static String text(ParameterException error) {
-        CommandLine at = error.getCommandLine();
-        String name = at.getCommandSpec().qualifiedName();
-        return message(error) + "\n\nUsage:  " + synopsis(at.getCommandSpec()) + "\n\nRun '" + name
+        CommandLine commandLine = error.getCommandLine();
+        String name = commandLine.getCommandSpec().qualifiedName();
+        return message(error) + "\n\nUsage:  " + synopsis(commandLine.getCommandSpec()) + "\n\nRun '" + name
                 + " --help' for more information";
     }
 
@@ -40,19 +40,19 @@ final class UsageErrors {
         };
     }
 
-    private static String unmatched(CommandSpec spec, String word) {
-        if (word.startsWith("--")) {
-            String flag = word.replaceFirst("=.*", "");
+    private static String unmatched(CommandSpec spec, String argument) {
+        if (argument.startsWith("--")) {
+            String flag = argument.replaceFirst("=.*", "");
             var names = new ArrayList<String>();
             spec.options().forEach(option -> names.addAll(List.of(option.names())));
-            return "unknown flag: " + flag + meant(flag, names);
+            return "unknown flag: " + flag + didYouMean(flag, names);
         }
-        if (word.startsWith("-") && word.length() > 1) {
-            return "unknown shorthand flag: '" + word.charAt(1) + "' in " + word;
+        if (argument.startsWith("-") && argument.length() > 1) {
+            return "unknown shorthand flag: '" + argument.charAt(1) + "' in " + argument;
         }
         if (!spec.subcommands().isEmpty() && spec.positionalParameters().isEmpty()) {
-            return "stackctl: unknown command: " + spec.qualifiedName() + " " + word
-                    + meant(word, spec.subcommands().keySet());
+            return "stackctl: unknown command: " + spec.qualifiedName() + " " + argument
+                    + didYouMean(argument, spec.subcommands().keySet());
         }
         return arguments(spec);
     }
@@ -60,7 +60,7 @@ final class UsageErrors {
     private static String missing(MissingParameterException error) {
         // Report an unknown flag first, as Docker does.
         var unknown = error.getCommandLine().getUnmatchedArguments().stream()
-                .filter(word -> word.startsWith("-") && word.length() > 1)
+                .filter(argument -> argument.startsWith("-") && argument.length() > 1)
                 .findFirst();
         if (unknown.isPresent()) {
             return unmatched(error.getCommandLine().getCommandSpec(), unknown.get());
@@ -73,25 +73,25 @@ final class UsageErrors {
 
     /** Describes how many arguments the command takes. */
     private static String arguments(CommandSpec spec) {
-        int least = 0;
-        int most = 0;
+        int min = 0;
+        int max = 0;
         for (var parameter : spec.positionalParameters()) {
             // Only a project makes the argument of such a command optional.
-            least += spec.userObject() instanceof ProjectCommand
+            min += spec.userObject() instanceof ProjectCommand
                     ? 1
                     : parameter.arity().min();
-            most = parameter.arity().isVariable()
+            max = parameter.arity().isVariable()
                     ? Integer.MAX_VALUE
-                    : most + parameter.arity().max();
+                    : max + parameter.arity().max();
         }
-        String takes = most == 0
+        String expectation = max == 0
                 ? "accepts no arguments"
-                : least == most
-                        ? "requires " + count(least)
-                        : most == Integer.MAX_VALUE
-                                ? "requires at least " + count(least)
-                                : "requires at least " + least + " and at most " + count(most);
-        return "stackctl: '" + spec.qualifiedName() + "' " + takes;
+                : min == max
+                        ? "requires " + count(min)
+                        : max == Integer.MAX_VALUE
+                                ? "requires at least " + count(min)
+                                : "requires at least " + min + " and at most " + count(max);
+        return "stackctl: '" + spec.qualifiedName() + "' " + expectation;
     }
 
     private static String count(int arguments) {
@@ -108,11 +108,11 @@ final class UsageErrors {
                 : reason;
     }
 
-    private static String meant(String word, Iterable<String> known) {
+    private static String didYouMean(String argument, Iterable<String> known) {
         var names = new ArrayList<String>();
         known.forEach(names::add);
-        return Suggestion.nearest(word, names)
-                .map(near -> " (did you mean " + near + "?)")
+        return Suggestion.nearest(argument, names)
+                .map(suggestion -> " (did you mean " + suggestion + "?)")
                 .orElse("");
     }
 }

@@ -56,7 +56,7 @@ final class CliReference {
 
     /** picocli collects every service flag into a list, even those for which only the last value counts. */
     private static final Set<String> SINGLE_VALUED_SERVICE_FLAGS = Stream.concat(
-                    ServiceFlags.ofCreate().stream(), ServiceFlags.ofUpdate().stream())
+                    ServiceFlags.createFlags().stream(), ServiceFlags.updateFlags().stream())
             .filter(flag -> flag.kind() != Flag.Kind.LIST)
             .map(flag -> flag.names().getFirst())
             .collect(Collectors.toUnmodifiableSet());

@@ -176,7 +176,7 @@ public final class FakeCluster implements AutoCloseable {
                         "STACK_PHASE_" + status.phase().name()))
                 .setStackRevision(status.stackRevision())
                 .setAt(status.at().toEpochMilli() * 1_000_000);
-        status.whyBack().ifPresent(message::setWhyBack);
+        status.rollbackReason().ifPresent(message::setWhyBack);
         status.services().forEach(service -> message.addServices(message(service)));
         status.nodes().forEach(node -> message.addNodes(NodeCodec.toMessage(node)));
         return message.build();

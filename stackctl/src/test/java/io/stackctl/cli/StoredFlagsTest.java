@@ -122,8 +122,8 @@ class StoredFlagsTest {
     @Test
     void theTableHasEachFlagAndEachListFlagTwiceInOneCommand() throws IOException {
         var commands = table().stream().filter(StoredFlagsTest::isCommand).toList();
-        assertThat(ServiceFlags.ofCreate()).allSatisfy(flag -> isThere(flag, "create", commands));
-        assertThat(ServiceFlags.ofUpdate())
+        assertThat(ServiceFlags.createFlags()).allSatisfy(flag -> isThere(flag, "create", commands));
+        assertThat(ServiceFlags.updateFlags())
                 .filteredOn(flag -> flag.names().getFirst().matches("--(image|args|force|.*-(add|rm))"))
                 .allSatisfy(flag -> isThere(flag, "update", commands));
     }

@@ -179,7 +179,7 @@ final class NodeTableMeasurements {
             lines.add("address add " + gateway + "/16 dev " + bridge);
             lines.add("link set " + bridge + " up");
         }
-        HostProgram.find("ip").orElseThrow().doAll(lines);
+        HostProgram.find("ip").orElseThrow().runBatch(lines);
         var iptables = HostProgram.find("iptables").orElseThrow();
         var _ = iptables.run("", "-N", "DOCKER-USER");
         var _ = iptables.run("", "-A", "FORWARD", "-j", "DOCKER-USER");

@@ -52,7 +52,7 @@ final class SimulatedNode implements AutoCloseable {
 
     private final AtomicInteger sessions = new AtomicInteger();
     private volatile boolean frozen;
-    private volatile Duration heartbeat = Limits.HEARTBEAT;
+    private volatile Duration heartbeat = Limits.HEARTBEAT_INTERVAL;
 
     /** Like the agent, the node sends a heartbeat only if it has sent nothing else. */
     private volatile long sentAt = System.nanoTime();
@@ -89,7 +89,7 @@ final class SimulatedNode implements AutoCloseable {
     }
 
     private void run() {
-        var pauses = new Backoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
+        var pauses = new Backoff(AgentLimits.MIN_RECONNECT_DELAY, AgentLimits.MAX_RECONNECT_DELAY);
         var link = new GrpcManagerLink(managers);
         try {
             while (!frozen) {

@@ -84,7 +84,7 @@ class TcpHostTest {
                 Optional::empty,
                 fatal::complete);
         manager.start();
-        manager.found(
+        manager.initializeCluster(
                 new InitializeCluster(
                         new RequestId("found"),
                         CLUSTER,
@@ -108,7 +108,7 @@ class TcpHostTest {
     private NodeCredentials credentials(Node.Role role) throws Exception {
         var request = SigningRequest.create();
         var chain = authority.issue(request.encoded(), MANAGER, role, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now());
-        return NodeCredentials.of(request.certified(chain), trust.root());
+        return NodeCredentials.of(request.withCertificate(chain), trust.root());
     }
 
     private NodePort open(NodeCredentials shown) throws Exception {
@@ -309,7 +309,7 @@ class TcpHostTest {
         var chain = unknown.issue(
                 request.encoded(), MANAGER, Node.Role.MANAGER, new ClusterId("other"), LIMIT, Instant.now());
         var foreign = unknown.trust(Trust.CERTIFICATE_LIFE).root();
-        try (var theirs = open(NodeCredentials.of(request.certified(chain), foreign))) {
+        try (var theirs = open(NodeCredentials.of(request.withCertificate(chain), foreign))) {
             good("context update prod --host tcp://127.0.0.1:" + theirs.port());
             assertThat(run("--context prod ls").err())
                     .startsWith("tcp://127.0.0.1:" + theirs.port() + " does not belong to swarm cluster-1");
@@ -369,7 +369,7 @@ class TcpHostTest {
 
     private static NodeCertificate issued(Authority by) throws Exception {
         var request = SigningRequest.create();
-        return request.certified(by.issue(
+        return request.withCertificate(by.issue(
                 request.encoded(), MANAGER, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now()));
     }
 }

@@ -192,9 +192,9 @@ public final class IdleRuntime implements ContainerRuntime {
     }
 
     @Override
-    public List<OwnContainer> containers() {
+    public List<ContainerSummary> containers() {
         return containers.values().stream()
-                .map(found -> new OwnContainer(
+                .map(found -> new ContainerSummary(
                         found.name(), found.name(), found.task(), found.condition() == Condition.RUNNING, Set.of()))
                 .toList();
     }
@@ -236,7 +236,7 @@ public final class IdleRuntime implements ContainerRuntime {
     }
 
     @Override
-    public ContainerOperations uses(String container) {
+    public ContainerOperations operations(String container) {
         return new FakeContainerOperations(container, () -> containers.containsKey(container));
     }
 

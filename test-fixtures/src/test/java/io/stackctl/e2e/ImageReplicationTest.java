@@ -91,7 +91,7 @@ class ImageReplicationTest {
                     .isBetween(
                             RandomImage.LAYER_BYTES / 2L,
                             RandomImage.LAYER_BYTES / 2
-                                    + image.leastSize(image.config().digest()));
+                                    + image.minSize(image.config().digest()));
             assertThat(push(manager, "", "web:1", true, image))
                     .isEqualTo(new ImageClient.Uploaded(resumed.reference(), 0, 0, List.of()));
         }

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.stackctl.cli.CliRun;
 import io.stackctl.cluster.Trust;
 import io.stackctl.fixtures.Await;
-import io.stackctl.node.docker.ContainerRuntime.OwnContainer;
+import io.stackctl.node.docker.ContainerRuntime.ContainerSummary;
 import io.stackctl.node.trust.Authority;
 import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.NodeCredentials;
@@ -216,8 +216,8 @@ class MembershipTest {
 
     private static List<String> running(LocalDaemon daemon) {
         return daemon.engine().containers().stream()
-                .filter(OwnContainer::running)
-                .map(OwnContainer::name)
+                .filter(ContainerSummary::running)
+                .map(ContainerSummary::name)
                 .toList();
     }
 
@@ -225,7 +225,7 @@ class MembershipTest {
         var files = new CertificateFiles(daemon.data().resolve("certificates"));
         var subject = files.read().orElseThrow().certificate().subject();
         var request = SigningRequest.create();
-        var ended = request.certified(Authority.of(trust)
+        var ended = request.withCertificate(Authority.of(trust)
                 .orElseThrow()
                 .issue(
                         request.encoded(),

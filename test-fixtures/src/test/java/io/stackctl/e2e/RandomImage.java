@@ -67,7 +67,7 @@ final class RandomImage implements ImageClient.Source {
     public void prepare(List<String> digests) {}
 
     @Override
-    public long leastSize(String digest) {
+    public long minSize(String digest) {
         return content(digest).length;
     }
 

@@ -4,7 +4,7 @@ import static io.stackctl.e2e.LocalDaemon.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.Await;
-import io.stackctl.node.docker.ContainerRuntime.OwnContainer;
+import io.stackctl.node.docker.ContainerRuntime.ContainerSummary;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,7 +17,9 @@ class ScaleAfterDrainTest {
     private Path root;
 
     private static long running(LocalDaemon node) {
-        return node.engine().containers().stream().filter(OwnContainer::running).count();
+        return node.engine().containers().stream()
+                .filter(ContainerSummary::running)
+                .count();
     }
 
     @Test

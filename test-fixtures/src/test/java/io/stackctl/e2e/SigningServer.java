@@ -42,7 +42,7 @@ final class SigningServer implements AutoCloseable {
     private SSLContext tls() throws Exception {
         var request = SigningRequest.create();
         // A certificate lists the node ID among its names, so this one is valid for a server of that name.
-        var own = request.certified(
+        var own = request.withCertificate(
                 sign(request.encoded(), new Subject(new NodeId(HOST), Node.Role.WORKER, new ClusterId("outside"))));
         var store = KeyStore.getInstance("PKCS12");
         store.load(null, null);

@@ -10,8 +10,8 @@ public final class DaemonBugs {
 
     /** Empty unless the daemon is an unlocked manager. */
     public static Map<Activity, Long> of(NodeDaemon daemon) {
-        return daemon.signs()
-                .measured()
+        return daemon.monitoring()
+                .metricsSource()
                 .manager()
                 .map(ManagerMetricsSnapshot::bugs)
                 .orElse(Map.of());

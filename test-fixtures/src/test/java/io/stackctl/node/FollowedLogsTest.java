@@ -113,7 +113,7 @@ class FollowedLogsTest {
             }
             cluster.loseNode();
             // By then the manager has checked which nodes are up.
-            assertThat(quick.next(Limits.HEARTBEAT.multipliedBy(2))).isEmpty();
+            assertThat(quick.next(Limits.HEARTBEAT_INTERVAL.multipliedBy(2))).isEmpty();
             for (var line : last) {
                 assertThat(next(slow)).isEqualTo(line);
             }
@@ -140,7 +140,7 @@ class FollowedLogsTest {
         cluster.stopAgent();
         var now = new Requests.Logs("", List.of("web"), false, Optional.empty(), Optional.empty(), Optional.empty());
         try (var feed = client.logs(now, warnings::add)) {
-            assertThat(feed.next(LogLimits.POLL.multipliedBy(2))).isEmpty();
+            assertThat(feed.next(LogLimits.POLL_INTERVAL.multipliedBy(2))).isEmpty();
             cluster.resumeAgent();
             assertThat(next(feed)).isEqualTo("one");
             assertThat(feed.next()).isEmpty();

@@ -197,7 +197,7 @@ class RpcAuthorizationTest {
                 Optional.empty(),
                 fatal::complete);
         manager.start();
-        manager.found(
+        manager.initializeCluster(
                 new InitializeCluster(
                         new RequestId("found"),
                         CLUSTER,
@@ -304,7 +304,7 @@ class RpcAuthorizationTest {
             assertThat(certificates.revoke(List.of("short", "none")))
                     .extracting(removed -> removed.error().orElse("gone"))
                     .containsExactly("gone", "no such client certificate: none");
-            port.expel(manager.state());
+            port.closeUnauthorized(manager.state());
             assertThatThrownBy(feed::next)
                     .isInstanceOf(StatusRuntimeException.class)
                     .hasMessageStartingWith("UNAVAILABLE");
@@ -325,7 +325,7 @@ class RpcAuthorizationTest {
             assertThat(feed.next().getName()).isEqualTo("blog");
 
             var _ = certificates.update(List.of("guest"), new Grant(Grant.Role.VIEW, List.of("shop"), List.of()));
-            port.expel(manager.state());
+            port.closeUnauthorized(manager.state());
 
             assertThatThrownBy(() -> feed.forEachRemaining(_ -> {})).hasMessageStartingWith("UNAVAILABLE");
         } finally {
@@ -338,7 +338,7 @@ class RpcAuthorizationTest {
             throws Exception {
         var request = SigningRequest.create();
         var chain = by.issue(request.encoded(), node, role, cluster, life, Instant.now());
-        return NodeCredentials.of(request.certified(chain), trust.root());
+        return NodeCredentials.of(request.withCertificate(chain), trust.root());
     }
 
     private NodeCredentials join(Node.Role role) throws Exception {

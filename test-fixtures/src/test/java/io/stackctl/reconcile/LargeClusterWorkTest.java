@@ -61,7 +61,7 @@ class LargeClusterWorkTest {
 
         while (wakeAt.isPresent() && parts.size() < 20) {
             var work = memo.workFor(touched, OBSERVED);
-            memo.learn(touched, work, new Draft(touched, OBSERVED, () -> "id", work));
+            memo.recordIdle(touched, work, new Draft(touched, OBSERVED, () -> "id", work));
             parts.add(work.awake());
             wakeAt = work.wakeAt();
         }
@@ -73,7 +73,7 @@ class LargeClusterWorkTest {
 
     @Test
     void aTimerThatExpiresAfterItsServiceHadItsTurnStartsAnotherRound() {
-        var rounds = new Rounds(1);
+        var rounds = new TickBatches(1);
         var timer = Instant.EPOCH.plusSeconds(1);
         var later = new Observed(timer, Instant.EPOCH, Immutable.emptyMap());
         var _ = rounds.next(new TickWork(services(1, 2), false, Optional.of(timer)), state, OBSERVED);
@@ -89,7 +89,7 @@ class LargeClusterWorkTest {
         var key = new SpecKey(LargeCluster.serviceId(2), SpecVersion.FIRST);
         var withGlobal = state.with(new Change.PutSpec(
                 key, SpecBuilder.service("agent").mode(new Mode.Global()).build()));
-        var rounds = new Rounds(1);
+        var rounds = new TickBatches(1);
         var whole = new TickWork(services(0, 1, 2), false, Optional.empty());
 
         assertThat(rounds.next(whole, withGlobal, OBSERVED).awake()).isEqualTo(services(0, 2));

@@ -27,7 +27,7 @@ public final class StageTrace {
             return new Tick(List.of(), work.wakeAt());
         }
         var draft = run(new Draft(state, observed, ids, work), listener);
-        memo.learn(state, work, draft);
+        memo.recordIdle(state, work, draft);
         return Reconciler.result(work, draft);
     }
 

@@ -25,7 +25,10 @@ final class AgentVolumes {
                 ? Optional.empty()
                 : VolumeNames.guarded(spec, slot).stream()
                         .flatMap(name ->
-                                lost.getOrDefault(name, VolumeCondition.INTACT).obstacle(name, node.value()).stream())
+                                lost
+                                        .getOrDefault(name, VolumeCondition.INTACT)
+                                        .blockingReason(name, node.value())
+                                        .stream())
                         .findFirst()
                         .map(why -> Task.VOLUME_WAIT + why);
     }

@@ -96,7 +96,7 @@ final class DataLedger implements Invariant {
     }
 
     void planned(StackPlan plan) {
-        announced(plan.dataLoss().stream().map(DataLoss::sentence).toList());
+        announced(plan.dataLoss().stream().map(DataLoss::message).toList());
     }
 
     void announced(List<String> texts) {

@@ -61,8 +61,8 @@ final class DockerCalls {
         }
         for (var withExtensions : file.spec().services()) {
             var spec = withExtensions.withPreDeploy(List.of());
-            var request = Lookup.named(world.leader.withPendingRequests(), spec.name())
-                    .<Request<ServiceRequests.Done>>map(live -> handlers.update(live, spec, true))
+            var request = Lookup.serviceByName(world.leader.withPendingRequests(), spec.name())
+                    .<Request<ServiceRequests.Result>>map(live -> handlers.update(live, spec, true))
                     .orElseGet(() -> handlers.create(spec, true));
             if (!part(request, stack)) {
                 break;

@@ -63,7 +63,7 @@ final class Handlers {
     <T> Optional<T> query(Request<T> request) {
         switch (request.plan(world.leader.withPendingRequests(), new Request.Context(world.now, world.leader::newId))) {
             case Request.Planned.Refused<T>(var why) -> {
-                refusal = why.sentence();
+                refusal = why.message();
                 return Optional.empty();
             }
             case Request.Planned.Accepted<T>(var changes, var reply) -> {
@@ -113,7 +113,7 @@ final class Handlers {
             Violation.unless(deployed.isPresent(), "the plan that diff showed is refused: %s", refusal);
             return deployed;
         }
-        return query(findings(file.spec().services()).with(RequestReader.read(message.build(), state)));
+        return query(findings(file.spec().services()).wrap(RequestReader.read(message.build(), state)));
     }
 
     /** The nodes report only the volumes that a test has created outside the cluster. */

@@ -92,6 +92,7 @@ class ManualChangeAbortTest {
         assertThat(steps.deploy("front broken:4", "web good:2"))
                 .isInstanceOfSatisfying(
                         Verdict.Failed.class,
-                        failed -> assertThat(failed.why()).contains("needs config settings, which no longer exists"));
+                        failed ->
+                                assertThat(failed.reason()).contains("needs config settings, which no longer exists"));
     }
 }

@@ -151,7 +151,7 @@ final class Operator {
     }
 
     private boolean with(String stack, String service, Predicate<Service> action) {
-        return Lookup.named(world.leader.withPendingRequests(), stack + "_" + service)
+        return Lookup.serviceByName(world.leader.withPendingRequests(), stack + "_" + service)
                 .filter(action)
                 .isPresent();
     }

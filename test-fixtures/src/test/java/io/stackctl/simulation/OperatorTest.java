@@ -132,7 +132,7 @@ class OperatorTest {
                     entry.getKey(),
                     seed,
                     failure(seed, script, new Coverage())
-                            .map(e -> Strings.atMost(String.valueOf(e.getMessage()), MESSAGE_LENGTH))
+                            .map(e -> Strings.truncate(String.valueOf(e.getMessage()), MESSAGE_LENGTH))
                             .orElse(""));
             script.forEach(command -> System.out.println("    " + command));
         });

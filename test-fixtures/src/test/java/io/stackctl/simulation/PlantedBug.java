@@ -324,7 +324,7 @@ enum PlantedBug {
                     services,
                     reported.nodes(),
                     reported.at(),
-                    reported.whyBack());
+                    reported.rollbackReason());
         }
     };
 

@@ -56,7 +56,7 @@ class PlantedVolumeBugTest {
                         DataLedger.class,
                         "path=/anonymous/",
                         scenario -> scenario.world.leader.sees =
-                                state -> withSpecs(state, spec -> AnonymousVolumes.kept(spec, 0, List.of()))))
+                                state -> withSpecs(state, spec -> AnonymousVolumes.withGeneration(spec, 0, List.of()))))
                 .isTrue();
     }
 

@@ -88,7 +88,7 @@ class PreDeployTest {
         assertThat(verdict())
                 .isInstanceOfSatisfying(
                         Verdict.RolledBack.class,
-                        back -> assertThat(back.why())
+                        back -> assertThat(back.reason())
                                 .contains("revision 2 failed: service demo_web-pre-deploy: 1 task failed to start"));
         assertThat(tasks("demo_web-pre-deploy"))
                 .as("the task is kept for its logs")

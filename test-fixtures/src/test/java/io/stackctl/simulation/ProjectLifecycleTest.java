@@ -114,7 +114,7 @@ class ProjectLifecycleTest {
         assertThat(up(MIGRATE.formatted("broken:1"), WEB.formatted("good:1") + " default-deadline"))
                 .isInstanceOfSatisfying(
                         Verdict.Failed.class,
-                        failed -> assertThat(failed.why())
+                        failed -> assertThat(failed.reason())
                                 .contains(
                                         "service web: held back by depends_on migrate: service_completed_successfully"));
 

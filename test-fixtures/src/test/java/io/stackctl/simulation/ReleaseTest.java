@@ -197,7 +197,7 @@ class ReleaseTest {
         assertThat(steps.outcome())
                 .isInstanceOfSatisfying(
                         Verdict.RolledBack.class,
-                        back -> assertThat(back.why()).contains("a_web-pre-deploy was removed"));
+                        back -> assertThat(back.reason()).contains("a_web-pre-deploy was removed"));
         assertThat(steps.services()).containsExactly("a_web good:1 x2");
     }
 
@@ -217,7 +217,8 @@ class ReleaseTest {
     void aDependencyThatFailsFailsTheDeployAndTheNextDeployRepairsIt() {
         assertThat(steps.deploy("db broken:1", "web good:2 pre-deploy=good depends_on=db"))
                 .isInstanceOfSatisfying(
-                        Verdict.Failed.class, failed -> assertThat(failed.why()).contains("service db"));
+                        Verdict.Failed.class,
+                        failed -> assertThat(failed.reason()).contains("service db"));
 
         assertThat(steps.deploy("db good:3", "web good:2 pre-deploy=good depends_on=db"))
                 .isInstanceOf(Verdict.Converged.class);

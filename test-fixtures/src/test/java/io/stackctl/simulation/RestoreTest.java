@@ -214,7 +214,7 @@ class RestoreTest {
     private static void join(World cluster, String node) {
         cluster.add(NodeBuilder.node(node, OperatorScenario.NODE_MEMORY, cluster.now));
         cluster.settle(Duration.ofSeconds(30));
-        cluster.leader.request(RestorePlacement.ofUnfinished(cluster.state).toArray(Change[]::new));
+        cluster.leader.request(RestorePlacement.placeUnfinished(cluster.state).toArray(Change[]::new));
         cluster.settle(Duration.ofSeconds(30));
         assertThat(running(cluster)).containsExactly("a_web.1 m0");
         var placed = PlannedRestore.all(cluster.state).stream()

@@ -15,7 +15,7 @@ class RetainedImagesTest {
     private final FaultFreeCluster cluster = FaultFreeCluster.ofTwoNodes(7);
 
     private List<String> retained(String pulled) {
-        return RetainedImages.in(cluster.world().state, Set.of(ImageUsers.repository(pulled)));
+        return RetainedImages.find(cluster.world().state, Set.of(ImageUsers.repository(pulled)));
     }
 
     @Test

@@ -136,7 +136,7 @@ final class ScopedClient {
                 Optional.of(new ContentRequests.Create(
                         handlers.id(), ObjectKind.SECRET, name, labels, Bytes.of(new byte[] {1}), Optional.empty()));
             case UPDATE_SERVICE ->
-                Lookup.named(world.leader.withPendingRequests(), name).map(live -> {
+                Lookup.serviceByName(world.leader.withPendingRequests(), name).map(live -> {
                     var spec = world.leader.withPendingRequests().spec(live);
                     return handlers.update(live, spec.withForceUpdate(spec.forceUpdate() + 1), false);
                 });

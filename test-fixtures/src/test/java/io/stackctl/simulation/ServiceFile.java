@@ -190,7 +190,9 @@ final class ServiceFile {
         if (!peers.isEmpty()) {
             labeled = Colocation.with(labeled, peers);
         }
-        return project ? AnonymousVolumes.kept(labeled, AnonymousVolumes.FIRST, List.of()) : labeled;
+        return project
+                ? AnonymousVolumes.withGeneration(labeled, AnonymousVolumes.FIRST_GENERATION, List.of())
+                : labeled;
     }
 
     static String volume(String mount) {

@@ -272,7 +272,7 @@ final class StackModel implements Invariant {
                         expected.changed(),
                         expected.steps(),
                         List.of(),
-                        expected.back()));
+                        expected.rollback()));
         switch (verdict) {
             case Verdict.InProgress _ -> {
                 nearEnd = status.phase() != StackPhase.PAUSED && !rolls;
@@ -285,7 +285,7 @@ final class StackModel implements Invariant {
             }
             case Verdict.RolledBack(var why) -> rolledBack(waiting, why);
             case Verdict.Failed(var why) -> failed(waiting, why);
-            case Verdict.Superseded _, Verdict.Gone _ -> {}
+            case Verdict.Superseded _, Verdict.Removed _ -> {}
         }
         this.verdict = Optional.of(verdict);
         world.coverage.count("exit " + verdict.getClass().getSimpleName());

@@ -54,7 +54,7 @@ public final class Agent implements AutoCloseable {
     private final NodeDescriber describer;
     private final ClientRequests clients;
     private final ConnectivityProber prober;
-    private final HostProber host;
+    private final HostProber hostProber;
     private final Optional<LoadedImages> images;
     private final Optional<DownloadedFiles> files;
     private final Optional<ImageCleanup> cleanup;
@@ -62,11 +62,11 @@ public final class Agent implements AutoCloseable {
     private final ConditionMonitor conditions;
     private final ClockCheck clock;
     private final WakeSignal redescribe = new WakeSignal();
-    private final Thread sessions;
-    private final Thread descriptions;
+    private final Thread sessionThread;
+    private final Thread describeThread;
     private volatile Optional<AgentSession> current = Optional.empty();
     /** The latest revision found on disk when the daemon started. */
-    private volatile Revision known = Revision.ZERO;
+    private volatile Revision savedRevision = Revision.ZERO;
 
     private volatile Revision applied = Revision.ZERO;
     private volatile Optional<Node.Description> description = Optional.empty();
@@ -120,7 +120,7 @@ public final class Agent implements AutoCloseable {
                 new TaskCommands(link, worker, runtime, worker.processes()),
                 new VolumeCommands(link, runtime, worker.volumes(), worker.processes()));
         this.prober = new ConnectivityProber(settings.owner().node(), ProbeLimits.PORT, plane::respondsEncrypted);
-        this.host = new HostProber(plane::holder, plane::firewallFaults);
+        this.hostProber = new HostProber(plane::portOwner, plane::firewallFaults);
         this.images = link.channel()
                 .flatMap(manager -> runtime.images()
                         .map(engine -> new LoadedImages(settings.owner().node(), manager, engine)));
@@ -129,7 +129,7 @@ public final class Agent implements AutoCloseable {
         this.files = link.channel()
                 .map(manager -> new DownloadedFiles(settings.owner().node(), manager, layers));
         files.ifPresent(worker.images()::loadFilesWith);
-        worker.contents().keepLayersIn(layers);
+        worker.contents().storeLayersIn(layers);
         worker.images().users().storeIn(disk.sibling("image-users"));
         worker.images().pulled().storeIn(disk.sibling("pulled-images"));
         this.cleanup = link.channel()
@@ -145,8 +145,8 @@ public final class Agent implements AutoCloseable {
         this.clock = new ClockCheck(InstantSource.system(), worker.leases()::now);
         conditions.watch(NodeCondition.Kind.CLOCK, clock);
         conditions.watch(NodeCondition.Kind.ENGINE, this::engineProblem);
-        this.sessions = Thread.ofVirtual().name("sessions").unstarted(this::keepSession);
-        this.descriptions = Thread.ofVirtual().name("descriptions").unstarted(this::keepDescribing);
+        this.sessionThread = Thread.ofVirtual().name("sessions").unstarted(this::sessionLoop);
+        this.describeThread = Thread.ofVirtual().name("descriptions").unstarted(this::describeLoop);
     }
 
     /**
@@ -155,11 +155,11 @@ public final class Agent implements AutoCloseable {
      * @throws IOException if the saved state cannot be read
      */
     public void start() throws IOException {
-        var kept = disk.read(settings.owner().node());
+        var saved = disk.read(settings.owner().node());
         reporter.onChange(this::taskStatusChanged);
         worker.onEngineChange(redescribe::raise);
-        kept.ifPresent(last -> {
-            known = last.nodeState().revision();
+        saved.ifPresent(last -> {
+            savedRevision = last.nodeState().revision();
             worker.resume(last.nodeState(), last.statuses());
             applier.resume(last.nodeState());
         });
@@ -169,8 +169,8 @@ public final class Agent implements AutoCloseable {
         cleanup.ifPresent(ImageCleanup::start);
         conditions.start();
         clients.volumes().cleanUp();
-        descriptions.start();
-        sessions.start();
+        describeThread.start();
+        sessionThread.start();
     }
 
     /** Sets the callback to run when a manager reports that this node was removed from the cluster. */
@@ -195,8 +195,8 @@ public final class Agent implements AutoCloseable {
 
     /** The node description is renewed whenever the engine's event stream breaks or returns, and periodically. */
     private Optional<String> engineProblem() throws IOException {
-        var known = description.orElseThrow(() -> new IOException("the engine has not been asked yet"));
-        return known.engine().isPresent()
+        var latest = description.orElseThrow(() -> new IOException("the engine has not been asked yet"));
+        return latest.engine().isPresent()
                 ? Optional.empty()
                 : Optional.of("its Docker Engine is not responding; start or restart the engine");
     }
@@ -212,13 +212,13 @@ public final class Agent implements AutoCloseable {
     }
 
     /** The time taken to apply each new revision to DNS and load balancing. */
-    public DurationHistogram.Counted applyTimes() {
-        return applier.times();
+    public DurationHistogram.Snapshot applyTimes() {
+        return applier.applyTimes();
     }
 
     /** Reports that the node trusts the root certificate with this digest and has a certificate that chains to it. */
-    public void certified(String root) {
-        current.ifPresent(session -> session.certified(root));
+    public void reportCertified(String root) {
+        current.ifPresent(session -> session.reportCertified(root));
     }
 
     /** The condition lags, and also covers the daemon's directory, so the engine's disk is measured again. */
@@ -245,33 +245,33 @@ public final class Agent implements AutoCloseable {
         current.ifPresent(session -> session.revisionApplied(revision));
     }
 
-    private void keepDescribing() {
+    private void describeLoop() {
         try {
             while (true) {
-                var now = Optional.of(describer.describe());
-                if (!now.equals(description)) {
-                    description = now;
-                    current.ifPresent(session -> session.described(now.get()));
+                var latest = Optional.of(describer.describe());
+                if (!latest.equals(description)) {
+                    description = latest;
+                    current.ifPresent(session -> session.setDescription(latest.get()));
                 }
-                redescribe.await(AgentLimits.DESCRIBE_EVERY);
+                redescribe.await(AgentLimits.DESCRIBE_INTERVAL);
             }
         } catch (InterruptedException _) {
             // The daemon is stopping.
         }
     }
 
-    private void keepSession() {
-        var pauses = new Backoff(AgentLimits.RECONNECT_FIRST, AgentLimits.RECONNECT_LONGEST);
+    private void sessionLoop() {
+        var backoff = new Backoff(AgentLimits.MIN_RECONNECT_DELAY, AgentLimits.MAX_RECONNECT_DELAY);
         try {
             while (!closed) {
-                var problem = session(pauses);
+                var problem = runSession(backoff);
                 if (closed) {
                     return;
                 }
-                if (pauses.tries() == 0) {
+                if (backoff.attempts() == 0) {
                     LOG.warn("no session with a manager: {}; the node keeps its last desired state", problem);
                 }
-                TimeUnit.NANOSECONDS.sleep(jittered(pauses.next()).toNanos());
+                TimeUnit.NANOSECONDS.sleep(jittered(backoff.next()).toNanos());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping.
@@ -279,28 +279,28 @@ public final class Agent implements AutoCloseable {
     }
 
     /** Runs one session until it ends, and returns the reason. */
-    private String session(Backoff pauses) throws InterruptedException {
-        try (var open = link.open()) {
+    private String runSession(Backoff backoff) throws InterruptedException {
+        try (var connection = link.open()) {
             var session = new AgentSession(
                     settings.owner(),
-                    open,
+                    connection,
                     worker,
                     reporter,
                     applier,
                     clients,
-                    new PendingProbeResults(prober, host),
+                    new PendingProbeResults(prober, hostProber),
                     conditions,
                     clock);
-            session.hello(
+            session.sendHello(
                     settings.incarnation(),
                     settings.address(),
                     description(),
-                    applied.compareTo(known) > 0 ? applied : known);
+                    applied.compareTo(savedRevision) > 0 ? applied : savedRevision);
             current = Optional.of(session);
             // Also send anything that changed since the Hello message.
             session.revisionApplied(applied);
-            session.described(description());
-            session.run(pauses::reset);
+            session.setDescription(description());
+            session.run(backoff::reset);
             return "the manager closed the session";
         } catch (LinkBroken broken) {
             // Ignore a removal reported by an outdated manager: the node may have rejoined since.
@@ -311,7 +311,7 @@ public final class Agent implements AutoCloseable {
         } finally {
             current = Optional.empty();
             worker.leases().sessionEnded();
-            clients.sessionOver();
+            clients.sessionEnded();
             clock.sessionEnded();
         }
     }
@@ -328,19 +328,19 @@ public final class Agent implements AutoCloseable {
     /** Tells the manager that the daemon is stopping temporarily and that its containers keep running. */
     @Override
     public void close() {
-        end(Limits.GOODBYE_GRACE);
+        stop(Limits.GOODBYE_GRACE);
     }
 
     /** Tells the manager that the node is leaving the cluster. */
     public void leave() {
-        end(Duration.ZERO);
+        stop(Duration.ZERO);
     }
 
-    private void end(Duration back) {
+    private void stop(Duration expectedDowntime) {
         closed = true;
-        current.ifPresent(session -> session.goodbye(back));
-        sessions.interrupt();
-        descriptions.interrupt();
+        current.ifPresent(session -> session.sendGoodbye(expectedDowntime));
+        sessionThread.interrupt();
+        describeThread.interrupt();
         conditions.close();
         applier.close();
         prober.close();

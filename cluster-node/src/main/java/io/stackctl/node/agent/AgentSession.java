@@ -65,34 +65,34 @@ final class AgentSession {
     private final ConditionMonitor conditions;
     private final ClockCheck clock;
     private final WakeSignal wakeUp = new WakeSignal();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private final CountDownLatch ended = new CountDownLatch(1);
     private Optional<Revision> applied = Optional.empty();
     private Optional<Node.Description> description = Optional.empty();
     private Optional<Duration> goodbye = Optional.empty();
-    private Optional<String> certified = Optional.empty();
+    private Optional<String> certifiedRoot = Optional.empty();
     private Optional<NodePicture> nodeState = Optional.empty();
     private Revision sentRevision = Revision.ZERO;
-    private Optional<Node.Description> described = Optional.empty();
+    private Optional<Node.Description> sentDescription = Optional.empty();
     private Optional<ConditionReport> reportedConditions = Optional.empty();
     private long sequence;
     /** The sequence number and send time of the last report batch. Used only by the sender thread. */
-    private long reported;
+    private long reportSequence;
 
     private long reportedAt;
-    private Instant greetedAt = Instant.EPOCH;
-    private volatile Duration heartbeat = Limits.HEARTBEAT;
+    private Instant helloSentAt = Instant.EPOCH;
+    private volatile Duration heartbeatInterval = Limits.HEARTBEAT_INTERVAL;
 
     /** The highest log format whose fields this session may send. The manager rejects fields of later formats. */
     private volatile int formats = 1;
     /** Send times, on the lease clock, of the heartbeats that no leader has acknowledged yet. */
-    private final TreeMap<Long, Duration> beats = new TreeMap<>();
+    private final TreeMap<Long, Duration> pendingHeartbeats = new TreeMap<>();
 
-    private final ContentAssembler arriving = new ContentAssembler();
+    private final ContentAssembler assembler = new ContentAssembler();
 
     private Runnable onApplied = () -> {};
 
-    private long beat;
-    private Optional<Long> beatAt = Optional.empty();
+    private long heartbeatNumber;
+    private Optional<Long> lastHeartbeatAt = Optional.empty();
 
     AgentSession(
             Owner owner,
@@ -115,17 +115,17 @@ final class AgentSession {
         this.clock = clock;
     }
 
-    void hello(int incarnation, String address, Node.Description node, Revision revision)
+    void sendHello(int incarnation, String address, Node.Description node, Revision revision)
             throws LinkBroken, InterruptedException {
-        described = Optional.of(node);
-        greetedAt = Instant.now();
+        sentDescription = Optional.of(node);
+        helloSentAt = Instant.now();
         send(AgentMessage.newBuilder()
                 .setHello(Hello.newBuilder()
                         .setNodeId(owner.node().value())
                         .setIncarnation(incarnation)
                         .setDescription(NodeCodec.toMessage(node))
                         .setRevision(revision.value())
-                        .setSentAt(TimeUnit.SECONDS.toNanos(greetedAt.getEpochSecond()) + greetedAt.getNano())
+                        .setSentAt(TimeUnit.SECONDS.toNanos(helloSentAt.getEpochSecond()) + helloSentAt.getNano())
                         .setAddress(address)
                         .setTakesPieces(true)
                         .setTakesCommands(true)
@@ -138,14 +138,14 @@ final class AgentSession {
         wakeUp.raise();
     }
 
-    synchronized void described(Node.Description node) {
+    synchronized void setDescription(Node.Description node) {
         description = Optional.of(node);
         wakeUp.raise();
     }
 
     /** Reports that the node trusts this root certificate and has a certificate that chains to it. */
-    synchronized void certified(String root) {
-        certified = Optional.of(root);
+    synchronized void reportCertified(String root) {
+        certifiedRoot = Optional.of(root);
         wakeUp.raise();
     }
 
@@ -155,13 +155,13 @@ final class AgentSession {
     }
 
     /** Tells the manager that the daemon is stopping, and waits briefly for the session to end. */
-    void goodbye(Duration back) {
+    void sendGoodbye(Duration expectedDowntime) {
         synchronized (this) {
-            goodbye = Optional.of(back);
+            goodbye = Optional.of(expectedDowntime);
         }
         wakeUp.raise();
         try {
-            var _ = over.await(AgentLimits.GOODBYE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = ended.await(AgentLimits.GOODBYE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -176,10 +176,10 @@ final class AgentSession {
         if (first.isEmpty() || !first.get().hasWelcome()) {
             throw new LinkBroken("the manager did not start the session with a Welcome message");
         }
-        welcome(first.get().getWelcome());
-        worker.absence().over(heartbeat);
+        handleWelcome(first.get().getWelcome());
+        worker.disconnections().sessionStarted(heartbeatInterval);
         onApplied = onWelcome;
-        reporter.startOver();
+        reporter.resendAll();
         var sender = Thread.ofVirtual().name("session-speaker").start(this::sendLoop);
         try {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
@@ -187,18 +187,18 @@ final class AgentSession {
             }
         } finally {
             sender.interrupt();
-            over.countDown();
+            ended.countDown();
         }
     }
 
-    private void welcome(Welcome welcome) throws LinkBroken {
+    private void handleWelcome(Welcome welcome) throws LinkBroken {
         if (!welcome.getClusterId().equals(owner.cluster().value())) {
             throw new LinkBroken("the manager belongs to cluster " + welcome.getClusterId()
                     + ", but this node belongs to cluster " + owner.cluster());
         }
         setHeartbeatInterval(welcome.getHeartbeatMillis());
         if (welcome.getNow() > 0) {
-            ClockSkew.between(greetedAt, Instant.EPOCH.plusNanos(welcome.getNow()), Instant.now())
+            ClockSkew.between(helloSentAt, Instant.EPOCH.plusNanos(welcome.getNow()), Instant.now())
                     .warning()
                     .ifPresent(LOG::warn);
         }
@@ -206,22 +206,22 @@ final class AgentSession {
 
     private void setHeartbeatInterval(long heartbeatMillis) {
         var next = Duration.ofMillis(heartbeatMillis);
-        if (heartbeatMillis > 0 && !next.equals(heartbeat)) {
-            heartbeat = next;
+        if (heartbeatMillis > 0 && !next.equals(heartbeatInterval)) {
+            heartbeatInterval = next;
             wakeUp.raise();
         }
     }
 
     private void receive(ManagerMessage message) throws LinkBroken {
-        worker.absence().messageReceived();
+        worker.disconnections().messageReceived();
         switch (message.getKindCase()) {
-            case ASSIGNMENTS -> take(message.getAssignments());
-            case PIECE -> take(message.getPiece());
+            case ASSIGNMENTS -> apply(message.getAssignments());
+            case PIECE -> apply(message.getPiece());
             case ACCEPTED -> {
-                reporter.accepted(message.getAccepted().getSequence());
+                reporter.acknowledge(message.getAccepted().getSequence());
                 wakeUp.raise();
             }
-            case LOGS, CANCEL_LOGS, COMMAND -> clients.take(message);
+            case LOGS, CANCEL_LOGS, COMMAND -> clients.dispatch(message);
             case PROBE, HOST_QUERY -> probes.start(message, wakeUp::raise);
             case HEARTBEAT -> {
                 acknowledged(message.getHeartbeat().getNumber());
@@ -232,7 +232,7 @@ final class AgentSession {
             }
             case MEMBERSHIP -> {
                 setHeartbeatInterval(message.getMembership().getHeartbeatMillis());
-                write(message.getMembership().getFormats());
+                raiseFormat(message.getMembership().getFormats());
                 worker.limitDiskUse(
                         message.getMembership().getRotatesLogs(),
                         message.getMembership().getCleansImages());
@@ -243,15 +243,15 @@ final class AgentSession {
     }
 
     /** Raises the log format, and resends what was sent without the newer fields. */
-    private void write(int next) {
+    private void raiseFormat(int next) {
         if (next <= formats) {
             return;
         }
         formats = next;
         synchronized (this) {
-            described = Optional.empty();
+            sentDescription = Optional.empty();
         }
-        reporter.startOver();
+        reporter.resendAll();
         wakeUp.raise();
     }
 
@@ -263,17 +263,17 @@ final class AgentSession {
      * {@code number} is the heartbeat that a quorum of managers has confirmed, or 0 for the manager's own heartbeat.
      */
     private synchronized void acknowledged(long number) {
-        Optional.ofNullable(beats.get(number)).ifPresent(worker.leases()::renew);
-        beats.headMap(number, true).clear();
+        Optional.ofNullable(pendingHeartbeats.get(number)).ifPresent(worker.leases()::renew);
+        pendingHeartbeats.headMap(number, true).clear();
     }
 
-    private void take(Assignments message) throws LinkBroken {
+    private void apply(Assignments message) throws LinkBroken {
         boolean inOrder = message.getSequence() == sequence + 1;
         if (!message.getComplete() && (nodeState.isEmpty() || !inOrder)) {
             throw new LinkBroken("received assignments out of order: " + message.getSequence() + " after " + sequence);
         }
         if (!applier.mayApply(message.getPrecedence())) {
-            session.outdated();
+            session.markOutdated();
             throw new LinkBroken("the manager's state (revision " + message.getRevision()
                     + ") is older than the state this node has applied: the cluster was recovered without that "
                     + "manager, or its data directory is outdated");
@@ -290,37 +290,37 @@ final class AgentSession {
             }
             var next = DesiredNodeStateCodec.fromMessage(message, owner.node(), nodeState);
             if (message.getComplete() || message.getLoginsChanged()) {
-                worker.logIn(RegistryCredentialCache.read(message.getLoginsList()));
+                worker.setRegistryCredentials(RegistryCredentialCache.read(message.getLoginsList()));
             }
             nodeState = Optional.of(next);
             worker.apply(next, contents, message.getComplete());
             applier.apply(next);
-            if (worker.leased()) {
+            if (worker.hasLeasedTasks()) {
                 wakeUp.raise();
             }
-        } catch (DecodeException damaged) {
-            throw new LinkBroken("cannot decode assignments: " + damaged.getMessage(), damaged);
+        } catch (DecodeException failure) {
+            throw new LinkBroken("cannot decode assignments: " + failure.getMessage(), failure);
         }
     }
 
-    private void take(ContentPiece piece) throws LinkBroken {
+    private void apply(ContentPiece piece) throws LinkBroken {
         try {
             var key = DesiredNodeStateCodec.key(piece.getKind(), piece.getId());
-            var whole = arriving.add(key, piece);
-            if (whole.isPresent() && nodeState.isPresent()) {
-                worker.apply(nodeState.get(), Map.of(key, whole.get()), false);
+            var content = assembler.add(key, piece);
+            if (content.isPresent() && nodeState.isPresent()) {
+                worker.apply(nodeState.get(), Map.of(key, content.get()), false);
             }
-        } catch (DecodeException damaged) {
-            throw new LinkBroken("cannot decode a secret or config: " + damaged.getMessage(), damaged);
+        } catch (DecodeException failure) {
+            throw new LinkBroken("cannot decode a secret or config: " + failure.getMessage(), failure);
         }
     }
 
     private void sendLoop() {
         try {
             while (true) {
-                wakeUp.await(heartbeat);
+                wakeUp.await(heartbeatInterval);
                 boolean sent = sendPending();
-                if (isGoodbye()) {
+                if (isStopping()) {
                     // The manager closes the session after the Goodbye. Closing it here would discard messages in
                     // flight.
                     session.finish();
@@ -340,7 +340,7 @@ final class AgentSession {
         }
     }
 
-    private synchronized boolean isGoodbye() {
+    private synchronized boolean isStopping() {
         return goodbye.isPresent();
     }
 
@@ -360,17 +360,17 @@ final class AgentSession {
     /** Returns the most urgent pending message. */
     private synchronized Optional<AgentMessage> next() {
         var message = AgentMessage.newBuilder();
-        if (worker.leased() && isTimeToBeat()) {
-            return Optional.of(message.setHeartbeat(beat()).build());
+        if (worker.hasLeasedTasks() && isHeartbeatDue()) {
+            return Optional.of(message.setHeartbeat(nextHeartbeat()).build());
         }
-        if (System.nanoTime() - reportedAt > AgentLimits.REPORT_RESEND.toNanos()) {
-            reporter.unacknowledged(reported);
+        if (System.nanoTime() - reportedAt > AgentLimits.REPORT_RESEND_DELAY.toNanos()) {
+            reporter.requeue(reportSequence);
         }
         var batch = reporter.next();
         if (batch.isPresent()) {
-            reported = batch.get().sequence();
+            reportSequence = batch.get().sequence();
             reportedAt = System.nanoTime();
-            var reports = Reports.newBuilder().setSequence(reported);
+            var reports = Reports.newBuilder().setSequence(reportSequence);
             batch.get().reports().forEach((key, status) -> reports.addReports(LocalState.report(key, status)));
             return Optional.of(message.setReports(reports).build());
         }
@@ -381,18 +381,18 @@ final class AgentSession {
         }
         // Added here because whatever blocks the node may also block the thread that describes it.
         var current = description.map(known -> known.withSyncError(applier.syncError()));
-        var checked =
+        var conditionReport =
                 formats < NodeCondition.FORMAT ? Optional.<ConditionReport>empty() : Optional.of(conditions.report());
-        if (current.isPresent() && !(current.equals(described) && checked.equals(reportedConditions))) {
-            described = current;
-            reportedConditions = checked;
+        if (current.isPresent() && !(current.equals(sentDescription) && conditionReport.equals(reportedConditions))) {
+            sentDescription = current;
+            reportedConditions = conditionReport;
             var node = Described.newBuilder().setDescription(NodeCodec.toMessage(current.get()));
-            checked.ifPresent(report -> node.setConditions(report.toMessage()));
+            conditionReport.ifPresent(report -> node.setConditions(report.toMessage()));
             return Optional.of(message.setDescribed(node).build());
         }
-        if (certified.isPresent()) {
-            var root = certified.get();
-            certified = Optional.empty();
+        if (certifiedRoot.isPresent()) {
+            var root = certifiedRoot.get();
+            certifiedRoot = Optional.empty();
             return Optional.of(
                     message.setCertified(Certified.newBuilder().setRoot(root)).build());
         }
@@ -400,22 +400,24 @@ final class AgentSession {
         if (response.isPresent()) {
             return response;
         }
-        return goodbye.map(back -> message.setGoodbye(Goodbye.newBuilder().setBackWithinSeconds(back.toSeconds()))
+        return goodbye.map(expectedDowntime -> message.setGoodbye(
+                        Goodbye.newBuilder().setBackWithinSeconds(expectedDowntime.toSeconds()))
                 .build());
     }
 
-    private boolean isTimeToBeat() {
-        return beatAt.map(last -> System.nanoTime() - last >= heartbeat.toNanos())
+    private boolean isHeartbeatDue() {
+        return lastHeartbeatAt
+                .map(last -> System.nanoTime() - last >= heartbeatInterval.toNanos())
                 .orElse(true);
     }
 
-    private Heartbeat.Builder beat() {
-        beatAt = Optional.of(System.nanoTime());
-        beat++;
-        beats.put(beat, worker.leases().now());
-        if (beats.size() > AgentLimits.UNACKNOWLEDGED_HEARTBEATS) {
-            beats.pollFirstEntry();
+    private Heartbeat.Builder nextHeartbeat() {
+        lastHeartbeatAt = Optional.of(System.nanoTime());
+        heartbeatNumber++;
+        pendingHeartbeats.put(heartbeatNumber, worker.leases().now());
+        if (pendingHeartbeats.size() > AgentLimits.MAX_UNACKNOWLEDGED_HEARTBEATS) {
+            pendingHeartbeats.pollFirstEntry();
         }
-        return Heartbeat.newBuilder().setNumber(beat);
+        return Heartbeat.newBuilder().setNumber(heartbeatNumber);
     }
 }

@@ -23,7 +23,7 @@ import java.util.zip.CRC32C;
  * may be lost in a power failure.
  */
 final class ChangeJournal {
-    private static final int HEAD = 2 * Integer.BYTES;
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
 
     private final Path file;
     private int checksum;
@@ -36,30 +36,30 @@ final class ChangeJournal {
 
     /** A snapshot of the journal's bytes. */
     static final class Content {
-        private final byte[] all;
+        private final byte[] data;
 
-        private Content(byte[] all) {
-            this.all = all;
+        private Content(byte[] data) {
+            this.data = data;
         }
 
         /** Returns the entries that apply to this base file content, oldest first. */
         List<byte[]> entriesFor(byte[] base) {
             var found = new ArrayList<byte[]>();
-            var rest = ByteBuffer.wrap(all);
-            int before = checksum(0, base);
-            while (rest.remaining() >= HEAD) {
-                int length = rest.getInt();
-                int expected = rest.getInt();
-                if (length < 0 || length > rest.remaining()) {
+            var buffer = ByteBuffer.wrap(data);
+            int previous = checksum(0, base);
+            while (buffer.remaining() >= HEADER_BYTES) {
+                int length = buffer.getInt();
+                int expected = buffer.getInt();
+                if (length < 0 || length > buffer.remaining()) {
                     break;
                 }
                 var entry = new byte[length];
-                rest.get(entry);
-                if (checksum(before, entry) != expected) {
+                buffer.get(entry);
+                if (checksum(previous, entry) != expected) {
                     break;
                 }
                 found.add(entry);
-                before = expected;
+                previous = expected;
             }
             return found;
         }
@@ -84,13 +84,14 @@ final class ChangeJournal {
     /** After a failure, call {@link #begin} again: later entries would be unreadable. */
     void append(byte[] entry) throws IOException {
         int next = checksum(checksum, entry);
-        var framed = ByteBuffer.allocate(HEAD + entry.length)
+        var framed = ByteBuffer.allocate(HEADER_BYTES + entry.length)
                 .putInt(entry.length)
                 .putInt(next)
                 .put(entry)
                 .flip();
-        var own = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try (var channel = FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), own)) {
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        try (var channel =
+                FileChannel.open(file, Set.of(StandardOpenOption.CREATE, StandardOpenOption.APPEND), ownerOnly)) {
             while (framed.hasRemaining()) {
                 channel.write(framed);
             }
@@ -109,9 +110,9 @@ final class ChangeJournal {
         return bytes;
     }
 
-    private static int checksum(int before, byte[] bytes) {
+    private static int checksum(int previous, byte[] bytes) {
         var sum = new CRC32C();
-        sum.update(ByteBuffer.allocate(Integer.BYTES).putInt(before).flip());
+        sum.update(ByteBuffer.allocate(Integer.BYTES).putInt(previous).flip());
         sum.update(bytes);
         return (int) sum.getValue();
     }

@@ -6,7 +6,7 @@ import io.stackctl.wire.proto.ManagerMessage;
 /** Dispatches the log, exec and volume requests that managers forward to this node for their clients. */
 record ClientRequests(TaskLogs logs, TaskCommands commands, VolumeCommands volumes) {
     /** Starts or cancels a request without blocking. Ignores other messages. */
-    void take(ManagerMessage message) {
+    void dispatch(ManagerMessage message) {
         if (message.hasLogs()) {
             logs.publish(message.getLogs());
         } else if (message.hasCancelLogs()) {
@@ -22,7 +22,7 @@ record ClientRequests(TaskLogs logs, TaskCommands commands, VolumeCommands volum
      * Cancels log requests, which the next manager repeats. Commands have their own streams and may outlive the
      * session.
      */
-    void sessionOver() {
+    void sessionEnded() {
         volumes.cancelAll();
         logs.cancelAll();
     }

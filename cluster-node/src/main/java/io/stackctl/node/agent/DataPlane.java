@@ -20,8 +20,8 @@ public interface DataPlane {
     void apply(NodePicture nodeState) throws IOException, InterruptedException;
 
     /** Applies the state saved on disk, until a manager sends the current state. */
-    default void resume(NodePicture kept) throws IOException, InterruptedException {
-        apply(kept);
+    default void resume(NodePicture saved) throws IOException, InterruptedException {
+        apply(saved);
     }
 
     /**
@@ -29,7 +29,7 @@ public interface DataPlane {
      *
      * @param containers all attached containers that are not tasks
      */
-    default void joined(List<StandaloneAttachment> containers, List<TaskInterface> tasks) {}
+    default void updateAttachments(List<StandaloneAttachment> containers, List<TaskInterface> tasks) {}
 
     /**
      * Returns whether another node responds to encrypted packets; empty if the nodes share no encrypted network.
@@ -41,7 +41,7 @@ public interface DataPlane {
     }
 
     /** Describes, in one line for the user, the other process that occupies this published port. */
-    default Optional<String> holder(PortSpec port) {
+    default Optional<String> portOwner(PortSpec port) {
         return Optional.empty();
     }
 

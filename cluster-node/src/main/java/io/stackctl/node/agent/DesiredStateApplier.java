@@ -46,15 +46,15 @@ final class DesiredStateApplier implements AutoCloseable {
     private final Thread thread;
     private volatile Optional<PendingState> latest = Optional.empty();
     private Optional<NodePicture> savedState = Optional.empty();
-    private Map<TaskKey, Status> keptStatuses = Map.of();
-    private long keptAt;
-    private boolean keepFailed;
+    private Map<TaskKey, Status> savedStatuses = Map.of();
+    private long savedAt;
+    private boolean saveFailed;
 
     /** A network was postponed or may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
     private final AtomicBoolean networkMissing = new AtomicBoolean();
 
-    /** {@code kept} means that the state was read from disk and no manager has confirmed it yet. */
-    private record PendingState(NodePicture nodeState, boolean kept) {}
+    /** {@code fromDisk} means that the state was read from disk and no manager has confirmed it yet. */
+    private record PendingState(NodePicture nodeState, boolean fromDisk) {}
 
     DesiredStateApplier(
             Worker worker, Reporter reporter, DataPlane plane, LocalState disk, Consumer<Revision> onApplied) {
@@ -79,8 +79,8 @@ final class DesiredStateApplier implements AutoCloseable {
     }
 
     /** The time taken to apply each new desired node state. */
-    DurationHistogram.Counted times() {
-        return applyTimes.counted();
+    DurationHistogram.Snapshot applyTimes() {
+        return applyTimes.snapshot();
     }
 
     /** Returns whether this precedence is at least that of every state applied so far, including before a restart. */
@@ -94,8 +94,8 @@ final class DesiredStateApplier implements AutoCloseable {
     }
 
     /** Applies the saved state until a manager is reachable. */
-    void resume(NodePicture kept) {
-        latest = Optional.of(new PendingState(kept, true));
+    void resume(NodePicture saved) {
+        latest = Optional.of(new PendingState(saved, true));
         wakeUp.raise();
     }
 
@@ -115,7 +115,7 @@ final class DesiredStateApplier implements AutoCloseable {
 
     private void run() {
         var applied = Optional.<PendingState>empty();
-        var pauses = new Backoff(Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
+        var backoff = new Backoff(Limits.MIN_ENGINE_RETRY_DELAY, Limits.MAX_ENGINE_RETRY_DELAY);
         var wait = IDLE;
         try {
             while (true) {
@@ -126,23 +126,23 @@ final class DesiredStateApplier implements AutoCloseable {
                 }
                 var nodeState = pending.get().nodeState();
                 // Saving and applying are independent. The revision is confirmed once both are done.
-                var keeping = CompletableFuture.supplyAsync(() -> keep(nodeState), Thread::startVirtualThread);
+                var saving = CompletableFuture.supplyAsync(() -> save(nodeState), Thread::startVirtualThread);
                 if (networkMissing.getAndSet(false)) {
                     applied = Optional.empty();
                 }
-                boolean served = pending.equals(applied);
+                boolean inSync = pending.equals(applied);
                 try {
-                    served = served || serve(pending.get(), pauses, keeping);
+                    inSync = inSync || applyToDataPlane(pending.get(), backoff, saving);
                 } finally {
                     sync.begin(SyncStatus.Step.DISK);
-                    wait = keeping.join() ? IDLE : AgentLimits.KEEP_STATUSES_EVERY;
+                    wait = saving.join() ? IDLE : AgentLimits.STATUS_SAVE_INTERVAL;
                     sync.idle();
                 }
-                if (served) {
+                if (inSync) {
                     applied = pending;
-                    pauses.reset();
+                    backoff.reset();
                 } else {
-                    wait = pauses.next();
+                    wait = backoff.next();
                 }
             }
         } catch (InterruptedException _) {
@@ -151,10 +151,10 @@ final class DesiredStateApplier implements AutoCloseable {
     }
 
     /** Waits for a signal, and compacts the saved state if the node stays idle. */
-    private void await(Duration atMost) throws InterruptedException {
-        if (!atMost.equals(IDLE)) {
-            wakeUp.await(atMost);
-        } else if (!wakeUp.await(AgentLimits.KEEP_WHOLE_AFTER)) {
+    private void await(Duration timeout) throws InterruptedException {
+        if (!timeout.equals(IDLE)) {
+            wakeUp.await(timeout);
+        } else if (!wakeUp.await(AgentLimits.JOURNAL_COMPACTION_DELAY)) {
             disk.tryToCompact();
             wakeUp.await(IDLE);
         }
@@ -164,27 +164,27 @@ final class DesiredStateApplier implements AutoCloseable {
      * Saves a new desired state immediately. Statuses arrive in bursts, so their writes are batched. Returns false if
      * data remains to be written.
      */
-    private boolean keep(NodePicture nodeState) {
+    private boolean save(NodePicture nodeState) {
         var statuses = reporter.statuses();
         boolean stateChanged = !nodeState.equals(savedState.orElse(null));
-        if (!stateChanged && statuses.equals(keptStatuses)) {
+        if (!stateChanged && statuses.equals(savedStatuses)) {
             return true;
         }
-        if (!stateChanged && System.nanoTime() - keptAt < AgentLimits.KEEP_STATUSES_EVERY.toNanos()) {
+        if (!stateChanged && System.nanoTime() - savedAt < AgentLimits.STATUS_SAVE_INTERVAL.toNanos()) {
             return false;
         }
-        keptAt = System.nanoTime();
+        savedAt = System.nanoTime();
         try {
             disk.write(nodeState, statuses);
             savedState = Optional.of(nodeState);
-            keptStatuses = statuses;
-            keepFailed = false;
+            savedStatuses = statuses;
+            saveFailed = false;
             return true;
         } catch (IOException failure) {
-            if (!keepFailed) {
+            if (!saveFailed) {
                 LOG.warn("cannot save the node's task state to disk: {}; retrying", failure.toString());
             }
-            keepFailed = true;
+            saveFailed = true;
             return false;
         }
     }
@@ -193,7 +193,7 @@ final class DesiredStateApplier implements AutoCloseable {
      * Returns false if a retry is needed. A bridge that failed or was postponed does not delay confirming the revision, because no
      * container can be on that bridge yet. Its DNS server starts once the bridge exists.
      */
-    private boolean serve(PendingState pending, Backoff pauses, CompletableFuture<Boolean> keeping)
+    private boolean applyToDataPlane(PendingState pending, Backoff backoff, CompletableFuture<Boolean> saving)
             throws InterruptedException {
         var nodeState = pending.nodeState();
         sync.begin(SyncStatus.Step.ENGINE);
@@ -202,27 +202,27 @@ final class DesiredStateApplier implements AutoCloseable {
         try {
             sync.begin(SyncStatus.Step.KERNEL);
             long startedAt = System.nanoTime();
-            if (pending.kept()) {
+            if (pending.fromDisk()) {
                 plane.resume(nodeState);
             } else {
                 plane.apply(nodeState);
                 worker.readiness().applied(nodeState, networks.existing());
             }
-            worker.served(nodeState);
-            applyTimes.since(startedAt);
+            worker.routingApplied(nodeState);
+            applyTimes.recordSince(startedAt);
             sync.applied();
             sync.begin(SyncStatus.Step.DISK);
-            var _ = keeping.join();
+            var _ = saving.join();
             onApplied.accept(nodeState.revision());
         } catch (IOException failure) {
-            if (!pending.kept() && pauses.tries() > 0) {
+            if (!pending.fromDisk() && backoff.attempts() > 0) {
                 // A retry has failed too. Everything else is applied, and the kernel may never accept the rest.
                 worker.readiness().applied(nodeState, networks.existing());
             }
             problem = Optional.of(failure.toString());
             sync.failed(Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
         }
-        if (problem.isPresent() && pauses.tries() == 0) {
+        if (problem.isPresent() && backoff.attempts() == 0) {
             LOG.warn(
                     "DNS and load balancer updates for revision {} are not applied yet: {}",
                     nodeState.revision(),
@@ -238,7 +238,7 @@ final class DesiredStateApplier implements AutoCloseable {
     @Override
     public void close() {
         boolean ran = thread.isAlive();
-        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
         if (ran && !thread.isAlive()) {
             disk.tryToCompact();
         }

@@ -12,11 +12,11 @@ import java.util.function.Supplier;
  */
 /** Tracks how long the node was disconnected from the managers before each session. */
 public final class DisconnectionTracker {
-    private static final int HEARTBEATS = Limits.HEARTBEATS_OF_DOWN_TIME - Limits.HEARTBEATS_MISSED;
+    private static final int HEARTBEATS = Limits.HEARTBEATS_PER_DOWN_TIMEOUT - Limits.MAX_MISSED_HEARTBEATS;
 
     private final Supplier<Duration> clock;
     private Optional<Duration> lastContact = Optional.empty();
-    private boolean mattered;
+    private boolean possiblyMarkedDown;
 
     /** {@code clock} must keep running while the host is suspended. */
     DisconnectionTracker(Supplier<Duration> clock) {
@@ -29,18 +29,18 @@ public final class DisconnectionTracker {
     }
 
     /** Records the start of a session with the given heartbeat interval. */
-    public synchronized void over(Duration heartbeat) {
-        var least = heartbeat.multipliedBy(HEARTBEATS);
-        mattered |= lastContact
-                .map(last -> clock.get().minus(last).compareTo(least) > 0)
+    public synchronized void sessionStarted(Duration heartbeat) {
+        var threshold = heartbeat.multipliedBy(HEARTBEATS);
+        possiblyMarkedDown |= lastContact
+                .map(last -> clock.get().minus(last).compareTo(threshold) > 0)
                 .orElse(true);
         messageReceived();
     }
 
     /** Returns whether the managers may have marked the node down since the last call. */
-    public synchronized boolean mattered() {
-        boolean result = mattered;
-        mattered = false;
+    public synchronized boolean pollPossiblyMarkedDown() {
+        boolean result = possiblyMarkedDown;
+        possiblyMarkedDown = false;
         return result;
     }
 }

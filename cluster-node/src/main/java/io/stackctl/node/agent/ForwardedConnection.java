@@ -22,10 +22,10 @@ import java.util.Optional;
  */
 final class ForwardedConnection implements ContainerCommand {
     /** A local connection takes this long only if the server's backlog is full. */
-    private static final int CONNECT_MILLIS = 5_000;
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private static final int CHUNK_BYTES = 32 * 1024;
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final Socket socket;
     private final byte[] buffer = new byte[CHUNK_BYTES];
@@ -35,19 +35,19 @@ final class ForwardedConnection implements ContainerCommand {
     }
 
     static ForwardedConnection open(Processes processes, ContainerState container, int port) throws RuntimeFailure {
-        if (port < 1 || port > LAST_PORT) {
+        if (port < 1 || port > MAX_PORT) {
             throw refused("invalid port " + port);
         }
         var process = processes
-                .of(container)
+                .mainProcess(container)
                 .orElseThrow(() -> refused(
                         "the daemon cannot see the container's process; a daemon in a container needs --pid host"));
         var addresses = new ArrayList<>(List.of("127.0.0.1", "::1"));
-        container.addresses().ifPresent(own -> own.forEach(address -> addresses.add(address.toString())));
+        container.addresses().ifPresent(assigned -> assigned.forEach(address -> addresses.add(address.toString())));
         try {
             return new ForwardedConnection(NetworkNamespace.call(process.pid(), () -> {
                 // The PID may have been reused before the namespace was entered.
-                if (!processes.lives(process)) {
+                if (!processes.isAlive(process)) {
                     throw new IOException("the container has exited");
                 }
                 return connect(addresses, port);
@@ -66,7 +66,7 @@ final class ForwardedConnection implements ContainerCommand {
             var socket = new Socket(Proxy.NO_PROXY);
             try {
                 socket.setTcpNoDelay(true);
-                socket.connect(new InetSocketAddress(InetAddress.ofLiteral(address), port), CONNECT_MILLIS);
+                socket.connect(new InetSocketAddress(InetAddress.ofLiteral(address), port), CONNECT_TIMEOUT_MILLIS);
                 return socket;
             } catch (IOException failure) {
                 socket.close();

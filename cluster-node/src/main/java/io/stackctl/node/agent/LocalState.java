@@ -84,11 +84,11 @@ public final class LocalState {
         }
         // Read the journal first: if the file is replaced in between, the new file includes these changes.
         var changes = journal.read();
-        var whole = Files.readAllBytes(file);
+        var content = Files.readAllBytes(file);
         try {
             var statuses = new TreeMap<TaskKey, Status>();
-            var nodeState = apply(whole, node, Optional.empty(), statuses);
-            var entries = changes.entriesFor(whole);
+            var nodeState = apply(content, node, Optional.empty(), statuses);
+            var entries = changes.entriesFor(content);
             for (var change : entries) {
                 nodeState = apply(change, node, Optional.of(nodeState), statuses);
             }
@@ -96,8 +96,8 @@ public final class LocalState {
             appendable = false;
             compact = entries.isEmpty();
             return latest;
-        } catch (DecodeException damaged) {
-            throw new IOException(file + " is damaged: " + damaged.getMessage(), damaged);
+        } catch (DecodeException failure) {
+            throw new IOException(file + " is damaged: " + failure.getMessage(), failure);
         }
     }
 
@@ -106,14 +106,14 @@ public final class LocalState {
      */
     private NodePicture apply(byte[] bytes, NodeId node, Optional<NodePicture> before, Map<TaskKey, Status> statuses)
             throws IOException, DecodeException {
-        var kept = SavedNodeState.parseFrom(bytes);
-        if (kept.getFormat() > FORMAT) {
+        var saved = SavedNodeState.parseFrom(bytes);
+        if (saved.getFormat() > FORMAT) {
             throw new IOException(file + " was written by a newer version of stackctl: upgrade this node");
         }
-        if (!kept.getNodeId().equals(node.value())) {
-            throw new IOException(file + " belongs to node " + kept.getNodeId() + ", not to " + node);
+        if (!saved.getNodeId().equals(node.value())) {
+            throw new IOException(file + " belongs to node " + saved.getNodeId() + ", not to " + node);
         }
-        for (var report : kept.getReportsList()) {
+        for (var report : saved.getReportsList()) {
             if (report.hasStatus()) {
                 statuses.put(key(report), StatusCodec.fromMessage(report.getStatus()));
             } else {
@@ -121,8 +121,8 @@ public final class LocalState {
             }
         }
         precedence = Math.max(
-                kept.getAssignments().getPrecedence(), kept.getAssignments().getRevision());
-        return DesiredNodeStateCodec.fromMessage(kept.getAssignments(), node, before);
+                saved.getAssignments().getPrecedence(), saved.getAssignments().getRevision());
+        return DesiredNodeStateCodec.fromMessage(saved.getAssignments(), node, before);
     }
 
     /**
@@ -142,10 +142,10 @@ public final class LocalState {
     }
 
     static TaskReport report(TaskKey key, Status status) {
-        return naming(key).setStatus(StatusCodec.toMessage(status)).build();
+        return reportBuilder(key).setStatus(StatusCodec.toMessage(status)).build();
     }
 
-    private static TaskReport.Builder naming(TaskKey key) {
+    private static TaskReport.Builder reportBuilder(TaskKey key) {
         return TaskReport.newBuilder()
                 .setServiceId(key.service().value())
                 .setTaskId(key.task().value());
@@ -157,8 +157,9 @@ public final class LocalState {
      */
     public synchronized void write(NodePicture nodeState, Map<TaskKey, Status> statuses) throws IOException {
         var next = new SavedState(nodeState, new TreeMap<>(statuses));
-        boolean room = journal.entries() < AgentLimits.JOURNAL_ENTRIES && journal.bytes() < AgentLimits.JOURNAL_BYTES;
-        var change = latest.filter(_ -> appendable && room).flatMap(before -> change(before, next));
+        boolean hasRoom =
+                journal.entries() < AgentLimits.MAX_JOURNAL_ENTRIES && journal.bytes() < AgentLimits.MAX_JOURNAL_BYTES;
+        var change = latest.filter(_ -> appendable && hasRoom).flatMap(before -> journalEntry(before, next));
         latest = Optional.of(next);
         compact = false;
         if (change.isEmpty()) {
@@ -174,7 +175,7 @@ public final class LocalState {
     public synchronized void compact() throws IOException {
         if (!compact) {
             appendable = false;
-            writeWhole(latest.orElseThrow());
+            writeSnapshot(latest.orElseThrow());
             appendable = true;
             compact = true;
         }
@@ -193,7 +194,7 @@ public final class LocalState {
      * Returns the journal entry, or empty if no delta yields the new state. That happens when an older manager takes
      * over and sends fewer fields in a different order.
      */
-    private Optional<SavedNodeState> change(SavedState before, SavedState after) {
+    private Optional<SavedNodeState> journalEntry(SavedState before, SavedState after) {
         var nodeState = after.nodeState();
         var delta = PictureDelta.inDetail(before.nodeState(), nodeState);
         if (!delta.appliedTo(before.nodeState(), nodeState.revision()).equals(nodeState)) {
@@ -210,7 +211,7 @@ public final class LocalState {
         });
         before.statuses().keySet().stream()
                 .filter(key -> !after.statuses().containsKey(key))
-                .forEach(key -> change.addReports(naming(key)));
+                .forEach(key -> change.addReports(reportBuilder(key)));
         return Optional.of(change.build());
     }
 
@@ -221,12 +222,12 @@ public final class LocalState {
                 .setAssignments(assignments.setPrecedence(precedence));
     }
 
-    private void writeWhole(SavedState all) throws IOException {
-        var kept = message(all.nodeState().node(), DesiredNodeStateCodec.toMessage(all.nodeState()));
-        all.statuses().forEach((key, status) -> kept.addReports(report(key, status)));
-        var whole = kept.build().toByteArray();
+    private void writeSnapshot(SavedState state) throws IOException {
+        var saved = message(state.nodeState().node(), DesiredNodeStateCodec.toMessage(state.nodeState()));
+        state.statuses().forEach((key, status) -> saved.addReports(report(key, status)));
+        var content = saved.build().toByteArray();
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-        DurableFiles.replace(file, whole);
-        journal.begin(whole);
+        DurableFiles.replace(file, content);
+        journal.begin(content);
     }
 }

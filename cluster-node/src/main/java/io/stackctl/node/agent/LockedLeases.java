@@ -28,26 +28,30 @@ public final class LockedLeases implements AutoCloseable {
     private final LocalState disk;
     private final Leases leases;
     private final InstantSource clock;
-    private final LocalState.SavedState kept;
+    private final LocalState.SavedState saved;
     private final TreeMap<TaskKey, Status> statuses;
     private final TreeMap<TaskKey, TaskAssignment> tasks = new TreeMap<>();
     private final LeaseKeeper keeper;
     private boolean closed;
 
     private LockedLeases(
-            ContainerRuntime runtime, LocalState disk, LocalState.SavedState kept, Leases leases, InstantSource clock) {
+            ContainerRuntime runtime,
+            LocalState disk,
+            LocalState.SavedState saved,
+            Leases leases,
+            InstantSource clock) {
         this.disk = disk;
         this.leases = leases;
         this.clock = clock;
-        this.kept = kept;
-        this.statuses = new TreeMap<>(kept.statuses());
-        kept.nodeState().tasks().forEach((key, task) -> {
+        this.saved = saved;
+        this.statuses = new TreeMap<>(saved.statuses());
+        saved.nodeState().tasks().forEach((key, task) -> {
             if (task.spec().pace().lease().isPresent()) {
                 tasks.put(key, task);
             }
         });
         // A task that is not running stays stopped, because a locked node starts nothing.
-        this.keeper = new LeaseKeeper(runtime, leases, this::tasks, this::stopped, this::done);
+        this.keeper = new LeaseKeeper(runtime, leases, this::tasks, this::recordStopped, this::forget);
     }
 
     /**
@@ -55,10 +59,10 @@ public final class LockedLeases implements AutoCloseable {
      *
      * @throws IOException if the saved state cannot be read
      */
-    public static Optional<LockedLeases> keep(
+    public static Optional<LockedLeases> start(
             Owner owner, ContainerRuntime runtime, LocalState disk, Leases leases, InstantSource clock)
             throws IOException {
-        var locked = disk.read(owner.node()).map(kept -> new LockedLeases(runtime, disk, kept, leases, clock));
+        var locked = disk.read(owner.node()).map(saved -> new LockedLeases(runtime, disk, saved, leases, clock));
         locked.ifPresent(found -> found.keeper.start());
         return locked;
     }
@@ -68,30 +72,30 @@ public final class LockedLeases implements AutoCloseable {
         return List.copyOf(tasks.values());
     }
 
-    private synchronized void done(TaskKey task) {
+    private synchronized void forget(TaskKey task) {
         tasks.remove(task);
     }
 
     /** Saves the status, so that the node does not assume after unlocking that the task exited by itself. */
-    private synchronized void stopped(TaskKey task) {
-        done(task);
+    private synchronized void recordStopped(TaskKey task) {
+        forget(task);
         if (closed) {
             return;
         }
         var now = clock.instant();
         var before = Optional.ofNullable(statuses.get(task)).orElseGet(() -> Status.of(Phase.RUNNING, now, "started"));
-        statuses.put(task, Statuses.leaseOver(before, Optional.empty(), now));
+        statuses.put(task, Statuses.leaseExpired(before, Optional.empty(), now));
         try {
-            disk.write(kept.nodeState(), statuses);
+            disk.write(saved.nodeState(), statuses);
         } catch (IOException failure) {
             LOG.warn("cannot save to disk that task {} was stopped: {}", task.task(), failure.toString());
         }
     }
 
     /** Stops all tasks with a lease, because their leases will no longer be enforced. */
-    public void giveUp() {
-        leases.lapse();
-        keeper.endOverdue(tasks());
+    public void stopAll() {
+        leases.expireAll();
+        keeper.stopOverdue(tasks());
     }
 
     /** After this returns, nothing more is written to disk. */

@@ -47,9 +47,9 @@ final class NodeDescriber {
     }
 
     Node.Description describe() {
-        var dataPath = path.get().map(found -> found.withIpv6(runtime.ipv6Obstacle()));
+        var dataPath = path.get().map(found -> found.withIpv6(runtime.ipv6Problem()));
         return describeHost()
-                .withVersion(Build.THIS.version())
+                .withVersion(Build.CURRENT.version())
                 .withHeap(Runtime.getRuntime().maxMemory())
                 .with(dataPath)
                 // The firewall that protects the overlay data path also routes virtual IPs.
@@ -61,9 +61,9 @@ final class NodeDescriber {
     /** Keeps the last result while the engine is unreachable, because the containers keep running. */
     private List<AttachedContainer> attached() {
         try {
-            var joined = runtime.joined();
-            plane.joined(joined, runtime.oddInterfaces());
-            attached = joined.stream()
+            var attachments = runtime.standaloneAttachments();
+            plane.updateAttachments(attachments, runtime.legacyMacInterfaces());
+            attached = attachments.stream()
                     .map(StandaloneAttachment::container)
                     .sorted()
                     .limit(Limits.ATTACHED_CONTAINERS)
@@ -80,13 +80,13 @@ final class NodeDescriber {
      */
     private HostNetworks hostNetworks() {
         try {
-            var own = Set.copyOf(runtime.networks());
+            var clusterNetworks = Set.copyOf(runtime.networks());
             var found = new HostNetworkScanner(ROOT)
-                    .besides(own)
-                    .withRoutes(routes.outsideMainTable(own))
+                    .scanExcluding(clusterNetworks)
+                    .withRoutes(routes.outsideMainTable(clusterNetworks))
                     .withRoutes(runtime.hiddenSubnets());
             // A bridge created or removed in the meantime would be mistaken for a host network.
-            if (found.equals(networks) || Set.copyOf(runtime.networks()).equals(own)) {
+            if (found.equals(networks) || Set.copyOf(runtime.networks()).equals(clusterNetworks)) {
                 networks = found;
             }
         } catch (RuntimeFailure _) {

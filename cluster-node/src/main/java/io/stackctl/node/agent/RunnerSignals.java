@@ -34,21 +34,21 @@ final class RunnerSignals implements EngineWatch.Listener {
 
     @Override
     public void disconnected(String container) {
-        signal(runner -> runner.container().is(container));
+        signal(runner -> runner.container().hasId(container));
     }
 
     @Override
     public void terminating(String container) {
         runners.get().stream()
                 .map(TaskRunner::container)
-                .filter(own -> own.is(container))
-                .forEach(TaskContainer::terminating);
+                .filter(candidate -> candidate.hasId(container))
+                .forEach(TaskContainer::markTerminated);
     }
 
     @Override
     public void imagesChanged() {
-        images.renamed();
-        signal(runner -> StaleImageCheck.mayMove(runner.instructions().assignment()));
+        images.onNamesChanged();
+        signal(runner -> StaleImageCheck.isUnpinned(runner.instructions().assignment()));
     }
 
     @Override
@@ -61,7 +61,7 @@ final class RunnerSignals implements EngineWatch.Listener {
         signal(_ -> true);
     }
 
-    private void signal(Predicate<TaskRunner> concerned) {
-        runners.get().stream().filter(concerned).forEach(TaskRunner::checkSoon);
+    private void signal(Predicate<TaskRunner> affected) {
+        runners.get().stream().filter(affected).forEach(TaskRunner::checkSoon);
     }
 }

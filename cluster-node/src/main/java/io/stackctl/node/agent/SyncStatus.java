@@ -8,31 +8,31 @@ import java.util.function.Supplier;
 
 /** Why the {@link DesiredStateApplier} has not applied the desired state: its last error, or the step that hangs. Thread-safe. */
 final class SyncStatus {
-    /** What the follower waits for. */
+    /** What the applier waits for. */
     enum Step {
         ENGINE("the Docker Engine does not finish setting up networks"),
         KERNEL("updating nftables, routes and network interfaces does not finish"),
         DISK("writing to the data directory does not finish");
 
-        private final String hang;
+        private final String hangMessage;
 
-        Step(String hang) {
-            this.hang = hang;
+        Step(String hangMessage) {
+            this.hangMessage = hangMessage;
         }
     }
 
-    private record Since(String cause, Duration uptime) {}
+    private record Stall(String cause, Duration since) {}
 
     private final Supplier<Duration> uptime;
-    private Optional<Since> step = Optional.empty();
-    private Optional<Since> error = Optional.empty();
+    private Optional<Stall> step = Optional.empty();
+    private Optional<Stall> error = Optional.empty();
 
     SyncStatus(Supplier<Duration> uptime) {
         this.uptime = uptime;
     }
 
     synchronized void begin(Step next) {
-        step = Optional.of(new Since(next.hang, uptime.get()));
+        step = Optional.of(new Stall(next.hangMessage, uptime.get()));
     }
 
     synchronized void idle() {
@@ -44,19 +44,19 @@ final class SyncStatus {
     }
 
     synchronized void failed(String cause) {
-        var text = Strings.atMost(cause.strip().replaceAll("\\s+", " "), AgentLimits.SYNC_ERROR_LENGTH);
-        error = Optional.of(new Since(text, error.map(Since::uptime).orElseGet(uptime)));
+        var text = Strings.truncate(cause.strip().replaceAll("\\s+", " "), AgentLimits.MAX_SYNC_ERROR_LENGTH);
+        error = Optional.of(new Stall(text, error.map(Stall::since).orElseGet(uptime)));
     }
 
     /** Empty while in sync. Brief problems are left out, because each change of the cause is a write to the Raft log. */
     synchronized String cause() {
         return step.filter(this::persists)
                 .or(() -> error.filter(this::persists))
-                .map(Since::cause)
+                .map(Stall::cause)
                 .orElse("");
     }
 
-    private boolean persists(Since problem) {
-        return uptime.get().minus(problem.uptime()).compareTo(AgentLimits.SYNC_ERROR_AFTER) >= 0;
+    private boolean persists(Stall problem) {
+        return uptime.get().minus(problem.since()).compareTo(AgentLimits.SYNC_ERROR_AFTER) >= 0;
     }
 }

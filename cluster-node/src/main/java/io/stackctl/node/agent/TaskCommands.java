@@ -35,7 +35,7 @@ final class TaskCommands {
     private final Worker worker;
     private final ContainerRuntime runtime;
     private final Processes processes;
-    private final FairLimit commands = new FairLimit(AgentLimits.COMMANDS);
+    private final FairLimit commands = new FairLimit(AgentLimits.MAX_COMMANDS);
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
 
     TaskCommands(ManagerLink link, Worker worker, ContainerRuntime runtime, Processes processes) {
@@ -97,12 +97,12 @@ final class TaskCommands {
         if (!admitted) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "this node is already running the maximum of " + AgentLimits.COMMANDS + " client commands");
+                    "this node is already running the maximum of " + AgentLimits.MAX_COMMANDS + " client commands");
         }
         if (start.hasWatch()) {
             return new UsageWatch(worker, runtime);
         }
-        var container = runtime.uses(container(start));
+        var container = runtime.operations(container(start));
         return switch (start.getUseCase()) {
             case ATTACH -> attach(container, start);
             case STAT_PATH ->
@@ -115,10 +115,10 @@ final class TaskCommands {
                                     case DIRECTORY -> "folder"; // The released protocol
                                 }))
                         .orElseGet(() -> new FixedResultCommand(1, ""));
-            case TAKE -> container.take(start.getTake());
-            case PUT -> container.put(start.getPut());
+            case TAKE -> container.getArchive(start.getTake());
+            case PUT -> container.putArchive(start.getPut());
             case PORT -> connect(start);
-            case USE_NOT_SET, WATCH -> container.exec(order(start));
+            case USE_NOT_SET, WATCH -> container.exec(execOptions(start));
             case VOLUME -> throw new IllegalStateException("volume commands are dispatched to VolumeCommands");
         };
     }
@@ -147,25 +147,25 @@ final class TaskCommands {
     }
 
     private void relay(ContainerCommand command, CommandStream client) throws LinkBroken, InterruptedException {
-        var over = new AtomicBoolean();
-        var input = Thread.ofVirtual().name("command-input").start(() -> feed(command, client, over));
+        var finished = new AtomicBoolean();
+        var input = Thread.ofVirtual().name("command-input").start(() -> forwardInput(command, client, finished));
         try {
-            var last = passAll(command, client);
-            over.set(true);
+            var last = forwardUntilExit(command, client);
+            finished.set(true);
             if (client.send(last)) {
                 client.finish();
                 input.join();
             }
-        } catch (LinkBroken | InterruptedException gone) {
+        } catch (LinkBroken | InterruptedException failure) {
             hangUp(command);
-            throw gone;
+            throw failure;
         }
     }
 
-    private static ExecOutput passAll(ContainerCommand command, CommandStream client)
+    private static ExecOutput forwardUntilExit(ContainerCommand command, CommandStream client)
             throws LinkBroken, InterruptedException {
         try {
-            pass(command, client);
+            forwardOutput(command, client);
             return ExecOutput.newBuilder().setExitCode(command.exitCode()).build();
         } catch (RuntimeFailure failure) {
             return refused(failure);
@@ -176,8 +176,8 @@ final class TaskCommands {
         return ExecOutput.newBuilder().setRefused(failure.text()).build();
     }
 
-    private static ContainerCommand.Order order(ExecStart start) {
-        return new ContainerCommand.Order(
+    private static ContainerCommand.ExecConfig execOptions(ExecStart start) {
+        return new ContainerCommand.ExecConfig(
                 start.getCommandList(),
                 start.getEnvironmentList(),
                 start.getUser(),
@@ -191,7 +191,7 @@ final class TaskCommands {
         return new ContainerCommand.Size(size.getRows(), size.getColumns());
     }
 
-    private static void pass(ContainerCommand command, CommandStream client)
+    private static void forwardOutput(ContainerCommand command, CommandStream client)
             throws RuntimeFailure, LinkBroken, InterruptedException {
         for (var output = command.next(); output.isPresent(); output = command.next()) {
             var bytes = ByteString.copyFrom(output.get().bytes().toArray());
@@ -205,22 +205,22 @@ final class TaskCommands {
     }
 
     /** Forwards input until the command exits or the client disconnects. */
-    private void feed(ContainerCommand command, CommandStream client, AtomicBoolean over) {
+    private void forwardInput(ContainerCommand command, CommandStream client, AtomicBoolean finished) {
         try {
             for (var input = client.receive(); input.isPresent(); input = client.receive()) {
-                take(input.get(), command);
+                applyInput(input.get(), command);
             }
         } catch (LinkBroken | InterruptedException gone) {
             // Handled below.
         } catch (RuntimeFailure failure) {
             LOG.info("cannot forward input to a command: {}", failure.text());
         }
-        if (!over.get()) {
+        if (!finished.get()) {
             hangUp(command);
         }
     }
 
-    private static void take(ExecInput input, ContainerCommand command) throws RuntimeFailure {
+    private static void applyInput(ExecInput input, ContainerCommand command) throws RuntimeFailure {
         switch (input.getKindCase()) {
             case INPUT -> command.write(input.getInput().toByteArray());
             case END -> command.endInput();

@@ -40,7 +40,7 @@ final class TaskLogs {
     private final ManagerLink link;
     private final Worker worker;
     private final ContainerRuntime runtime;
-    private final FairLimit requests = new FairLimit(LogLimits.REQUESTS);
+    private final FairLimit requests = new FairLimit(LogLimits.MAX_REQUESTS);
     private final Map<String, Publication> publications = new ConcurrentHashMap<>();
 
     TaskLogs(NodeId node, ManagerLink link, Worker worker, ContainerRuntime runtime) {
@@ -53,9 +53,9 @@ final class TaskLogs {
     /** Starts streaming the requested logs without blocking. */
     void publish(LogRequest request) {
         var publication = new Publication(request);
-        var before = publications.put(request.getId(), publication);
-        if (before != null) {
-            before.cancel();
+        var previous = publications.put(request.getId(), publication);
+        if (previous != null) {
+            previous.cancel();
         }
         publication.thread.start();
     }
@@ -81,8 +81,10 @@ final class TaskLogs {
         Publication(LogRequest request) {
             this.request = request;
             this.lines = new MergedLines(
-                    Math.max(LogLimits.LINES_OF_TASK, LogLimits.LINES_WAITING / Math.max(1, request.getTaskIdsCount())),
-                    request.getOptions().getFollow() ? Optional.of(LogLimits.ORDER) : Optional.empty());
+                    Math.max(
+                            LogLimits.MIN_LINES_PER_TASK,
+                            LogLimits.MAX_QUEUED_LINES / Math.max(1, request.getTaskIdsCount())),
+                    request.getOptions().getFollow() ? Optional.of(LogLimits.REORDER_DELAY) : Optional.empty());
             this.thread = Thread.ofVirtual().name("logs-" + request.getId()).unstarted(this::run);
         }
 
@@ -97,7 +99,7 @@ final class TaskLogs {
                     .orElse(""));
             try {
                 if (permit.isEmpty()) {
-                    errors.add("node " + node + " is already serving the maximum of " + LogLimits.REQUESTS
+                    errors.add("node " + node + " is already serving the maximum of " + LogLimits.MAX_REQUESTS
                             + " log requests");
                 } else {
                     // Register all sources before reading: the first line read may not be the earliest.
@@ -123,17 +125,16 @@ final class TaskLogs {
 
         /** Sends the available lines in batches. The last chunk carries any errors. */
         private void send(LogSink sink) throws LinkBroken, InterruptedException {
-            while (!lines.over()) {
-                var together = new ArrayList<LogLine>();
-                var line = lines.next(LogLimits.POLL);
-                int room = LogLimits.LINES_OF_CHUNK;
+            while (!lines.isExhausted()) {
+                var batch = new ArrayList<LogLine>();
+                var line = lines.next(LogLimits.POLL_INTERVAL);
+                int remaining = LogLimits.MAX_LINES_PER_CHUNK;
                 while (line.isPresent()) {
-                    together.add(line.get());
-                    room -= MergedLines.weight(line.get());
-                    line = room > 0 ? lines.next(Duration.ZERO) : Optional.empty();
+                    batch.add(line.get());
+                    remaining -= MergedLines.weight(line.get());
+                    line = remaining > 0 ? lines.next(Duration.ZERO) : Optional.empty();
                 }
-                if (!together.isEmpty()
-                        && !sink.send(chunk().addAllLines(together).build())) {
+                if (!batch.isEmpty() && !sink.send(chunk().addAllLines(batch).build())) {
                     return;
                 }
             }
@@ -193,20 +194,20 @@ final class TaskLogs {
         private LogQuery query(String task) {
             var options = request.getOptions();
             boolean both = !options.getStdout() && !options.getStderr();
-            var read = request.getReadList().stream()
+            var resumeMark = request.getReadList().stream()
                     .filter(mark -> mark.getTaskId().equals(task))
                     .findFirst();
             return new LogQuery(
                     options.getFollow(),
-                    read.map(LogMark::getNanos).orElse(options.getSince()),
+                    resumeMark.map(LogMark::getNanos).orElse(options.getSince()),
                     options.getUntil(),
-                    read.isPresent() ? LogMarks.ALL : options.getTail(),
+                    resumeMark.isPresent() ? LogMarks.ALL : options.getTail(),
                     both || options.getStdout(),
                     both || options.getStderr(),
                     Math.clamp(
-                            LogLimits.BYTES_OF_REQUEST / Math.max(1, request.getTaskIdsCount()),
-                            LogLimits.LINE_BYTES_AT_LEAST,
-                            LogLimits.LINE_BYTES));
+                            LogLimits.MAX_BYTES_PER_REQUEST / Math.max(1, request.getTaskIdsCount()),
+                            LogLimits.MIN_SPLIT_BYTES,
+                            LogLimits.MAX_LINE_BYTES));
         }
     }
 }

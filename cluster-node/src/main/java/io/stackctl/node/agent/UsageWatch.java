@@ -28,7 +28,7 @@ final class UsageWatch implements ContainerCommand {
     @Override
     public Optional<Output> next() throws RuntimeFailure {
         try {
-            if (started && closed.await(AgentLimits.USAGE_EVERY.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (started && closed.await(AgentLimits.USAGE_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
                 return Optional.empty();
             }
         } catch (InterruptedException stopping) {
@@ -43,9 +43,9 @@ final class UsageWatch implements ContainerCommand {
     private UsageMessage sample() throws RuntimeFailure {
         var message = UsageMessage.newBuilder();
         var responses = new ConcurrentLinkedQueue<TaskUsageMessage>();
-        var silence = new ConcurrentLinkedQueue<RuntimeFailure>();
+        var engineFailures = new ConcurrentLinkedQueue<RuntimeFailure>();
         try (var calls = Executors.newFixedThreadPool(
-                AgentLimits.USAGE_CALLS, Thread.ofVirtual().factory())) {
+                AgentLimits.MAX_USAGE_CALLS, Thread.ofVirtual().factory())) {
             worker.containers()
                     .forEach(container -> calls.execute(() -> {
                         try {
@@ -53,23 +53,23 @@ final class UsageWatch implements ContainerCommand {
                         } catch (RuntimeFailure failure) {
                             // Other failures mean that the container does not exist yet or was removed.
                             if (failure.unreachable()) {
-                                silence.add(failure);
+                                engineFailures.add(failure);
                             }
                         }
                     }));
         }
-        if (!silence.isEmpty()) {
-            throw silence.element();
+        if (!engineFailures.isEmpty()) {
+            throw engineFailures.element();
         }
         message.addAllTasks(responses);
         return message.setNanos(System.nanoTime()).build();
     }
 
     private TaskUsageMessage usage(Worker.NamedContainer container) throws RuntimeFailure {
-        var usage = runtime.uses(container.name()).usage();
+        var usage = runtime.operations(container.name()).usage();
         return TaskUsageMessage.newBuilder()
                 .setTaskId(container.task().task().value())
-                .setProcessor(usage.processor().toNanos())
+                .setProcessor(usage.cpuTime().toNanos())
                 .setMemory(usage.memory())
                 .setLimit(usage.limit())
                 .build();

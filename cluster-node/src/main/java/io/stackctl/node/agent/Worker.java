@@ -65,30 +65,30 @@ public final class Worker implements AutoCloseable {
     private final RunnerSignals signals;
     private final EngineWatch watch;
     private final LeaseKeeper keeper;
-    private final DisconnectionTracker absence;
+    private final DisconnectionTracker disconnections;
     /** Runners by task, including finished runners whose task is still in the desired state. */
-    private final Map<TaskKey, Running> runners = new TreeMap<>();
+    private final Map<TaskKey, RunnerThread> runners = new TreeMap<>();
     /** Tasks whose runner has finished. */
     private final Set<TaskKey> finished = new HashSet<>();
 
     /** Task keys by task ID, because engine events carry only the task ID. */
     private final Map<String, TaskKey> byTask = new HashMap<>();
 
-    private Revision newest = Revision.ZERO;
+    private Revision newestRevision = Revision.ZERO;
     /** Whether any task in the desired state has a lease. */
-    private volatile boolean leased;
+    private volatile boolean hasLeasedTasks;
 
     private volatile boolean cleansImages;
     private boolean started;
     private boolean closed;
 
-    private record Running(TaskRunner runner, Thread thread) {}
+    private record RunnerThread(TaskRunner runner, Thread thread) {}
 
     /**
      * Creates a worker for an engine. {@code files}, {@code reporter} and {@code leases} may be shared with an earlier
      * worker in this process.
      */
-    public static Worker on(
+    public static Worker create(
             Owner owner,
             ContainerRuntime runtime,
             SecretFiles files,
@@ -115,8 +115,8 @@ public final class Worker implements AutoCloseable {
                 new NetworkReadiness(),
                 new KernelProcesses(),
                 clock,
-                TaskRunnerContext.Retry.USUAL,
-                new FairLimit(AgentLimits.STARTS_IN_FLIGHT),
+                TaskRunnerContext.Retry.DEFAULT,
+                new FairLimit(AgentLimits.MAX_STARTS_IN_FLIGHT),
                 Files::exists,
                 sockets,
                 volumes,
@@ -146,8 +146,8 @@ public final class Worker implements AutoCloseable {
 
     Worker(TaskRunnerContext context) {
         this.context = context;
-        this.absence = new DisconnectionTracker(context.leases()::now);
-        this.sweeper = new Sweeper(context, this::known);
+        this.disconnections = new DisconnectionTracker(context.leases()::now);
+        this.sweeper = new Sweeper(context, this::knownTaskIds);
         this.signals = new RunnerSignals(this::checkSoon, this::runners, context.images());
         this.watch = new EngineWatch(context, signals);
         this.keeper = new LeaseKeeper(
@@ -163,7 +163,7 @@ public final class Worker implements AutoCloseable {
         if (!started) {
             started = true;
             context.leases().onRevival(signals::anythingChanged);
-            context.staleTasks().onOver(signals::anythingChanged);
+            context.staleTasks().onOpen(signals::anythingChanged);
             watch.start();
             keeper.start();
             sweeper.start();
@@ -176,25 +176,25 @@ public final class Worker implements AutoCloseable {
      * from a manager.
      */
     public void resume(NodePicture nodeState, Map<TaskKey, Status> recorded) {
-        keeper.endOverdue(nodeState.tasks().values());
-        served(nodeState);
+        keeper.stopOverdue(nodeState.tasks().values());
+        routingApplied(nodeState);
         synchronized (this) {
-            newest = nodeState.revision();
-            take(nodeState, recorded, false, false);
+            newestRevision = nodeState.revision();
+            updateRunners(nodeState, recorded, false, false);
         }
     }
 
     /** Whether any task on this node has a lease. */
-    boolean leased() {
-        return leased;
+    boolean hasLeasedTasks() {
+        return hasLeasedTasks;
     }
 
     Leases leases() {
         return context.leases();
     }
 
-    public DisconnectionTracker absence() {
-        return absence;
+    public DisconnectionTracker disconnections() {
+        return disconnections;
     }
 
     private synchronized List<TaskAssignment> leasedTasks() {
@@ -211,27 +211,27 @@ public final class Worker implements AutoCloseable {
     /**
      * Applies the desired node state without blocking.
      *
-     * @param arrived secret and config contents sent with it; earlier contents are kept while a task references them
+     * @param received secret and config contents sent with it; earlier contents are kept while a task references them
      * @param complete whether this is a full state rather than a delta; if so, the node's objects that it does not list
      *     are removed, unless it is older than a state already applied
      */
-    public synchronized void apply(NodePicture nodeState, Map<ContentKey, Bytes> arrived, boolean complete) {
-        context.contents().update(nodeState, arrived);
+    public synchronized void apply(NodePicture nodeState, Map<ContentKey, Bytes> received, boolean complete) {
+        context.contents().update(nodeState, received);
         boolean first = !sweeper.allowed();
         if (complete && !closed) {
-            if (nodeState.revision().compareTo(newest) >= 0) {
+            if (nodeState.revision().compareTo(newestRevision) >= 0) {
                 sweeper.allow();
             }
-            var unwanted = unwanted(nodeState, absence.mattered());
-            context.staleTasks().begin(unwanted, first && sweeper.allowed());
+            var stale = staleTasks(nodeState, disconnections.pollPossiblyMarkedDown());
+            context.staleTasks().begin(stale, first && sweeper.allowed());
             // A task that just ended may have reported that before the barrier began waiting for it.
-            unwanted.keySet().forEach(task -> checkSoon(task.task().value()));
+            stale.keySet().forEach(task -> checkSoon(task.task().value()));
         }
-        boolean sameNetworks = context.networks().wants(nodeState.networks());
-        take(nodeState, Immutable.emptyMap(), true, !first);
+        boolean sameNetworks = context.networks().matchesDesired(nodeState.networks());
+        updateRunners(nodeState, Immutable.emptyMap(), true, !first);
         context.leases().assignmentsReceived();
-        if (nodeState.revision().compareTo(newest) > 0) {
-            newest = nodeState.revision();
+        if (nodeState.revision().compareTo(newestRevision) > 0) {
+            newestRevision = nodeState.revision();
         }
         if (complete || !sameNetworks) {
             sweeper.sweepSoon();
@@ -251,8 +251,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Replaces all registry credentials. Call before passing the state that they came with to {@link #apply}. */
-    void logIn(Map<RegistryCredentialCache.Key, RegistryLogin> logins) {
-        context.logins().replace(logins);
+    void setRegistryCredentials(Map<RegistryCredentialCache.Key, RegistryLogin> logins) {
+        context.credentials().replace(logins);
     }
 
     /**
@@ -260,11 +260,11 @@ public final class Worker implements AutoCloseable {
      * omitted because the managers wait for them, unless the node was disconnected: managers do not wait for a node
      * that is down.
      */
-    private Map<TaskKey, TaskAssignment> unwanted(NodePicture nodeState, boolean wasDisconnected) {
-        var unwanted = new TreeMap<TaskKey, TaskAssignment>();
+    private Map<TaskKey, TaskAssignment> staleTasks(NodePicture nodeState, boolean wasDisconnected) {
+        var stale = new TreeMap<TaskKey, TaskAssignment>();
         nodeState.tasks().forEach((key, task) -> {
             if (task.desired().compareTo(Desired.SHUTDOWN) >= 0) {
-                unwanted.put(key, task);
+                stale.put(key, task);
             }
         });
         var statuses = context.reporter().statuses();
@@ -273,18 +273,18 @@ public final class Worker implements AutoCloseable {
             var status = Optional.ofNullable(statuses.get(key));
             boolean ended = finished.contains(key)
                     || status.filter(known -> known.phase().terminal()).isPresent();
-            if (ended || (instructions.ends() && !wasDisconnected)) {
-                unwanted.remove(key);
+            if (ended || (instructions.mustStop() && !wasDisconnected)) {
+                stale.remove(key);
             } else if (!nodeState.tasks().containsKey(key)) {
-                unwanted.put(key, instructions.assignment());
+                stale.put(key, instructions.assignment());
             }
         });
-        return unwanted;
+        return stale;
     }
 
     /** Records that this state has been applied to the node's DNS and load balancing. */
-    void served(NodePicture nodeState) {
-        context.traffic().update(nodeState);
+    void routingApplied(NodePicture nodeState) {
+        context.routing().update(nodeState);
     }
 
     /** Returns the networks of the latest desired state. */
@@ -294,8 +294,8 @@ public final class Worker implements AutoCloseable {
 
     /** Creates missing networks of the latest desired state, and leaves the rest for the next call if that is slow. */
     Networks.Setup ensureNetworks() throws InterruptedException {
-        var end = leases().now().plus(AgentLimits.NETWORK_SETUP_ROUND);
-        return context.networks().ensureAll(() -> leases().now().compareTo(end) >= 0);
+        var deadline = leases().now().plus(AgentLimits.NETWORK_SETUP_ROUND);
+        return context.networks().ensureAll(() -> leases().now().compareTo(deadline) >= 0);
     }
 
     NetworkReadiness readiness() {
@@ -303,12 +303,12 @@ public final class Worker implements AutoCloseable {
     }
 
     /** {@code fresh} means that tasks unknown to the worker have never run on this node. */
-    private void take(NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean fresh) {
+    private void updateRunners(NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean fresh) {
         if (closed) {
             return;
         }
-        context.networks().want(nodeState.networks());
-        context.publications().want(nodeState);
+        context.networks().setDesired(nodeState.networks());
+        context.publishedPorts().update(nodeState);
         context.namespaces().update(nodeState);
         for (var task : nodeState.tasks().values()) {
             var running = runners.get(task.key());
@@ -320,26 +320,26 @@ public final class Worker implements AutoCloseable {
         }
         for (var entry : new TreeMap<>(runners).entrySet()) {
             if (!nodeState.tasks().containsKey(entry.getKey())) {
-                leave(entry.getKey(), entry.getValue());
+                taskDeleted(entry.getKey(), entry.getValue());
             }
         }
-        leased = nodeState.tasks().values().stream()
+        hasLeasedTasks = nodeState.tasks().values().stream()
                 .anyMatch(task -> task.spec().pace().lease().isPresent());
         keeper.changed();
     }
 
     private void start(TaskAssignment task, Optional<Status> recorded, boolean confirmed, boolean fresh) {
         var key = task.key();
-        var runner =
-                new TaskRunner(context, new Instructions(task, confirmed, false), recorded, fresh, () -> removed(key));
+        var runner = new TaskRunner(
+                context, new Instructions(task, confirmed, false), recorded, fresh, () -> runnerFinished(key));
         var thread = Thread.ofVirtual().name("task-" + key.task()).unstarted(runner);
-        runners.put(key, new Running(runner, thread));
+        runners.put(key, new RunnerThread(runner, thread));
         byTask.put(key.task().value(), key);
         thread.start();
     }
 
     /** Handles a task that the managers have deleted. */
-    private void leave(TaskKey key, Running running) {
+    private void taskDeleted(TaskKey key, RunnerThread running) {
         var runner = running.runner();
         runner.instruct(new Instructions(runner.instructions().assignment(), true, true));
         context.reporter().forget(key);
@@ -349,11 +349,11 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Called last on the runner's thread, after the container and files are removed. */
-    private synchronized void removed(TaskKey key) {
+    private synchronized void runnerFinished(TaskKey key) {
         finished.add(key);
         context.staleTasks().ended(key);
         var running = runners.get(key);
-        if (running != null && running.runner().instructions().gone()) {
+        if (running != null && running.runner().instructions().deleted()) {
             drop(key);
         }
         sweeper.sweepSoon();
@@ -374,7 +374,7 @@ public final class Worker implements AutoCloseable {
     }
 
     private synchronized List<TaskRunner> runners() {
-        return runners.values().stream().map(Running::runner).toList();
+        return runners.values().stream().map(RunnerThread::runner).toList();
     }
 
     /** Sets the callback to run, on any thread, when a required network may have been removed. */
@@ -382,7 +382,7 @@ public final class Worker implements AutoCloseable {
         signals.onNetworkLoss(callback);
     }
 
-    private synchronized SortedSet<String> known() {
+    private synchronized SortedSet<String> knownTaskIds() {
         return new TreeSet<>(byTask.keySet());
     }
 
@@ -424,7 +424,7 @@ public final class Worker implements AutoCloseable {
     }
 
     /** The number of tasks that are running on or assigned to the node. */
-    public synchronized int tasks() {
+    public synchronized int taskCount() {
         return runners.size();
     }
 
@@ -439,12 +439,12 @@ public final class Worker implements AutoCloseable {
         List<Thread> threads;
         synchronized (this) {
             closed = true;
-            threads = runners.values().stream().map(Running::thread).toList();
+            threads = runners.values().stream().map(RunnerThread::thread).toList();
         }
         watch.close();
         keeper.close();
         context.staleTasks().close();
-        Threads.end(threads, Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(threads, Limits.CLOSE_TIMEOUT);
         context.images().cancelAll();
         sweeper.close();
     }

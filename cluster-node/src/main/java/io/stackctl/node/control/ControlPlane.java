@@ -84,7 +84,7 @@ import java.util.stream.Stream;
  */
 public final class ControlPlane implements AutoCloseable {
     /** How long a stopping leader waits for pending node reports to be committed. */
-    private static final Duration SETTLE = Duration.ofSeconds(1);
+    private static final Duration FLUSH_TIMEOUT = Duration.ofSeconds(1);
 
     private final Store store;
     private final ControlLoop loop;
@@ -96,11 +96,11 @@ public final class ControlPlane implements AutoCloseable {
     private final VolumeService volumes;
     private final BackupService backups;
     private final Optional<ImageStorage> images;
-    private final EventLog happened;
+    private final EventLog eventLog;
     private final EventService events;
     private final OperationService operations;
     private final Certificates certificates;
-    private final CertificateService joining;
+    private final CertificateService certificateService;
     private final RenewalService renewals;
     private final TrustRuleService trustRules;
     private final TokenExchangeService tokens;
@@ -115,16 +115,16 @@ public final class ControlPlane implements AutoCloseable {
      * Wires the components without starting them.
      *
      * @param peers the other managers
-     * @param own the credentials that this manager presents to external CAs; empty while it has no certificate
+     * @param credentials the credentials that this manager presents to external CAs; empty while it has no certificate
      * @param fatal called on an internal error in the control loop; must terminate the process
      */
     public ControlPlane(
             Store store,
             Peers peers,
             ImageDigests digests,
-            Supplier<Optional<NodeCredentials>> own,
+            Supplier<Optional<NodeCredentials>> credentials,
             Consumer<Throwable> fatal) {
-        this(store, peers, digests, own, Optional.empty(), Optional.empty(), fatal);
+        this(store, peers, digests, credentials, Optional.empty(), Optional.empty(), fatal);
     }
 
     /** As above; {@code imageDirectory} is empty to store no images, and {@code safeMode} for normal operation. */
@@ -132,7 +132,7 @@ public final class ControlPlane implements AutoCloseable {
             Store store,
             Peers peers,
             ImageDigests digests,
-            Supplier<Optional<NodeCredentials>> own,
+            Supplier<Optional<NodeCredentials>> credentials,
             Optional<Path> imageDirectory,
             Optional<SafeMode> safeMode,
             Consumer<Throwable> fatal) {
@@ -143,21 +143,22 @@ public final class ControlPlane implements AutoCloseable {
         this.loop = new ControlLoop(
                 store, ids, InstantSource.system(), System::nanoTime, ControlPlane::reconciler, safeMode, fatal);
         this.publisher = new Publisher(loop);
-        this.happened = new EventLog(publisher, loop.quarantines());
-        this.events = new EventService(happened, InstantSource.system());
+        this.eventLog = new EventLog(publisher, loop.quarantines());
+        this.events = new EventService(eventLog, InstantSource.system());
         var broker = new LogBroker();
         this.operations = new OperationService(publisher, loop);
         var leader = new LeaderAddress(self, loop, publisher, peers::leader, peers.channels()::address);
-        var running = new CommandBroker();
-        this.agents = new AgentService(publisher, loop, broker, running, leader, peers);
-        this.commands = new CommandService(publisher, loop, agents, running, ids);
-        this.volumes = new VolumeService(publisher, loop, agents, running);
-        this.backups =
-                new BackupService(self, publisher, loop, new VolumeNodes(publisher, agents, running), imageDirectory);
-        var logs = new TaskLogs(publisher, agents, broker, ids, loop::leadership);
-        var locks = new StackLocks(loop::leadership, InstantSource.system());
-        this.certificates = new Certificates(publisher::state, peers::votesAs, InstantSource.system(), own);
-        this.joining = new CertificateService(publisher, loop, leader, certificates, InstantSource.system());
+        var commandBroker = new CommandBroker();
+        this.agents = new AgentService(publisher, loop, broker, commandBroker, leader, peers);
+        this.commands = new CommandService(publisher, loop, agents, commandBroker, ids);
+        this.volumes = new VolumeService(publisher, loop, agents, commandBroker);
+        this.backups = new BackupService(
+                self, publisher, loop, new VolumeNodes(publisher, agents, commandBroker), imageDirectory);
+        var logs = new TaskLogs(publisher, agents, broker, ids, loop::leaderTerm);
+        var locks = new StackLocks(loop::leaderTerm, InstantSource.system());
+        this.certificates =
+                new Certificates(publisher::state, peers::voterIncarnation, InstantSource.system(), credentials);
+        this.certificateService = new CertificateService(publisher, loop, leader, certificates, InstantSource.system());
         this.renewals = new RenewalService(self, certificates);
         var diagnosis = new Diagnosis(peers, publisher::state, agents::clocks, InstantSource.system());
         this.control = new ControlService(
@@ -171,10 +172,10 @@ public final class ControlPlane implements AutoCloseable {
                 certificates,
                 diagnosis,
                 new ReachableManagers(peers.quorum()),
-                new PortCheck(publisher::state, agents.hosts()),
-                new VolumeDiscovery(publisher, agents, running),
+                new PortCheck(publisher::state, agents.hostSurvey()),
+                new VolumeDiscovery(publisher, agents, commandBroker),
                 this::checkDemotion);
-        this.connectivity = new ConnectivityService(publisher::state, agents.survey(), agents.hosts());
+        this.connectivity = new ConnectivityService(publisher::state, agents.connectivityCheck(), agents.hostSurvey());
         this.freshness = new Freshness(peers.quorum());
         var elected = new ElectedLeader(self, leader::node, peers.channels(), ElectedLeader.Pause.REAL);
         this.webhooks = new WebhookService(publisher, loop);
@@ -182,15 +183,15 @@ public final class ControlPlane implements AutoCloseable {
         this.trustRules = new TrustRuleService(publisher, loop);
         this.tokens = new TokenExchangeService(publisher, loop, elected, certificates, InstantSource.system());
         this.images = imageDirectory.map(
-                directory -> new ImageStorage(directory, peers, loop, publisher::state, this::fresh));
+                directory -> new ImageStorage(directory, peers, loop, publisher::state, this::freshState));
         this.forwarding = new Forwarding(
                 self,
-                loop::leading,
+                loop::isLeader,
                 elected,
                 Optional.of(new ReadRouter(self, publisher::state, freshness)),
                 new ForwardedCaller(publisher::state, InstantSource.system()));
         this.voters = new VoterReconciler(
-                peers.self(), seen -> after(seen, PollIntervals.VOTER), loop::leading, peers.quorum());
+                peers.self(), seen -> awaitStateAfter(seen, PollIntervals.VOTER), loop::isLeader, peers.quorum());
     }
 
     private void checkDemotion(NodeId manager) throws StatusException, InterruptedException {
@@ -208,7 +209,7 @@ public final class ControlPlane implements AutoCloseable {
     /** Opens the store. Leader election proceeds asynchronously. */
     public void start() throws StoreException {
         loop.start();
-        store.start(happened);
+        store.start(eventLog);
         voters.start();
         freshness.start();
         agents.start();
@@ -219,7 +220,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Returns the services for the local socket. */
     public List<BindableService> services() {
-        List<BindableService> always = List.of(
+        List<BindableService> coreServices = List.of(
                 forwarded(control),
                 forwarded(trustRules),
                 forwarded(webhooks),
@@ -230,8 +231,9 @@ public final class ControlPlane implements AutoCloseable {
                 forwarded(backups),
                 forwarded(events),
                 agents);
-        var ofImages = images.stream().flatMap(stored -> Stream.of(forwarded(stored.forClients()), stored.forAgents()));
-        return Stream.concat(always.stream(), ofImages).toList();
+        var imageServices =
+                images.stream().flatMap(storage -> Stream.of(forwarded(storage.forClients()), storage.forAgents()));
+        return Stream.concat(coreServices.stream(), imageServices).toList();
     }
 
     private BindableService forwarded(BindableService service) {
@@ -240,7 +242,7 @@ public final class ControlPlane implements AutoCloseable {
 
     /** Registers the services for remote callers. */
     public void serve(NodePort port) {
-        port.serve(joining, Access.ANYONE);
+        port.serve(certificateService, Access.ANYONE);
         port.serve(tokens, Access.ANYONE);
         port.serve(forwarded(trustRules), Access.OPERATOR);
         port.serve(forwarded(webhooks), Access.OPERATOR);
@@ -253,10 +255,10 @@ public final class ControlPlane implements AutoCloseable {
         port.serve(forwarded(volumes), Access.OPERATOR);
         port.serve(forwarded(backups), Access.OPERATOR);
         port.serve(forwarded(events), Access.OPERATOR);
-        images.ifPresent(stored -> {
-            port.serve(forwarded(stored.forClients()), Access.OPERATOR);
-            port.serve(stored.forAgents(), Access.MEMBER);
-            port.serve(stored.forManagers(), Access.PEER);
+        images.ifPresent(storage -> {
+            port.serve(forwarded(storage.forClients()), Access.OPERATOR);
+            port.serve(storage.forAgents(), Access.MEMBER);
+            port.serve(storage.forManagers(), Access.PEER);
         });
         peers.raft().ifPresent(raft -> port.serve(raft, Access.PEER));
     }
@@ -266,7 +268,7 @@ public final class ControlPlane implements AutoCloseable {
      *
      * @return the certificate and its chain to the root, as PEM
      */
-    public String certify(NodeId node, byte[] signingRequest) throws TrustException {
+    public String issueCertificate(NodeId node, byte[] signingRequest) throws TrustException {
         try {
             return certificates.issue(node, signingRequest).getCertificates();
         } catch (StatusException e) {
@@ -275,9 +277,9 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** Issues a server certificate for this node's remote Docker Engine API endpoint. */
-    public String certify(DockerApiServerSubject server, byte[] signingRequest) throws TrustException {
+    public String issueCertificate(DockerApiServerSubject server, byte[] signingRequest) throws TrustException {
         try {
-            return certificates.server(server, signingRequest);
+            return certificates.issueServer(server, signingRequest);
         } catch (StatusException e) {
             throw new TrustException(String.valueOf(e.getStatus().getDescription()), e);
         }
@@ -288,8 +290,8 @@ public final class ControlPlane implements AutoCloseable {
      * for callers that tolerate a delay: a short pause keeps them from waking for each of hundreds of writes per
      * second.
      */
-    public ClusterState after(Revision seen, Duration limit) throws InterruptedException {
-        var _ = publisher.after(seen, limit);
+    public ClusterState awaitStateAfter(Revision seen, Duration timeout) throws InterruptedException {
+        var _ = publisher.awaitAfter(seen, timeout);
         TimeUnit.NANOSECONDS.sleep(PollIntervals.STATE_CHANGE_DELAY.toNanos());
         return publisher.state();
     }
@@ -303,8 +305,8 @@ public final class ControlPlane implements AutoCloseable {
      *
      * @throws StatusException if a quorum of managers does not respond
      */
-    public ClusterState fresh() throws StatusException, InterruptedException {
-        if (freshness.isReplicated() && !freshness.await(LeaderLimits.LEADER_WAIT)) {
+    public ClusterState freshState() throws StatusException, InterruptedException {
+        if (freshness.isReplicated() && !freshness.await(LeaderLimits.LEADER_TIMEOUT)) {
             throw Replies.noLeader();
         }
         return publisher.state();
@@ -322,35 +324,36 @@ public final class ControlPlane implements AutoCloseable {
         return peers.leader().isPresent();
     }
 
-    public boolean leading() {
-        return loop.leading();
+    public boolean isLeader() {
+        return loop.isLeader();
     }
 
-    public ManagerMetricsSnapshot measures() {
+    public ManagerMetricsSnapshot metrics() {
         var quorum = peers.quorum().get();
         var state = publisher.state();
         return new ManagerMetricsSnapshot(
                 state,
-                happened.counts(),
-                loop.leading(),
+                eventLog.counts(),
+                loop.isLeader(),
                 quorum.flatMap(Quorum::leader).isPresent(),
-                quorum.map(voting -> voting.voters().size()).orElse(0),
-                loop.waiting(),
-                loop.turnTimes(),
+                quorum.map(group -> group.voters().size()).orElse(0),
+                loop.queueSize(),
+                loop.iterationTimes(),
                 loop.writeTimes(),
-                loop.quarantines().shown(state).values().toList(),
+                loop.quarantines().forClients(state).values().toList(),
                 loop.quarantines().bugCounts(),
                 loop.inSafeMode());
     }
 
     /** Initializes a new cluster in this empty store, with this node as its first manager. */
-    public void found(InitializeCluster request, Duration limit) throws StatusException, InterruptedException {
-        Replies.await(loop.submitWhenLeader(request, limit));
+    public void initializeCluster(InitializeCluster request, Duration timeout)
+            throws StatusException, InterruptedException {
+        Replies.await(loop.submitWhenLeader(request, timeout));
     }
 
     /** Waits until this manager is the leader. */
-    public boolean awaitLeading(Duration limit) throws InterruptedException {
-        return loop.awaitLeading(limit);
+    public boolean awaitLeading(Duration timeout) throws InterruptedException {
+        return loop.awaitLeading(timeout);
     }
 
     /**
@@ -361,10 +364,10 @@ public final class ControlPlane implements AutoCloseable {
      *     changed in that case
      */
     public List<Node> recover(RequestId id) throws StatusException, InterruptedException {
-        new Recovery(peers.quorum(), publisher::state).standAlone();
+        new Recovery(peers.quorum(), publisher::state).becomeSoleVoter();
         // This manager's leadership of the previous group may only now be ending.
-        return Replies.await(
-                loop.submitWhenLeader(new ForceNewCluster(id, peers.self().node()), LeaderLimits.FIRST_ELECTION));
+        return Replies.await(loop.submitWhenLeader(
+                new ForceNewCluster(id, peers.self().node()), LeaderLimits.FIRST_ELECTION_TIMEOUT));
     }
 
     @Override
@@ -372,7 +375,7 @@ public final class ControlPlane implements AutoCloseable {
         notifier.close();
         backups.close();
         // Commit this node's own shutdown report, so that the next leader sees it.
-        loop.settle(SETTLE);
+        loop.flush(FLUSH_TIMEOUT);
         images.ifPresent(ImageStorage::close);
         voters.close();
         freshness.close();

@@ -20,7 +20,7 @@ public final class ClientPathFile {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPathFile.class);
 
     private final Path file;
-    private Optional<ClientPath> known = Optional.empty();
+    private Optional<ClientPath> cached = Optional.empty();
 
     public ClientPathFile(Path file) {
         this.file = file;
@@ -28,10 +28,11 @@ public final class ClientPathFile {
 
     /** Returns the stored mode, choosing and storing one if there is none yet. */
     public synchronized ClientPath get() throws IOException {
-        if (known.isEmpty()) {
-            known = Files.exists(file) ? ClientPath.parse(Files.readString(file).strip()) : Optional.empty();
+        if (cached.isEmpty()) {
+            cached =
+                    Files.exists(file) ? ClientPath.parse(Files.readString(file).strip()) : Optional.empty();
         }
-        if (known.isEmpty()) {
+        if (cached.isEmpty()) {
             var filter = IncomingFilter.find().ipv4();
             var path = filter.isPresent() ? ClientPath.PROXY : ClientPath.NFTABLES;
             LOG.info(
@@ -41,12 +42,12 @@ public final class ClientPathFile {
                             .orElse("this host does not filter incoming traffic"));
             set(path);
         }
-        return known.orElseThrow();
+        return cached.orElseThrow();
     }
 
     public synchronized void set(ClientPath path) throws IOException {
         Files.createDirectories(file.toAbsolutePath().getParent());
         DurableFiles.replace(file, (path.text() + System.lineSeparator()).getBytes(StandardCharsets.UTF_8));
-        known = Optional.of(path);
+        cached = Optional.of(path);
     }
 }

@@ -31,46 +31,46 @@ import java.util.TreeSet;
 
 /** Derives the node's firewall rules from the desired node state. */
 final class FirewallRuleBuilder {
-    private final NodePicture cluster;
+    private final NodePicture nodeState;
     private final StartingRoutes starting;
 
     /** {@code hosts} is the index for that state. */
-    FirewallRuleBuilder(NodePicture cluster, HostIndex hosts) {
-        this.cluster = cluster;
-        this.starting = new StartingRoutes(cluster, hosts);
+    FirewallRuleBuilder(NodePicture nodeState, HostIndex hosts) {
+        this.nodeState = nodeState;
+        this.starting = new StartingRoutes(nodeState, hosts);
     }
 
     /**
      * @param guests the engine's networks on this host
-     * @param resolver the port on which the node's resolver listens
+     * @param resolverPort the port on which the node's resolver listens
      * @param forwarding what the engine's firewall allows
      */
-    NodeRules with(SortedSet<GuestNetwork> guests, int resolver, List<PortRules> ports, Forwarding forwarding) {
+    NodeRules ipv4(SortedSet<GuestNetwork> guests, int resolverPort, List<PortRules> ports, Forwarding forwarding) {
         return new NodeRules(
-                cluster.transit().map(this::overlayPaths),
+                nodeState.transit().map(this::overlayPaths),
                 guests,
-                cluster.networks().values().stream().map(this::bridge).toList(),
-                resolver,
+                nodeState.networks().values().stream().map(this::bridge).toList(),
+                resolverPort,
                 ports,
-                Immutable.sorted(cluster.tasks().values().stream()
+                Immutable.sorted(nodeState.tasks().values().stream()
                         .flatMap(task -> task.addresses().stream())
-                        .map(given -> given.address())
+                        .map(assigned -> assigned.address())
                         .toList()),
                 forwarding == Forwarding.MARKED);
     }
 
-    /** Returns the rules for networks with IPv6 addresses. {@code held} lists the ports that the daemon has bound. */
-    Ipv6Rules ipv6(SortedSet<GuestNetwork> guests, List<Ipv6Port> ports, Collection<PublishedPort> held) {
-        var addresses = new Ipv6Addresses(cluster);
+    /** Returns the rules for networks with IPv6 addresses. {@code bound} lists the ports that the daemon has bound. */
+    Ipv6Rules ipv6(SortedSet<GuestNetwork> guests, List<Ipv6Port> ports, Collection<PublishedPort> bound) {
+        var addresses = new Ipv6Addresses(nodeState);
         // Networks must be isolated even when DNS does not return these addresses.
-        var bridges = cluster.networks().values().stream()
+        var bridges = nodeState.networks().values().stream()
                 .flatMap(network -> network.ipv6().stream()
                         .map(subnet -> new Ipv6Bridge(
                                 Bridge.name(network.id()),
                                 subnet,
                                 network.spec().internal(),
                                 services(addresses, network.id(), subnet),
-                                starting.on(network.id(), addresses))))
+                                starting.routesOn(network.id(), addresses))))
                 .toList();
         return bridges.isEmpty()
                 ? Ipv6Rules.NONE
@@ -79,15 +79,15 @@ final class FirewallRuleBuilder {
                         Immutable.sorted(
                                 guests.stream().map(GuestNetwork::device).toList()),
                         ports,
-                        Immutable.sorted(cluster.tasks().values().stream()
+                        Immutable.sorted(nodeState.tasks().values().stream()
                                 .flatMap(task -> task.addresses().stream())
-                                .flatMap(given ->
-                                        addresses
-                                                .subnet(given.network())
-                                                .map(subnet -> subnet.beside(given.address()))
+                                .flatMap(
+                                        assigned -> addresses
+                                                .subnet(assigned.network())
+                                                .map(subnet -> subnet.beside(assigned.address()))
                                                 .stream())
                                 .toList()),
-                        Immutable.sorted(held.stream()
+                        Immutable.sorted(bound.stream()
                                 .map(port -> port.protocol() + " . " + port.port())
                                 .toList()));
     }
@@ -98,11 +98,12 @@ final class FirewallRuleBuilder {
             return Immutable.emptyMap();
         }
         var services = new TreeMap<Ipv6Address, List<Ipv6Address>>();
-        cluster.services()
+        nodeState
+                .services()
                 .getOrDefault(network, Table.empty())
                 .forEach((service, tasks) -> services.put(
                         subnet.beside(service),
-                        addresses.reached(network, tasks).stream()
+                        addresses.reachable(network, tasks).stream()
                                 .map(subnet::beside)
                                 .toList()));
         return services;
@@ -115,7 +116,7 @@ final class FirewallRuleBuilder {
                 .forEach(
                         (node, address) -> Ipv4Address.parse(address).ifPresent(underlay -> nodes.put(node, underlay)));
         var encrypted = new TreeSet<Integer>();
-        for (var network : cluster.networks().values()) {
+        for (var network : nodeState.networks().values()) {
             network.tunnel().map(Tunnel::vxlan).filter(Vxlan::encrypted).ifPresent(vxlan -> encrypted.add(vxlan.id()));
         }
         return new OverlayPaths(transit.port(), transit.own(), nodes, transit.wireguardPort(), encrypted);
@@ -127,7 +128,7 @@ final class FirewallRuleBuilder {
                 network.gateway(),
                 network.spec().internal(),
                 network.range(),
-                cluster.services().getOrDefault(network.id(), Table.empty()),
-                starting.on(network.id()));
+                nodeState.services().getOrDefault(network.id(), Table.empty()),
+                starting.routesOn(network.id()));
     }
 }

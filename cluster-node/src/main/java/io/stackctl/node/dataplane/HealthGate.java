@@ -12,21 +12,21 @@ import java.util.TreeSet;
 
 /** Decides which tasks of one network a client gets from DNS: healthy ones, and also unhealthy ones of its own service or stack. */
 final class HealthGate {
-    private static final String TASKS = "tasks.";
+    private static final String TASKS_PREFIX = "tasks.";
 
     private final Optional<String> network;
-    private final HostIndex.OfNetwork hosts;
+    private final HostIndex.ZoneIndex hosts;
     private final Optional<TaskAssignment> client;
 
     /** {@code network} is the network's name. {@code client} is empty for a container that is not a task. */
-    HealthGate(Optional<String> network, HostIndex.OfNetwork hosts, Optional<TaskAssignment> client) {
+    HealthGate(Optional<String> network, HostIndex.ZoneIndex hosts, Optional<TaskAssignment> client) {
         this.network = network;
         this.hosts = hosts;
         this.client = client;
     }
 
     /** Returns the addresses for a service name, given the addresses {@code listed} for it in the zone. */
-    List<Ipv4Address> service(String name, List<Ipv4Address> listed) {
+    List<Ipv4Address> resolveService(String name, List<Ipv4Address> listed) {
         var addresses = new TreeSet<>(listed);
         // Virtual IPs are not hosts, and older managers send none.
         addresses.removeIf(address ->
@@ -36,11 +36,11 @@ final class HealthGate {
     }
 
     private boolean listsOwnTasks(TaskAssignment task, String name) {
-        return name.startsWith(TASKS)
+        return name.startsWith(TASKS_PREFIX)
                 && task.spec().networks().stream()
                         .filter(attachment -> network.equals(Optional.of(attachment.network())))
                         .anyMatch(attachment ->
-                                attachment.names(task.spec().name()).contains(name.substring(TASKS.length())));
+                                attachment.names(task.spec().name()).contains(name.substring(TASKS_PREFIX.length())));
     }
 
     private void addOwnStarting(TaskAssignment task, SortedSet<Ipv4Address> addresses) {
@@ -50,12 +50,12 @@ final class HealthGate {
             }
         });
         // A task can send its first query before the managers have published that it started.
-        for (var own : task.addresses()) {
+        for (var assigned : task.addresses()) {
             if (hosts.all()
-                    .get(own.address())
+                    .get(assigned.address())
                     .filter(host -> host.state() == DnsHost.State.ASSIGNED)
                     .isPresent()) {
-                addresses.add(own.address());
+                addresses.add(assigned.address());
             }
         }
     }
@@ -65,7 +65,7 @@ final class HealthGate {
      *
      * @param stack if present, only containers of this stack count
      */
-    Optional<List<Ipv4Address>> container(String name, Optional<String> stack) {
+    Optional<List<Ipv4Address>> resolveContainer(String name, Optional<String> stack) {
         var byState = new TreeMap<DnsHost.State, List<Ipv4Address>>();
         hosts.named(name).forEach((address, host) -> {
             if (stack.isEmpty() || host.stack().equals(stack)) {

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * The containers of each DNS zone, indexed by name. Updated incrementally, so that a change costs the same in a large network as in a
  * small one.
  */
-record HostIndex(SortedMap<NetworkId, OfNetwork> networks) {
+record HostIndex(SortedMap<NetworkId, ZoneIndex> networks) {
     static final HostIndex EMPTY = new HostIndex(Immutable.emptyMap());
 
     /**
@@ -24,24 +24,24 @@ record HostIndex(SortedMap<NetworkId, OfNetwork> networks) {
      * @param all the zone's hosts
      * @param starting those of them in the state {@link DnsHost.State#STARTING}
      */
-    record OfNetwork(
+    record ZoneIndex(
             Table<Ipv4Address, DnsHost> all,
             Table<String, Table<Ipv4Address, DnsHost>> byName,
             Table<Ipv4Address, DnsHost> starting) {
-        private static final OfNetwork EMPTY = new OfNetwork(Table.empty(), Table.empty(), Table.empty());
+        private static final ZoneIndex EMPTY = new ZoneIndex(Table.empty(), Table.empty(), Table.empty());
 
         Table<Ipv4Address, DnsHost> named(String name) {
             return byName.get(name).orElse(Table.empty());
         }
     }
 
-    OfNetwork of(NetworkId network) {
-        return networks.getOrDefault(network, OfNetwork.EMPTY);
+    ZoneIndex zone(NetworkId network) {
+        return networks.getOrDefault(network, ZoneIndex.EMPTY);
     }
 
     HostIndex next(NodePicture nodeState) {
-        var next = new TreeMap<NetworkId, OfNetwork>();
-        nodeState.zones().forEach((network, zone) -> next.put(network, new Update(of(network)).to(zone.hosts())));
+        var next = new TreeMap<NetworkId, ZoneIndex>();
+        nodeState.zones().forEach((network, zone) -> next.put(network, new Update(zone(network)).apply(zone.hosts())));
         return new HostIndex(next);
     }
 
@@ -50,15 +50,15 @@ record HostIndex(SortedMap<NetworkId, OfNetwork> networks) {
         private Table<String, Table<Ipv4Address, DnsHost>> byName;
         private Table<Ipv4Address, DnsHost> starting;
 
-        Update(OfNetwork index) {
+        Update(ZoneIndex index) {
             this.before = index.all();
             this.byName = index.byName();
             this.starting = index.starting();
         }
 
-        OfNetwork to(Table<Ipv4Address, DnsHost> after) {
+        ZoneIndex apply(Table<Ipv4Address, DnsHost> after) {
             before.forEachChange(after, this::put, this::remove);
-            return new OfNetwork(after, byName, starting);
+            return new ZoneIndex(after, byName, starting);
         }
 
         private void put(Ipv4Address address, DnsHost host) {

@@ -39,32 +39,32 @@ public final class HostNetworkChecks {
     }
 
     public Optional<String> firewall() throws IOException {
-        var own = network.restoreProblem();
-        return own.isEmpty() && engineFirewall.getAsBoolean()
-                ? EngineRules.find().problem(present())
-                : own;
+        var problem = network.restoreProblem();
+        return problem.isEmpty() && engineFirewall.getAsBoolean()
+                ? EngineRules.find().problem(existingNetworks())
+                : problem;
     }
 
     public Optional<String> forwarding() throws IOException {
         var devices = new ArrayList<String>();
-        present().forEach(bridge -> devices.add(Bridge.name(bridge.id())));
+        existingNetworks().forEach(bridge -> devices.add(Bridge.name(bridge.id())));
         if (devices.isEmpty() && !engineFirewall.getAsBoolean()) {
             // Nothing shows that this host is meant to forward packets.
             return Optional.empty();
         }
         devices.add(Tunnels.TRANSIT);
         return new PacketForwarding(HostProgram.find("nft"))
-                .problem(devices, Underlay.outward().map(NetworkInterface::getName));
+                .problem(devices, Underlay.defaultRouteInterface().map(NetworkInterface::getName));
     }
 
     public Optional<String> routes() throws IOException {
-        return new HostRoutes().conflict(present());
+        return new HostRoutes().conflict(existingNetworks());
     }
 
     /** The node's networks whose bridges the engine has created. */
-    private List<NetworkAssignment> present() {
+    private List<NetworkAssignment> existingNetworks() {
         return assigned.get().stream()
-                .filter(one -> Files.exists(INTERFACES.resolve(Bridge.name(one.id()))))
+                .filter(candidate -> Files.exists(INTERFACES.resolve(Bridge.name(candidate.id()))))
                 .toList();
     }
 }

@@ -46,9 +46,9 @@ final class Ipv6Addresses {
     }
 
     /** Returns the IPv6 address of the container or service that has this IPv4 address on the network. */
-    Optional<Ipv6Address> of(NetworkId network, Ipv4Address address) {
+    Optional<Ipv6Address> addressOf(NetworkId network, Ipv4Address address) {
         return subnet(network)
-                .filter(_ -> !mayHaveJoined(network, address) && isReached(network, address))
+                .filter(_ -> !mayBeStandalone(network, address) && isReachable(network, address))
                 .map(subnet -> subnet.beside(address));
     }
 
@@ -57,7 +57,7 @@ final class Ipv6Addresses {
      * container, usually the one derived from its IPv4 address. Tasks get addresses from that half of the subnet only
      * when the other half is full.
      */
-    private boolean mayHaveJoined(NetworkId network, Ipv4Address address) {
+    private boolean mayBeStandalone(NetworkId network, Ipv4Address address) {
         return Optional.ofNullable(nodeState.networks().get(network))
                 .filter(found -> found.spec().attachable())
                 .map(NetworkAssignment::subnet)
@@ -65,12 +65,12 @@ final class Ipv6Addresses {
                 .isPresent();
     }
 
-    private boolean isReached(NetworkId network, Ipv4Address address) {
+    private boolean isReachable(NetworkId network, Ipv4Address address) {
         return nodeState
                 .services()
                 .getOrDefault(network, Table.empty())
                 .get(address)
-                .map(tasks -> tasks.isEmpty() || !reached(network, tasks).isEmpty())
+                .map(tasks -> tasks.isEmpty() || !reachable(network, tasks).isEmpty())
                 .orElseGet(() -> nodeState
                         .endpoints()
                         .getOrDefault(network, Table.empty())
@@ -80,7 +80,7 @@ final class Ipv6Addresses {
     }
 
     /** Returns the IPv4 addresses of the tasks that also have an IPv6 address. */
-    List<Ipv4Address> reached(NetworkId network, List<Ipv4Address> tasks) {
+    List<Ipv4Address> reachable(NetworkId network, List<Ipv4Address> tasks) {
         var nodeByAddress = nodeState.endpoints().getOrDefault(network, Table.empty());
         return tasks.stream()
                 .filter(task -> nodeByAddress.get(task).filter(hosts::contains).isPresent())

@@ -13,20 +13,21 @@ import java.util.stream.Collectors;
  * from older managers, or saved to disk by an older version, have no tunnels.
  */
 final class LocalPortFilter {
-    private final NodePicture cluster;
+    private final NodePicture nodeState;
     private final Set<ServiceId> services;
 
-    private LocalPortFilter(NodePicture cluster) {
-        this.cluster = cluster;
-        this.services = cluster.tasks().keySet().stream().map(TaskKey::service).collect(Collectors.toSet());
+    private LocalPortFilter(NodePicture nodeState) {
+        this.nodeState = nodeState;
+        this.services =
+                nodeState.tasks().keySet().stream().map(TaskKey::service).collect(Collectors.toSet());
     }
 
-    static NodePicture of(NodePicture cluster) {
-        var own = new LocalPortFilter(cluster);
-        return cluster.with(
-                cluster.zones(),
-                cluster.frontends().stream()
-                        .flatMap(frontend -> own.frontend(frontend).stream())
+    static NodePicture apply(NodePicture nodeState) {
+        var filter = new LocalPortFilter(nodeState);
+        return nodeState.with(
+                nodeState.zones(),
+                nodeState.frontends().stream()
+                        .flatMap(frontend -> filter.frontend(frontend).stream())
                         .toList());
     }
 
@@ -36,16 +37,16 @@ final class LocalPortFilter {
      * no task is serving anywhere, the nodes with tasks of the service hold connections for the next task.
      */
     private Optional<Frontend> frontend(Frontend frontend) {
-        boolean reached = frontend.backends().isEmpty()
+        boolean reachable = frontend.backends().isEmpty()
                 || frontend.backends().stream()
                         .anyMatch(backend -> backend.node().isPresent());
-        if (cluster.transit().isPresent() && frontend.hostAddress().isEmpty() && reached) {
+        if (nodeState.transit().isPresent() && frontend.hostAddress().isEmpty() && reachable) {
             return Optional.of(frontend);
         }
         var backends = frontend.backends().stream()
-                .filter(backend -> cluster.tasks().containsKey(backend.task()))
+                .filter(backend -> nodeState.tasks().containsKey(backend.task()))
                 .toList();
-        boolean held = frontend.backends().isEmpty() && services.contains(frontend.service());
-        return backends.isEmpty() && !held ? Optional.empty() : Optional.of(frontend.alone(backends));
+        boolean holdsConnections = frontend.backends().isEmpty() && services.contains(frontend.service());
+        return backends.isEmpty() && !holdsConnections ? Optional.empty() : Optional.of(frontend.alone(backends));
     }
 }

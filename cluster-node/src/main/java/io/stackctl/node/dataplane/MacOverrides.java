@@ -17,70 +17,71 @@ import org.slf4j.LoggerFactory;
 final class MacOverrides {
     private static final Logger LOG = LoggerFactory.getLogger(MacOverrides.class);
 
-    private final Frames frames;
-    private List<StandaloneAttachment> joined = List.of();
+    private final FrameRedirect frames;
+    private List<StandaloneAttachment> attachments = List.of();
     private List<TaskInterface> tasks = List.of();
     private Optional<NodePicture> nodeState = Optional.empty();
     private Map<Ipv4Address, String> applied = Map.of();
 
     /** Redirects frames to those MAC addresses. */
-    interface Frames {
-        void lead(Map<Ipv4Address, String> real) throws IOException;
+    interface FrameRedirect {
+        void redirect(Map<Ipv4Address, String> macByAddress) throws IOException;
     }
 
-    MacOverrides(Frames frames) {
+    MacOverrides(FrameRedirect frames) {
         this.frames = frames;
     }
 
     /** Records the engine's complete current list. */
-    synchronized void seen(List<StandaloneAttachment> joined, List<TaskInterface> tasks) {
-        this.joined = List.copyOf(joined);
+    synchronized void setInterfaces(List<StandaloneAttachment> attachments, List<TaskInterface> tasks) {
+        this.attachments = List.copyOf(attachments);
         this.tasks = List.copyOf(tasks);
-        applyEntries(wanted());
+        applyEntries(desiredEntries());
     }
 
     /**
      * A task's IP address can be reassigned long before the engine is next polled, and the new owner would receive no
      * frames.
      */
-    synchronized void update(NodePicture now) {
-        nodeState = Optional.of(now);
-        var wanted = wanted();
-        if (!wanted.equals(applied)) {
-            applyEntries(wanted);
+    synchronized void update(NodePicture latest) {
+        nodeState = Optional.of(latest);
+        var desired = desiredEntries();
+        if (!desired.equals(applied)) {
+            applyEntries(desired);
         }
     }
 
-    private Map<Ipv4Address, String> wanted() {
-        var real = new TreeMap<Ipv4Address, String>();
+    private Map<Ipv4Address, String> desiredEntries() {
+        var macByAddress = new TreeMap<Ipv4Address, String>();
         if (!tasks.isEmpty()) {
             var owners = nodeState.map(MacOverrides::owners);
-            for (var place : tasks) {
-                if (owners.map(known -> place.task().equals(known.get(place.address())))
+            for (var taskInterface : tasks) {
+                if (owners.map(known -> taskInterface.task().equals(known.get(taskInterface.address())))
                         .orElse(true)) {
-                    real.put(place.address(), place.mac());
+                    macByAddress.put(taskInterface.address(), taskInterface.mac());
                 }
             }
         }
-        joined.forEach(one -> real.put(one.container().address(), one.mac()));
-        return real;
+        attachments.forEach(
+                attachment -> macByAddress.put(attachment.container().address(), attachment.mac()));
+        return macByAddress;
     }
 
     private static Map<Ipv4Address, String> owners(NodePicture nodeState) {
         var owners = new HashMap<Ipv4Address, String>();
         for (var task : nodeState.tasks().values()) {
             task.addresses()
-                    .forEach(given ->
-                            owners.put(given.address(), task.key().task().value()));
+                    .forEach(assigned ->
+                            owners.put(assigned.address(), task.key().task().value()));
         }
         return owners;
     }
 
     /** A failure is retried when the engine is next polled. */
-    private void applyEntries(Map<Ipv4Address, String> real) {
-        applied = real;
+    private void applyEntries(Map<Ipv4Address, String> macByAddress) {
+        applied = macByAddress;
         try {
-            frames.lead(real);
+            frames.redirect(macByAddress);
         } catch (IOException failure) {
             LOG.warn("other nodes cannot reach containers attached to networks on this node: {}", failure.getMessage());
         }

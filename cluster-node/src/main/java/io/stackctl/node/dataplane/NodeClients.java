@@ -30,7 +30,7 @@ import java.util.SortedMap;
 record NodeClients(
         SortedMap<TaskKey, TaskAssignment> tasks,
         SortedMap<NetworkId, NetworkAssignment> networks,
-        Table<Ipv4Address, Here> byAddress,
+        Table<Ipv4Address, LocalTask> byAddress,
         HostIndex hosts) {
     /** The engine's resolver forwards to ours, so listing it under {@code dns} is the same as the default. */
     private static final String EMBEDDED_RESOLVER = "127.0.0.11";
@@ -39,34 +39,35 @@ record NodeClients(
             new NodeClients(Immutable.emptyMap(), Immutable.emptyMap(), Table.empty(), HostIndex.EMPTY);
 
     /** {@code network} is the network on which the task has the address. */
-    record Here(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
+    record LocalTask(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
 
     NodeClients next(NodePicture nodeState) {
         // A container's upstream resolvers depend on its networks.
-        var known = networks.equals(nodeState.networks()) ? this : NONE;
-        var touched = new HashSet<TaskAddress>();
+        var previous = networks.equals(nodeState.networks()) ? this : NONE;
+        var changed = new HashSet<TaskAddress>();
         for (var task : nodeState.tasks().values()) {
-            if (!task.equals(known.tasks.get(task.key()))) {
-                touched.addAll(task.addresses());
+            if (!task.equals(previous.tasks.get(task.key()))) {
+                changed.addAll(task.addresses());
             }
         }
-        for (var task : known.tasks.values()) {
+        for (var task : previous.tasks.values()) {
             if (!task.equals(nodeState.tasks().get(task.key()))) {
-                touched.addAll(task.addresses());
+                changed.addAll(task.addresses());
             }
         }
         var index = hosts.next(nodeState);
-        var next = known.byAddress;
-        for (var given : touched) {
-            next = next.without(given.address());
+        var next = previous.byAddress;
+        for (var assigned : changed) {
+            next = next.without(assigned.address());
         }
         for (var task : nodeState.tasks().values()) {
-            for (var given : task.addresses()) {
-                if (touched.contains(given)
-                        && next.get(given.address())
-                                .map(other -> displaces(task, other.task(), given, index))
+            for (var assigned : task.addresses()) {
+                if (changed.contains(assigned)
+                        && next.get(assigned.address())
+                                .map(other -> displaces(task, other.task(), assigned, index))
                                 .orElse(true)) {
-                    next = next.with(given.address(), new Here(task, given.network(), client(nodeState, task)));
+                    next = next.with(
+                            assigned.address(), new LocalTask(task, assigned.network(), client(nodeState, task)));
                 }
             }
         }
@@ -75,7 +76,7 @@ record NodeClients(
 
     /** A task that has ended stays on the node for its logs while another reuses its address, as every task with a fixed address does. */
     private static boolean displaces(TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
-        return index.of(address.network())
+        return index.zone(address.network())
                 .all()
                 .get(address.address())
                 .map(holder -> holder.name().equalsIgnoreCase(Labels.containerName(task)))
@@ -83,9 +84,10 @@ record NodeClients(
     }
 
     private static DnsTable.Client client(NodePicture nodeState, TaskAssignment task) {
-        var networks =
-                task.addresses().stream().map(given -> given.network().value()).toList();
-        return new DnsTable.Client(networks, stack(task), outside(nodeState, task), true, Optional.of(task.key()));
+        var networks = task.addresses().stream()
+                .map(assigned -> assigned.network().value())
+                .toList();
+        return new DnsTable.Client(networks, stack(task), upstream(nodeState, task), true, Optional.of(task.key()));
     }
 
     /** In lower case, as DNS zones have it. */
@@ -93,7 +95,7 @@ record NodeClients(
         return Namespace.of(task.spec()).map(stack -> stack.toLowerCase(Locale.ROOT));
     }
 
-    private static DnsTable.Outside outside(NodePicture nodeState, TaskAssignment task) {
+    private static DnsTable.ExternalDns upstream(NodePicture nodeState, TaskAssignment task) {
         var servers = new ArrayList<InetAddress>();
         for (var server : task.spec().container().naming().servers()) {
             Ipv4Address.parse(server)
@@ -102,14 +104,14 @@ record NodeClients(
                     .ifPresent(servers::add);
         }
         if (!servers.isEmpty()) {
-            return new DnsTable.Outside.Servers(servers);
+            return new DnsTable.ExternalDns.Servers(servers);
         }
         boolean internalOnly = !task.addresses().isEmpty()
                 && task.addresses().stream()
-                        .allMatch(given -> Optional.ofNullable(
-                                        nodeState.networks().get(given.network()))
+                        .allMatch(assigned -> Optional.ofNullable(
+                                        nodeState.networks().get(assigned.network()))
                                 .map(network -> network.spec().internal())
                                 .orElse(false));
-        return internalOnly ? new DnsTable.Outside.NoResolver() : new DnsTable.Outside.HostResolvers();
+        return internalOnly ? new DnsTable.ExternalDns.NoResolver() : new DnsTable.ExternalDns.HostResolvers();
     }
 }

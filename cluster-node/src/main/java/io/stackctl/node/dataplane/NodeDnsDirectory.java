@@ -3,7 +3,7 @@ package io.stackctl.node.dataplane;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Table;
 import io.stackctl.cluster.TaskKey;
-import io.stackctl.node.dataplane.NodeClients.Here;
+import io.stackctl.node.dataplane.NodeClients.LocalTask;
 import io.stackctl.node.dataplane.dns.Directory;
 import io.stackctl.node.dataplane.dns.DnsTable;
 import io.stackctl.node.dataplane.tunnel.Inet;
@@ -28,11 +28,11 @@ import java.util.stream.Stream;
  * would cost the client a timeout.
  */
 final class NodeDnsDirectory implements Directory {
-    private static final int NAME_MOST = 253;
+    private static final int MAX_NAME_LENGTH = 253;
     private static final Pattern HOST_NAME = Pattern.compile("[\\p{Alnum}_-]{1,63}(\\.[\\p{Alnum}_-]{1,63})*");
 
     private final NodePicture nodeState;
-    private final Table<Ipv4Address, Here> here;
+    private final Table<Ipv4Address, LocalTask> localTasks;
     private final HostIndex hosts;
     private final Ipv6Addresses ipv6;
     private final Map<String, Boolean> shared = new ConcurrentHashMap<>();
@@ -40,22 +40,22 @@ final class NodeDnsDirectory implements Directory {
     /** {@code clients} must be built from the same state. */
     NodeDnsDirectory(NodePicture nodeState, NodeClients clients) {
         this.nodeState = nodeState;
-        this.here = clients.byAddress();
+        this.localTasks = clients.byAddress();
         this.hosts = clients.hosts();
         this.ipv6 = new Ipv6Addresses(nodeState);
     }
 
-    private Optional<Here> find(InetAddress address) {
-        return Ipv4Address.parse(address.getHostAddress()).flatMap(here::get);
+    private Optional<LocalTask> find(InetAddress address) {
+        return Ipv4Address.parse(address.getHostAddress()).flatMap(localTasks::get);
     }
 
     @Override
     public Optional<DnsTable.Client> client(InetAddress client) {
-        return find(client).map(Here::client).or(() -> joined(client));
+        return find(client).map(LocalTask::client).or(() -> standaloneClient(client));
     }
 
     /** A standalone container has an address from the engine's own range of the network. */
-    private Optional<DnsTable.Client> joined(InetAddress client) {
+    private Optional<DnsTable.Client> standaloneClient(InetAddress client) {
         return Ipv4Address.parse(client.getHostAddress())
                 .flatMap(address -> nodeState.networks().values().stream()
                         .filter(network -> network.range()
@@ -63,7 +63,7 @@ final class NodeDnsDirectory implements Directory {
                                 .isPresent())
                         .findFirst()
                         .map(network ->
-                                DnsTable.Client.joined(List.of(network.id().value()))));
+                                DnsTable.Client.standalone(List.of(network.id().value()))));
     }
 
     /**
@@ -79,21 +79,21 @@ final class NodeDnsDirectory implements Directory {
         if (zone.isEmpty() || DnsZone.stack(name).isPresent()) {
             return Optional.empty();
         }
-        var meant = stack.filter(_ -> isShared(network, zone.get()))
-                .map(own -> DnsZone.ofStack(name, own))
+        var scopedName = stack.filter(_ -> isShared(network, zone.get()))
+                .map(clientStack -> DnsZone.ofStack(name, clientStack))
                 .orElse(name);
         var gate = new HealthGate(
                 nameOf(network),
-                hosts.of(id),
+                hosts.zone(id),
                 clientTask.map(key -> nodeState.tasks().get(key)));
         // A service name wins over a hostname, so that it always resolves to the virtual IP.
-        return Optional.ofNullable(zone.get().names().get(meant))
-                .map(listed -> gate.service(name, listed))
-                .or(() -> gate.container(name, stack))
+        return Optional.ofNullable(zone.get().names().get(scopedName))
+                .map(listed -> gate.resolveService(name, listed))
+                .or(() -> gate.resolveContainer(name, stack))
                 .map(all -> all.stream()
                         .filter(address -> isRoutable(id, address))
-                        .flatMap(address ->
-                                Stream.concat(Stream.of(Inet.of(address)), ipv6.of(id, address).map(Inet::of).stream()))
+                        .flatMap(address -> Stream.concat(
+                                Stream.of(Inet.of(address)), ipv6.addressOf(id, address).map(Inet::of).stream()))
                         .toList());
     }
 
@@ -124,7 +124,7 @@ final class NodeDnsDirectory implements Directory {
     }
 
     private boolean isRoutable(NetworkId network, Ipv4Address address) {
-        return here.contains(address)
+        return localTasks.contains(address)
                 || nodeState.endpoints().getOrDefault(network, Table.empty()).contains(address)
                 || nodeState.services().getOrDefault(network, Table.empty()).contains(address);
     }
@@ -142,17 +142,18 @@ final class NodeDnsDirectory implements Directory {
         return ipv4(network, address)
                 .flatMap(found -> containerName(new NetworkId(network), found))
                 .flatMap(container -> nameOf(network).map(domain -> container + "." + domain))
-                .filter(name ->
-                        name.length() <= NAME_MOST && HOST_NAME.matcher(name).matches());
+                .filter(name -> name.length() <= MAX_NAME_LENGTH
+                        && HOST_NAME.matcher(name).matches());
     }
 
     /** Older managers send no hosts; the node then still knows its own tasks. */
     private Optional<String> containerName(NetworkId network, Ipv4Address address) {
-        return hosts.of(network)
+        return hosts.zone(network)
                 .all()
                 .get(address)
                 .map(DnsHost::name)
-                .or(() -> here.get(address)
+                .or(() -> localTasks
+                        .get(address)
                         .filter(found -> found.network().equals(network))
                         .map(found -> Labels.containerName(found.task())));
     }

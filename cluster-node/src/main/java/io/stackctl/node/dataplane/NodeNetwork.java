@@ -42,7 +42,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     /** Retry interval for a port or DNS server address that could not be bound. */
-    private static final Duration NETWORK_RETRY = Duration.ofSeconds(1);
+    private static final Duration BIND_RETRY_INTERVAL = Duration.ofSeconds(1);
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
 
@@ -50,10 +50,10 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
      * Retry interval for a port that another process holds, on a node without a task of the service. Other nodes serve
      * the port, and that process may only be restarting.
      */
-    private static final Duration REMOTE_RETRY = Duration.ofSeconds(30);
+    private static final Duration REMOTE_RETRY_INTERVAL = Duration.ofSeconds(30);
 
     /** Retry interval for a tunnel that could not be set up. Each attempt spawns processes. */
-    private static final Duration TUNNEL_RETRY = Duration.ofSeconds(3);
+    private static final Duration TUNNEL_RETRY_INTERVAL = Duration.ofSeconds(3);
 
     private static final int DNS_PORT = 53;
 
@@ -61,30 +61,30 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     static final int RESOLVER_PORT = 26_353;
 
     /** How often the node checks whether its rules have been removed from the host's firewall. */
-    private static final Duration FIREWALL_CHECK = Duration.ofSeconds(5);
+    private static final Duration FIREWALL_CHECK_INTERVAL = Duration.ofSeconds(5);
 
     private final Tunnels tunnels;
     private final Firewall firewall;
     private final ClientPathFile clientPath;
-    private final DnsServer names;
-    private final IngressProxy ports;
+    private final DnsServer dns;
+    private final IngressProxy proxy;
     private final ScheduledExecutorService retries;
     private final GuestNetworks guests = new GuestNetworks();
-    private final UnreachableHosts lost;
-    private final MacOverrides hardware;
+    private final UnreachableHosts unreachableHosts;
+    private final MacOverrides macOverrides;
     private final Function<NetworkId, Optional<GatewayRank>> ranks;
     private Optional<NodePicture> latest = Optional.empty();
     /** Whether {@link #latest} was saved by an earlier run of the daemon. */
-    private boolean kept;
+    private boolean fromDisk;
 
     private NodeClients clients = NodeClients.NONE;
     private List<BindFailure> failures = List.of();
     private boolean retrying;
-    private String problem = "";
+    private String tunnelProblem = "";
     /** Whether the host filters incoming IPv6 traffic but not IPv4. True until first checked. */
-    private volatile boolean filtersIpv6Alone = true;
+    private volatile boolean filtersOnlyIpv6 = true;
 
-    private String filterProblem = "";
+    private String firewallProblem = "";
     private volatile String restoreProblem = "";
 
     /** @param retries retries ports and addresses that could not be bound, and runs the periodic firewall check */
@@ -92,21 +92,22 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             Tunnels tunnels,
             Firewall firewall,
             ClientPathFile clientPath,
-            DnsServer names,
-            IngressProxy ports,
+            DnsServer dns,
+            IngressProxy proxy,
             Function<NetworkId, Optional<GatewayRank>> ranks,
             ScheduledExecutorService retries) {
         this.tunnels = tunnels;
         this.firewall = firewall;
         this.clientPath = clientPath;
-        this.names = names;
-        this.ports = ports;
+        this.dns = dns;
+        this.proxy = proxy;
         this.ranks = ranks;
-        this.hardware = new MacOverrides(firewall::join);
+        this.macOverrides = new MacOverrides(firewall::setMacAddresses);
         this.retries = retries;
-        this.lost = new UnreachableHosts(UnreachableHosts::responds, firewall::end, firewall::endIpv6);
-        long pause = FIREWALL_CHECK.toMillis();
-        var _ = retries.scheduleWithFixedDelay(this::restore, pause, pause, TimeUnit.MILLISECONDS);
+        this.unreachableHosts = new UnreachableHosts(
+                UnreachableHosts::responds, firewall::resetConnections, firewall::resetIpv6Connections);
+        long delay = FIREWALL_CHECK_INTERVAL.toMillis();
+        var _ = retries.scheduleWithFixedDelay(this::restoreFirewall, delay, delay, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -114,7 +115,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
      * out of them.
      */
     public Optional<DataPath> dataPath() {
-        return firewall.isThere()
+        return firewall.isAvailable()
                 ? tunnels.describe()
                         .map(path -> path.with(
                                 (routesClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(), incomingFilter()))
@@ -123,7 +124,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
 
     private String incomingFilter() {
         var filter = IncomingFilter.find();
-        filtersIpv6Alone = filter.ipv4().isEmpty() && filter.ipv6().isPresent();
+        filtersOnlyIpv6 = filter.ipv4().isEmpty() && filter.ipv6().isPresent();
         return filter.ipv4()
                 .orElse(firewall.forwarding() == Forwarding.NONE ? "the firewall of its Docker Engine" : "");
     }
@@ -131,7 +132,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     /** Whether the firewall routes clients to tasks, bypassing the host's rules for incoming traffic. */
     private boolean routesClients() {
         try {
-            return firewall.isThere()
+            return firewall.isAvailable()
                     && clientPath.get() == ClientPath.NFTABLES
                     && firewall.forwarding() != Forwarding.NONE;
         } catch (IOException failure) {
@@ -148,113 +149,114 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
      *     state to the managers
      */
     @Override
-    public synchronized void apply(NodePicture cluster) throws IOException {
-        kept = false;
-        serve(cluster);
+    public synchronized void apply(NodePicture desired) throws IOException {
+        fromDisk = false;
+        applyAll(desired);
         requireRules();
     }
 
     @Override
-    public synchronized void resume(NodePicture cluster) throws IOException {
-        kept = true;
-        serve(cluster);
+    public synchronized void resume(NodePicture desired) throws IOException {
+        fromDisk = true;
+        applyAll(desired);
         requireRules();
     }
 
     private void requireRules() throws IOException {
         if (firewall.isStale()) {
-            throw new IOException(filterProblem);
+            throw new IOException(firewallProblem);
         }
         if (tunnels.isStale()) {
-            throw new IOException(problem);
+            throw new IOException(tunnelProblem);
         }
     }
 
-    private void serve(NodePicture cluster) {
+    private void applyAll(NodePicture desired) {
         var before = latest;
-        latest = Optional.of(cluster);
-        var nodeState = LocalPortFilter.of(cluster);
-        clients = clients.next(cluster);
+        latest = Optional.of(desired);
+        var nodeState = LocalPortFilter.apply(desired);
+        clients = clients.next(desired);
         if (before.isEmpty()) {
             // The kernel still has the previous daemon's rules, so DNS is all that clients are waiting for.
-            names.use(new NodeDnsDirectory(cluster, clients));
+            dns.use(new NodeDnsDirectory(desired, clients));
         }
-        boolean named = listen(nodeState);
+        boolean dnsListening = listenDns(nodeState);
         // Nothing routes to other nodes before the first state is applied, so nothing has to wait for the tunnels.
-        var joining = before.isEmpty()
-                ? CompletableFuture.supplyAsync(() -> join(cluster), Thread::startVirtualThread)
-                : CompletableFuture.completedFuture(join(cluster));
-        ports.passOn(ServedPorts.transit(nodeState, firewall.isThere()));
-        hardware.update(cluster);
+        var tunnelSetup = before.isEmpty()
+                ? CompletableFuture.supplyAsync(() -> applyTunnels(desired), Thread::startVirtualThread)
+                : CompletableFuture.completedFuture(applyTunnels(desired));
+        proxy.setTransit(ServedPorts.transit(nodeState, firewall.isAvailable()));
+        macOverrides.update(desired);
         var served = new ServedPorts(nodeState, ranks);
-        var failed = ports.use(served.frontends());
-        boolean filtered = filter(cluster, served);
-        boolean joined = joining.join();
-        names.use(new NodeDnsDirectory(cluster, clients));
-        before.ifPresent(known -> {
-            firewall.end(RemovedAddresses.between(known, cluster));
-            firewall.endIpv6(RemovedAddresses.ipv6Between(known, cluster));
+        var failed = proxy.use(served.frontends());
+        boolean firewallApplied = applyFirewall(desired, served);
+        boolean tunnelsApplied = tunnelSetup.join();
+        dns.use(new NodeDnsDirectory(desired, clients));
+        before.ifPresent(previous -> {
+            firewall.resetConnections(RemovedAddresses.between(previous, desired));
+            firewall.resetIpv6Connections(RemovedAddresses.ipv6Between(previous, desired));
             // The task that reuses the address starts once this state is confirmed.
-            firewall.awaitEnd(address -> RemovedAddresses.isReassigned(known, cluster, address));
+            firewall.awaitReset(address -> RemovedAddresses.isReassigned(previous, desired, address));
         });
-        lost.probeSoon(cluster);
+        unreachableHosts.probeSoon(desired);
         logFailure(failed);
         failures = failed;
-        if ((!failed.isEmpty() || !named || !joined || !filtered) && !retrying) {
+        if ((!failed.isEmpty() || !dnsListening || !tunnelsApplied || !firewallApplied) && !retrying) {
             retrying = true;
-            boolean urgent = !named || failed.stream().anyMatch(failure -> runsHere(nodeState, failure.service()));
-            var pause = urgent ? NETWORK_RETRY : joined ? REMOTE_RETRY : TUNNEL_RETRY;
-            var _ = retries.schedule(this::again, pause.toMillis(), TimeUnit.MILLISECONDS);
+            boolean urgent =
+                    !dnsListening || failed.stream().anyMatch(failure -> runsHere(nodeState, failure.service()));
+            var delay = urgent ? BIND_RETRY_INTERVAL : tunnelsApplied ? REMOTE_RETRY_INTERVAL : TUNNEL_RETRY_INTERVAL;
+            var _ = retries.schedule(this::retry, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
     /** A tunnel failure does not stop the node from applying everything else. */
-    private boolean join(NodePicture cluster) {
+    private boolean applyTunnels(NodePicture desired) {
         try {
-            if (kept) {
-                tunnels.resume(cluster);
+            if (fromDisk) {
+                tunnels.resume(desired);
             } else {
-                tunnels.apply(cluster);
+                tunnels.apply(desired);
             }
-            problem = "";
+            tunnelProblem = "";
             return true;
         } catch (IOException failure) {
             var text = String.valueOf(failure.getMessage());
-            if (!text.equals(problem)) {
+            if (!text.equals(tunnelProblem)) {
                 LOG.warn("some containers on other nodes are unreachable: {}", text);
-                problem = text;
+                tunnelProblem = text;
             }
             return false;
         }
     }
 
-    private boolean filter(NodePicture cluster, ServedPorts served) {
+    private boolean applyFirewall(NodePicture desired, ServedPorts served) {
         try {
             var forwarding = firewall.forwarding();
             boolean direct = routesClients();
-            var published = served.rules(ports.listening(), direct, forwarding);
-            var rules = new FirewallRuleBuilder(cluster, clients.hosts());
-            firewall.apply(rules.with(guests.now(), resolver(), published, forwarding));
-            boolean passes = direct && forwarding == Forwarding.ALL && !filtersIpv6Alone;
-            var ipv6 = passes ? served.ipv6(ports.listening(), new Ipv6Addresses(cluster)) : List.<Ipv6Port>of();
-            firewall.apply(rules.ipv6(guests.now(), ipv6, ports.listening()));
-            filterProblem = "";
+            var published = served.rules(proxy.listening(), direct, forwarding);
+            var rules = new FirewallRuleBuilder(desired, clients.hosts());
+            firewall.apply(rules.ipv4(guests.current(), resolverPort(), published, forwarding));
+            boolean routesIpv6 = direct && forwarding == Forwarding.ALL && !filtersOnlyIpv6;
+            var ipv6 = routesIpv6 ? served.ipv6(proxy.listening(), new Ipv6Addresses(desired)) : List.<Ipv6Port>of();
+            firewall.apply(rules.ipv6(guests.current(), ipv6, proxy.listening()));
+            firewallProblem = "";
             return true;
         } catch (IOException failure) {
             var text = String.valueOf(failure.getMessage());
-            if (!text.equals(filterProblem)) {
+            if (!text.equals(firewallProblem)) {
                 LOG.warn("cannot update virtual IPs and published ports: {}", text);
-                filterProblem = text;
+                firewallProblem = text;
             }
             return false;
         }
     }
 
     /** Runs without this object's lock, so that the firewall check never delays an update. */
-    private void restore() {
+    private void restoreFirewall() {
         try {
             firewall.check();
-            filterAgain();
+            reapplyFirewall();
             restoreProblem = "";
         } catch (IOException failure) {
             var text = String.valueOf(failure.getMessage());
@@ -273,25 +275,26 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     /** Also picks up added and removed engine networks that stackctl does not manage. */
-    private synchronized void filterAgain() {
+    private synchronized void reapplyFirewall() {
         guests.invalidate();
-        latest.ifPresent(lost::probeSoon);
-        var _ = latest.isEmpty() || filter(latest.get(), new ServedPorts(LocalPortFilter.of(latest.get()), ranks));
+        latest.ifPresent(unreachableHosts::probeSoon);
+        var _ = latest.isEmpty()
+                || applyFirewall(latest.get(), new ServedPorts(LocalPortFilter.apply(latest.get()), ranks));
     }
 
     /** When the firewall redirects port 53 to the resolver, a service can publish port 53 itself. */
-    private int resolver() {
-        return firewall.isThere() ? RESOLVER_PORT : DNS_PORT;
+    private int resolverPort() {
+        return firewall.isAvailable() ? RESOLVER_PORT : DNS_PORT;
     }
 
     /** Returns traffic counters of the DNS server and the proxy. */
     public NodeMetricsSnapshot.Traffic traffic() {
         return new NodeMetricsSnapshot.Traffic(
-                names.resolvedLocally(),
-                names.passedOn(),
-                ports.listening().size(),
-                ports.openConnections(),
-                ports.bufferedBytes());
+                dns.resolvedLocally(),
+                dns.forwarded(),
+                proxy.listening().size(),
+                proxy.openConnections(),
+                proxy.bufferedBytes());
     }
 
     private static boolean runsHere(NodePicture nodeState, String service) {
@@ -299,20 +302,20 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 .anyMatch(task -> task.spec().name().equals(service));
     }
 
-    private synchronized void again() {
+    private synchronized void retry() {
         retrying = false;
-        latest.ifPresent(this::serve);
+        latest.ifPresent(this::applyAll);
     }
 
-    private boolean listen(NodePicture nodeState) {
+    private boolean listenDns(NodePicture nodeState) {
         var gateways = new LinkedHashSet<InetAddress>();
         nodeState.networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
-        return names.listenOn(gateways, resolver()).isEmpty();
+        return dns.listenOn(gateways, resolverPort()).isEmpty();
     }
 
     @Override
-    public void joined(List<StandaloneAttachment> containers, List<TaskInterface> tasks) {
-        hardware.seen(containers, tasks);
+    public void updateAttachments(List<StandaloneAttachment> containers, List<TaskInterface> tasks) {
+        macOverrides.setInterfaces(containers, tasks);
     }
 
     @Override
@@ -323,12 +326,12 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     /** Never runs during {@link #apply}, whose sockets would look like those of another process. */
     @Override
     public synchronized Optional<String> obstacle(io.stackctl.view.Frontend frontend) {
-        return ServedPorts.published(frontend).flatMap(ports::probe);
+        return ServedPorts.published(frontend).flatMap(proxy::probe);
     }
 
     @Override
-    public synchronized Optional<String> holder(PortSpec port) {
-        return ServedPorts.published(port).flatMap(ports::holder);
+    public synchronized Optional<String> portOwner(PortSpec port) {
+        return ServedPorts.published(port).flatMap(proxy::holder);
     }
 
     @Override
@@ -346,8 +349,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
 
     @Override
     public void close() {
-        ports.close();
-        names.close();
+        proxy.close();
+        dns.close();
         firewall.release();
     }
 }

@@ -24,21 +24,21 @@ final class RemovedAddresses {
 
     /** Returns the addresses of tasks that have ended. */
     static SortedSet<Ipv4Address> between(NodePicture before, NodePicture after) {
-        var gone = new TreeSet<Ipv4Address>();
-        forEach(before, after, (_, address) -> gone.add(address));
-        return Immutable.sorted(gone);
+        var removed = new TreeSet<Ipv4Address>();
+        forEach(before, after, (_, address) -> removed.add(address));
+        return Immutable.sorted(removed);
     }
 
     /** Returns the IPv6 addresses of tasks that have ended. */
     static SortedSet<Ipv6Address> ipv6Between(NodePicture before, NodePicture after) {
-        var gone = new TreeSet<Ipv6Address>();
+        var removed = new TreeSet<Ipv6Address>();
         forEach(
                 before,
                 after,
                 (network, address) -> Optional.ofNullable(before.networks().get(network))
                         .flatMap(NetworkAssignment::ipv6)
-                        .ifPresent(subnet -> gone.add(subnet.beside(address))));
-        return Immutable.sorted(gone);
+                        .ifPresent(subnet -> removed.add(subnet.beside(address))));
+        return Immutable.sorted(removed);
     }
 
     /** Whether the address has been reassigned to another task. A task's IPv6 address ends with its IPv4 address. */
@@ -46,24 +46,24 @@ final class RemovedAddresses {
         var bytes = address.getAddress();
         var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));
         return after.endpoints().entrySet().stream().anyMatch(network -> {
-            var now = network.getValue().get(ipv4);
-            var known = before.endpoints().getOrDefault(network.getKey(), Table.empty());
-            return now.isPresent() && !now.equals(known.get(ipv4));
+            var currentNode = network.getValue().get(ipv4);
+            var previous = before.endpoints().getOrDefault(network.getKey(), Table.empty());
+            return currentNode.isPresent() && !currentNode.equals(previous.get(ipv4));
         });
     }
 
-    private static void forEach(NodePicture before, NodePicture after, BiConsumer<NetworkId, Ipv4Address> gone) {
-        before.endpoints().forEach((network, known) -> {
+    private static void forEach(NodePicture before, NodePicture after, BiConsumer<NetworkId, Ipv4Address> removed) {
+        before.endpoints().forEach((network, previous) -> {
             if (after.endpoints().containsKey(network)) {
-                known.forEachChange(
+                previous.forEachChange(
                         after.endpoints().getOrDefault(network, Table.empty()),
                         (address, _) -> {
                             // The address now belongs to another task.
-                            if (known.contains(address)) {
-                                gone.accept(network, address);
+                            if (previous.contains(address)) {
+                                removed.accept(network, address);
                             }
                         },
-                        address -> gone.accept(network, address));
+                        address -> removed.accept(network, address));
             }
         });
     }
@@ -71,7 +71,7 @@ final class RemovedAddresses {
     /** Returns the IPv6 addresses of the tasks on these nodes. */
     static SortedSet<Ipv6Address> ipv6AddressesOfNodes(NodePicture nodeState, Collection<Ipv4Address> hosts) {
         var nodeAddresses = nodeState.transit().orElseThrow().nodes();
-        var gone = new TreeSet<Ipv6Address>();
+        var removed = new TreeSet<Ipv6Address>();
         nodeState
                 .networks()
                 .forEach((id, network) -> network.ipv6()
@@ -81,15 +81,15 @@ final class RemovedAddresses {
                                 .forEach((address, node) -> {
                                     if (hosts.stream()
                                             .anyMatch(nodeAddress -> node.equals(nodeAddresses.get(nodeAddress)))) {
-                                        gone.add(subnet.beside(address));
+                                        removed.add(subnet.beside(address));
                                     }
                                 })));
-        return Immutable.sorted(gone);
+        return Immutable.sorted(removed);
     }
 
     /** Returns the given transit addresses of nodes, together with the addresses of the tasks on those nodes. */
     static SortedSet<Ipv4Address> addressesOfNodes(NodePicture nodeState, Collection<Ipv4Address> hosts) {
-        var gone = new TreeSet<>(hosts);
+        var removed = new TreeSet<>(hosts);
         var nodes = nodeState.transit().orElseThrow().nodes();
         for (var nodeAddress : hosts) {
             var route = String.valueOf(nodes.get(nodeAddress));
@@ -98,10 +98,10 @@ final class RemovedAddresses {
                     .values()
                     .forEach(tasks -> tasks.forEach((address, node) -> {
                         if (node.equals(route)) {
-                            gone.add(address);
+                            removed.add(address);
                         }
                     }));
         }
-        return Immutable.sorted(gone);
+        return Immutable.sorted(removed);
     }
 }

@@ -55,28 +55,28 @@ final class ServedPorts {
                                 port,
                                 frontend.serviceName(),
                                 backends(frontend),
-                                own(frontend),
-                                hold(frontend),
+                                forwardedBackends(frontend),
+                                holdTime(frontend),
                                 frontend.proxyProtocol())))
                 .toList();
     }
 
-    private static Optional<Duration> hold(io.stackctl.view.Frontend frontend) {
+    private static Optional<Duration> holdTime(io.stackctl.view.Frontend frontend) {
         return frontend.park().map(time -> time.compareTo(PortSpec.LONGEST_PARK) > 0 ? PortSpec.LONGEST_PARK : time);
     }
 
     /**
      * Returns the ports that the node's firewall serves. The proxy serves the rest.
      *
-     * @param held the ports that the daemon has bound
+     * @param bound the ports that the daemon has bound
      * @param direct whether the firewall routes clients to tasks
      * @param forwarding what the engine's firewall allows through to tasks
      */
-    List<PortRules> rules(Set<PublishedPort> held, boolean direct, Forwarding forwarding) {
+    List<PortRules> rules(Set<PublishedPort> bound, boolean direct, Forwarding forwarding) {
         return nodeState.frontends().stream()
                 .flatMap(frontend -> published(frontend).stream()
-                        .filter(ServedPorts::isOfFirewall)
-                        .map(port -> rules(frontend, port, held.contains(port), direct, forwarding)))
+                        .filter(ServedPorts::isFirewallRoutable)
+                        .map(port -> rules(frontend, port, bound.contains(port), direct, forwarding)))
                 .toList();
     }
 
@@ -85,66 +85,68 @@ final class ServedPorts {
      * network that this node also has. The proxy serves the rest, such as ports whose tasks respond through a network
      * without IPv6.
      *
-     * @param held the ports that the daemon has bound
+     * @param bound the ports that the daemon has bound
      */
-    List<Ipv6Port> ipv6(Set<PublishedPort> held, Ipv6Addresses addresses) {
+    List<Ipv6Port> ipv6(Set<PublishedPort> bound, Ipv6Addresses addresses) {
         return nodeState.frontends().stream()
                 .filter(frontend -> !frontend.proxyProtocol())
                 .flatMap(frontend -> published(frontend).stream()
-                        .filter(port -> port.address().isEmpty() && held.contains(port))
+                        .filter(port -> port.address().isEmpty() && bound.contains(port))
                         .map(port -> ipv6(frontend, port, addresses)))
                 .filter(port -> !port.tasks().isEmpty())
                 .toList();
     }
 
     private Ipv6Port ipv6(io.stackctl.view.Frontend frontend, PublishedPort port, Ipv6Addresses addresses) {
-        boolean elsewhere = here(frontend.backends()).isEmpty();
+        boolean remote = local(frontend.backends()).isEmpty();
         return new Ipv6Port(
                 port.protocol().toString(),
                 port.port(),
                 frontend.backends().stream()
-                        .flatMap(backend -> (elsewhere ? elsewhere(backend, addresses) : here(backend, addresses))
+                        .flatMap(backend -> (remote
+                                        ? remoteAddresses(backend, addresses)
+                                        : localAddresses(backend, addresses))
                                 .map(address -> new Ipv6Port.Target(address, backend.port())))
                         .toList(),
-                elsewhere);
+                remote);
     }
 
-    private Stream<Ipv6Address> here(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
+    private Stream<Ipv6Address> localAddresses(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
         return Optional.ofNullable(nodeState.tasks().get(backend.task())).stream()
                 .flatMap(task -> defaultRouteAddress(task).stream())
-                .filter(given -> !isInternal(given))
-                .flatMap(given -> addresses.of(given.network(), given.address()).stream());
+                .filter(assigned -> !isInternal(assigned))
+                .flatMap(assigned -> addresses.addressOf(assigned.network(), assigned.address()).stream());
     }
 
     /** On encrypted and internal networks, nodes exchange responses only for tasks. */
-    private Stream<Ipv6Address> elsewhere(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
+    private Stream<Ipv6Address> remoteAddresses(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
         return nodeState.networks().values().stream()
                 .filter(network -> network.subnet().contains(backend.address())
                         && !network.spec().internal()
                         && network.tunnel()
                                 .filter(tunnel -> !tunnel.vxlan().encrypted())
                                 .isPresent())
-                .flatMap(network -> addresses.of(network.id(), backend.address()).stream());
+                .flatMap(network -> addresses.addressOf(network.id(), backend.address()).stream());
     }
 
     private PortRules rules(
             io.stackctl.view.Frontend frontend,
             PublishedPort port,
-            boolean held,
+            boolean bound,
             boolean direct,
             Forwarding forwarding) {
-        var everywhere = targets(backends(frontend));
-        boolean reached = reaches(frontend, forwarding);
+        var allTargets = targets(backends(frontend));
+        boolean reachable = canReachLocalTasks(frontend, forwarding);
         return new PortRules(
                 port.protocol().toString(),
                 port.address().filter(address -> !address.isAnyLocalAddress()).flatMap(ServedPorts::address),
                 port.port(),
-                held || nodeState.isHeldByOwnTask(frontend),
+                bound || nodeState.isHeldByOwnTask(frontend),
                 // The kernel cannot insert a PROXY protocol header into a stream.
-                direct && reached && !frontend.proxyProtocol() ? everywhere : List.of(),
-                passedOnBy(frontend),
-                passed(frontend, everywhere, reached, held),
-                held ? waiting(frontend) : List.of());
+                direct && reachable && !frontend.proxyProtocol() ? allTargets : List.of(),
+                transitPort(frontend),
+                forwardedTargets(frontend, allTargets, reachable, bound),
+                bound ? waiting(frontend) : List.of());
     }
 
     private static List<Target> waiting(io.stackctl.view.Frontend frontend) {
@@ -154,7 +156,7 @@ final class ServedPorts {
     }
 
     /** Whether the firewall can route connections to the local tasks. */
-    private boolean reaches(io.stackctl.view.Frontend frontend, Forwarding forwarding) {
+    private boolean canReachLocalTasks(io.stackctl.view.Frontend frontend, Forwarding forwarding) {
         return switch (forwarding) {
             case ALL -> true;
             case MARKED ->
@@ -172,13 +174,13 @@ final class ServedPorts {
      * forwarded again to a node that has a task. If the firewall cannot route to the local tasks, the daemon's socket
      * accepts the connections.
      */
-    private List<Target> passed(
-            io.stackctl.view.Frontend frontend, List<Target> everywhere, boolean reached, boolean held) {
-        var own = own(frontend);
-        if (own.isEmpty() || reached) {
-            return own.isEmpty() ? everywhere : targets(own);
+    private List<Target> forwardedTargets(
+            io.stackctl.view.Frontend frontend, List<Target> allTargets, boolean reachable, boolean bound) {
+        var localBackends = forwardedBackends(frontend);
+        if (localBackends.isEmpty() || reachable) {
+            return localBackends.isEmpty() ? allTargets : targets(localBackends);
         }
-        return held
+        return bound
                 ? nodeState.transit().stream()
                         .map(transit -> new Target(transit.own(), frontend.port()))
                         .toList()
@@ -186,7 +188,7 @@ final class ServedPorts {
     }
 
     /** The table handles neither IPv6 nor loopback traffic. */
-    private static boolean isOfFirewall(PublishedPort port) {
+    private static boolean isFirewallRoutable(PublishedPort port) {
         return port.address()
                 .map(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
                 .orElse(true);
@@ -205,7 +207,7 @@ final class ServedPorts {
     }
 
     /** Returns the port on a node's transit address that accepts forwarded connections for this published port. */
-    private static int passedOnBy(io.stackctl.view.Frontend frontend) {
+    private static int transitPort(io.stackctl.view.Frontend frontend) {
         return frontend.transit().orElse(frontend.port());
     }
 
@@ -230,14 +232,14 @@ final class ServedPorts {
                 : Optional.empty();
     }
 
-    /** {@code guarded} is whether the node has a firewall. */
-    static Transit transit(NodePicture nodeState, boolean guarded) {
+    /** {@code hasFirewall} is whether the node has a firewall. */
+    static Transit transit(NodePicture nodeState, boolean hasFirewall) {
         return nodeState
                 .transit()
                 .map(transit -> new Transit(
                         Optional.of(Inet.of(transit.own())),
                         transit.nodes().keySet().stream().map(Inet::of).collect(Collectors.toSet()),
-                        guarded))
+                        hasFirewall))
                 .orElse(Transit.NONE);
     }
 
@@ -248,11 +250,11 @@ final class ServedPorts {
     private List<Backend> backends(io.stackctl.view.Frontend frontend) {
         return frontend.backends().stream()
                 .flatMap(backend -> nodeState.tasks().containsKey(backend.task())
-                        ? Stream.of(here(backend))
+                        ? Stream.of(local(backend))
                         : backend.node().stream()
                                 .map(node -> new Backend(
                                         backend.task().task().value(),
-                                        new InetSocketAddress(Inet.of(node), passedOnBy(frontend)))))
+                                        new InetSocketAddress(Inet.of(node), transitPort(frontend)))))
                 .toList();
     }
 
@@ -260,19 +262,19 @@ final class ServedPorts {
      * Returns the backends for connections that other nodes forward: serving tasks, or else starting and draining
      * tasks, because other nodes may learn of a change before or after this node.
      */
-    private List<Backend> own(io.stackctl.view.Frontend frontend) {
-        var serving = here(frontend.backends());
-        return serving.isEmpty() ? here(frontend.leaving()) : serving;
+    private List<Backend> forwardedBackends(io.stackctl.view.Frontend frontend) {
+        var serving = local(frontend.backends());
+        return serving.isEmpty() ? local(frontend.leaving()) : serving;
     }
 
-    private List<Backend> here(List<io.stackctl.view.Frontend.Backend> backends) {
+    private List<Backend> local(List<io.stackctl.view.Frontend.Backend> backends) {
         return backends.stream()
                 .filter(backend -> nodeState.tasks().containsKey(backend.task()))
-                .map(this::here)
+                .map(this::local)
                 .toList();
     }
 
-    private Backend here(io.stackctl.view.Frontend.Backend backend) {
+    private Backend local(io.stackctl.view.Frontend.Backend backend) {
         var address = Optional.ofNullable(nodeState.tasks().get(backend.task()))
                 .flatMap(this::defaultRouteAddress)
                 .map(TaskAddress::address)
@@ -289,7 +291,7 @@ final class ServedPorts {
      * different address than the one it contacted.
      */
     private Optional<TaskAddress> defaultRouteAddress(TaskAssignment task) {
-        return task.addresses().stream().min(Comparator.comparing(given -> rank(given.network())));
+        return task.addresses().stream().min(Comparator.comparing(assigned -> rank(assigned.network())));
     }
 
     private GatewayRank rank(NetworkId network) {
@@ -298,8 +300,8 @@ final class ServedPorts {
                 .orElseGet(() -> new GatewayRank(false, false, network.value()));
     }
 
-    private boolean isInternal(TaskAddress given) {
-        return Optional.ofNullable(nodeState.networks().get(given.network()))
+    private boolean isInternal(TaskAddress assigned) {
+        return Optional.ofNullable(nodeState.networks().get(assigned.network()))
                 .map(network -> network.spec().internal())
                 .orElse(false);
     }

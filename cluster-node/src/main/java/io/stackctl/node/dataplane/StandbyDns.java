@@ -28,7 +28,7 @@ public final class StandbyDns implements AutoCloseable {
     private static final String TABLE = "ip stackctl_dns";
 
     private static final Duration EXPIRY = Duration.ofSeconds(10);
-    private static final Duration RENEWAL = Duration.ofSeconds(3);
+    private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(3);
 
     private final DnsServer server;
     private final HostProgram nft;
@@ -38,7 +38,7 @@ public final class StandbyDns implements AutoCloseable {
     public StandbyDns(DnsServer server) throws IOException {
         this.server = server;
         this.nft = HostProgram.find("nft").orElseThrow(() -> new IOException("nft is not installed"));
-        if (sockets(PORT) > 0) {
+        if (countSockets(PORT) > 0) {
             throw new IOException("UDP port " + PORT + " is in use");
         }
         // On the input hook, the daemon would take the rule that drops for a host firewall.
@@ -68,9 +68,9 @@ public final class StandbyDns implements AutoCloseable {
     public void serve(NodePicture state) throws IOException {
         server.use(new NodeDnsDirectory(state, NodeClients.NONE.next(state)));
         var gateways = new HashSet<InetAddress>();
-        LocalPortFilter.of(state).networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
+        LocalPortFilter.apply(state).networks().values().forEach(network -> gateways.add(Inet.of(network.gateway())));
         var _ = server.listenOn(gateways, PORT);
-        if (diverted.equals(server.listening()) && System.nanoTime() - renewedAt < RENEWAL.toNanos()) {
+        if (diverted.equals(server.listening()) && System.nanoTime() - renewedAt < RENEWAL_INTERVAL.toNanos()) {
             return;
         }
         diverted = server.listening();
@@ -85,7 +85,7 @@ public final class StandbyDns implements AutoCloseable {
 
     /** Whether the daemon listens on as many addresses as this server. */
     public boolean daemonListens() throws IOException {
-        return sockets(NodeNetwork.RESOLVER_PORT) >= diverted.size();
+        return countSockets(NodeNetwork.RESOLVER_PORT) >= diverted.size();
     }
 
     /** Sends new queries to the daemon again, and leaves time for the responses that upstream resolvers still owe. */
@@ -94,7 +94,7 @@ public final class StandbyDns implements AutoCloseable {
         TimeUnit.NANOSECONDS.sleep(DnsLimits.UPSTREAM_TIMEOUT.toNanos());
     }
 
-    private static long sockets(int port) throws IOException {
+    private static long countSockets(int port) throws IOException {
         var bound = ":%04X 00000000:0000 ".formatted(port);
         return Files.readAllLines(Path.of("/proc/net/udp")).stream()
                 .filter(line -> line.contains(bound))

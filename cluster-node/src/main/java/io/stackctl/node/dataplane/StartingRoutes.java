@@ -23,10 +23,10 @@ final class StartingRoutes {
     }
 
     /** Returns the routes by virtual IP. */
-    Table<Ipv4Address, StartingTasks<Ipv4Address>> on(NetworkId network) {
+    Table<Ipv4Address, StartingTasks<Ipv4Address>> routesOn(NetworkId network) {
         var services = nodeState.services().getOrDefault(network, Table.empty());
         var reachable = nodeState.endpoints().getOrDefault(network, Table.empty());
-        var starting = hosts.of(network).starting();
+        var starting = hosts.zone(network).starting();
         var targets = new TreeMap<Ipv4Address, List<Ipv4Address>>();
         starting.forEach((address, host) -> host.virtualIp()
                 .filter(vip -> reachable.contains(address)
@@ -45,16 +45,16 @@ final class StartingRoutes {
     }
 
     /** The same routes for the network's IPv6 subnet. */
-    Table<Ipv6Address, StartingTasks<Ipv6Address>> on(NetworkId network, Ipv6Addresses addresses) {
+    Table<Ipv6Address, StartingTasks<Ipv6Address>> routesOn(NetworkId network, Ipv6Addresses addresses) {
         var routes = Table.<Ipv6Address, StartingTasks<Ipv6Address>>empty();
         var subnet = addresses.subnet(network);
         if (subnet.isEmpty()) {
             return routes;
         }
-        var ipv4 = on(network);
+        var ipv4 = routesOn(network);
         for (var vip : ipv4.keys().toList()) {
             var route = ipv4.get(vip).orElseThrow();
-            var tasks = addresses.reached(network, route.tasks()).stream()
+            var tasks = addresses.reachable(network, route.tasks()).stream()
                     .map(subnet.get()::beside)
                     .toList();
             if (!tasks.isEmpty()) {
@@ -70,7 +70,7 @@ final class StartingRoutes {
      * reused.
      */
     private List<Ipv4Address> peers(NetworkId network, DnsHost target) {
-        var all = hosts.of(network).all();
+        var all = hosts.zone(network).all();
         return nodeState.tasks().values().stream()
                 .flatMap(task -> task.addresses().stream())
                 .map(TaskAddress::address)

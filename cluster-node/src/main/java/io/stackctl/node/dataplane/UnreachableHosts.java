@@ -28,29 +28,29 @@ import java.util.function.Predicate;
 /** Detects which lost nodes have an unreachable host, and reports the addresses whose connections can be reset. */
 final class UnreachableHosts {
     private final Predicate<Ipv4Address> responds;
-    private final Consumer<SortedSet<Ipv4Address>> onGone;
-    private final Consumer<SortedSet<Ipv6Address>> onGoneIpv6;
-    private Optional<NodePicture> next = Optional.empty();
+    private final Consumer<SortedSet<Ipv4Address>> onUnreachable;
+    private final Consumer<SortedSet<Ipv6Address>> onUnreachableIpv6;
+    private Optional<NodePicture> pending = Optional.empty();
     private boolean probing;
     /** Hosts already reported. Accessed only by the probing thread. */
-    private final TreeSet<Ipv4Address> gone = new TreeSet<>();
+    private final TreeSet<Ipv4Address> reported = new TreeSet<>();
 
     /**
      * @param responds tests whether a host responds at its transit address
-     * @param onGone receives the addresses of unreachable hosts and of their tasks
+     * @param onUnreachable receives the addresses of unreachable hosts and of their tasks
      */
-    UnreachableHosts(Predicate<Ipv4Address> responds, Consumer<SortedSet<Ipv4Address>> onGone) {
-        this(responds, onGone, _ -> {});
+    UnreachableHosts(Predicate<Ipv4Address> responds, Consumer<SortedSet<Ipv4Address>> onUnreachable) {
+        this(responds, onUnreachable, _ -> {});
     }
 
-    /** {@code onGoneIpv6} receives the IPv6 addresses of those tasks. */
+    /** {@code onUnreachableIpv6} receives the IPv6 addresses of those tasks. */
     UnreachableHosts(
             Predicate<Ipv4Address> responds,
-            Consumer<SortedSet<Ipv4Address>> onGone,
-            Consumer<SortedSet<Ipv6Address>> onGoneIpv6) {
+            Consumer<SortedSet<Ipv4Address>> onUnreachable,
+            Consumer<SortedSet<Ipv6Address>> onUnreachableIpv6) {
         this.responds = responds;
-        this.onGone = onGone;
-        this.onGoneIpv6 = onGoneIpv6;
+        this.onUnreachable = onUnreachable;
+        this.onUnreachableIpv6 = onUnreachableIpv6;
     }
 
     /**
@@ -58,16 +58,16 @@ final class UnreachableHosts {
      * call.
      */
     void probeSoon(NodePicture nodeState) {
-        if (begins(nodeState)) {
+        if (enqueue(nodeState)) {
             Thread.ofVirtual().name("lost-machines").start(this::run);
         }
     }
 
-    private synchronized boolean begins(NodePicture nodeState) {
-        next = Optional.of(nodeState);
-        boolean begins = !probing;
+    private synchronized boolean enqueue(NodePicture nodeState) {
+        pending = Optional.of(nodeState);
+        boolean shouldStart = !probing;
         probing = true;
-        return begins;
+        return shouldStart;
     }
 
     /** Whether all requested probes have finished. */
@@ -76,8 +76,8 @@ final class UnreachableHosts {
     }
 
     private synchronized Optional<NodePicture> take() {
-        var taken = next;
-        next = Optional.empty();
+        var taken = pending;
+        pending = Optional.empty();
         probing = taken.isPresent();
         return taken;
     }
@@ -86,39 +86,39 @@ final class UnreachableHosts {
         for (var nodeState = take(); nodeState.isPresent(); nodeState = take()) {
             var lost = new TreeSet<Ipv4Address>(
                     nodeState.get().transit().map(Transit::down).orElse(Collections.emptySortedSet()));
-            gone.retainAll(lost);
-            lost.removeAll(gone);
+            reported.retainAll(lost);
+            lost.removeAll(reported);
             nodeState.get().transit().ifPresent(transit -> lost.remove(transit.own()));
-            var silent = silent(lost);
-            gone.addAll(silent);
-            if (!silent.isEmpty()) {
-                onGone.accept(RemovedAddresses.addressesOfNodes(nodeState.get(), silent));
-                onGoneIpv6.accept(RemovedAddresses.ipv6AddressesOfNodes(nodeState.get(), silent));
+            var unreachable = findUnreachable(lost);
+            reported.addAll(unreachable);
+            if (!unreachable.isEmpty()) {
+                onUnreachable.accept(RemovedAddresses.addressesOfNodes(nodeState.get(), unreachable));
+                onUnreachableIpv6.accept(RemovedAddresses.ipv6AddressesOfNodes(nodeState.get(), unreachable));
             }
         }
     }
 
-    private SortedSet<Ipv4Address> silent(Collection<Ipv4Address> lost) {
-        var silent = Collections.synchronizedSortedSet(new TreeSet<Ipv4Address>());
+    private SortedSet<Ipv4Address> findUnreachable(Collection<Ipv4Address> lost) {
+        var unreachable = Collections.synchronizedSortedSet(new TreeSet<Ipv4Address>());
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             lost.forEach(node -> threads.execute(() -> {
                 if (!responds.test(node)) {
-                    silent.add(node);
+                    unreachable.add(node);
                 }
             }));
         }
-        return Immutable.sorted(silent);
+        return Immutable.sorted(unreachable);
     }
 
     /** A live host either accepts or refuses the connection, whether or not its daemon is running. */
     static boolean responds(Ipv4Address node) {
         try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(Inet.of(node), ProbeLimits.PORT), (int) ProbeLimits.CONNECT.toMillis());
+            socket.connect(new InetSocketAddress(Inet.of(node), ProbeLimits.PORT), (int)
+                    ProbeLimits.CONNECT_TIMEOUT.toMillis());
             return true;
         } catch (ConnectException refused) {
             return String.valueOf(refused.getMessage()).contains("refused");
-        } catch (IOException silence) {
+        } catch (IOException unreachable) {
             return false;
         }
     }

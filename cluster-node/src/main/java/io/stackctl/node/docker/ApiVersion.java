@@ -8,7 +8,7 @@ public record ApiVersion(int major, int minor) implements Comparable<ApiVersion>
     public static final ApiVersion OLDEST = new ApiVersion(1, 41);
 
     /** The version used unless a request needs a newer one. */
-    public static final ApiVersion OURS = new ApiVersion(1, 44);
+    public static final ApiVersion PREFERRED = new ApiVersion(1, 44);
 
     /** The first version that accepts all of a container's networks, with their MAC addresses, at creation. */
     public static final ApiVersion ALL_NETWORKS = new ApiVersion(1, 44);
@@ -35,11 +35,11 @@ public record ApiVersion(int major, int minor) implements Comparable<ApiVersion>
         }
     }
 
-    public ApiVersion orOlder(ApiVersion other) {
+    public ApiVersion min(ApiVersion other) {
         return compareTo(other) <= 0 ? this : other;
     }
 
-    public ApiVersion orNewer(ApiVersion other) {
+    public ApiVersion max(ApiVersion other) {
         return compareTo(other) >= 0 ? this : other;
     }
 

@@ -17,7 +17,7 @@ public interface ContainerCommand extends AutoCloseable {
      * @param terminal the size of the TTY, which merges stdout and stderr; empty for no TTY
      * @param input whether stdin is attached; otherwise the command reads EOF
      */
-    record Order(
+    record ExecConfig(
             List<String> command,
             List<String> environment,
             String user,
@@ -25,7 +25,7 @@ public interface ContainerCommand extends AutoCloseable {
             Optional<Size> terminal,
             boolean input,
             boolean privileged) {
-        public Order {
+        public ExecConfig {
             command = List.copyOf(command);
             environment = List.copyOf(environment);
         }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
  *
  * @param task the task ID
  * @param files host files that are bind-mounted into the container
- * @param mountsOf the ID of another container whose mounts this container also gets
+ * @param volumesFrom the ID of another container whose mounts this container also gets
  */
 public record ContainerDefinition(
         String name,
@@ -32,7 +32,7 @@ public record ContainerDefinition(
         List<MountSpec> mounts,
         List<FileBind> files,
         Networking networking,
-        Optional<String> mountsOf) {
+        Optional<String> volumesFrom) {
     public ContainerDefinition {
         labels = Immutable.sorted((Map<String, String>) labels);
         environment = List.copyOf(environment);
@@ -54,40 +54,50 @@ public record ContainerDefinition(
         this(name, task, spec, labels, environment, hostname, mounts, files, networking, Optional.empty());
     }
 
-    public ContainerDefinition withMounts(List<MountSpec> others) {
+    public ContainerDefinition withMounts(List<MountSpec> newMounts) {
         return new ContainerDefinition(
-                name, task, spec, labels, environment, hostname, others, files, networking, mountsOf);
+                name, task, spec, labels, environment, hostname, newMounts, files, networking, volumesFrom);
     }
 
     public ContainerDefinition withLabel(String key, String value) {
-        var more = new TreeMap<>(labels);
-        more.put(key, value);
+        var newLabels = new TreeMap<>(labels);
+        newLabels.put(key, value);
         return new ContainerDefinition(
-                name, task, spec, more, environment, hostname, mounts, files, networking, mountsOf);
+                name, task, spec, newLabels, environment, hostname, mounts, files, networking, volumesFrom);
     }
 
     public ContainerDefinition with(Networking other) {
-        return new ContainerDefinition(name, task, spec, labels, environment, hostname, mounts, files, other, mountsOf);
+        return new ContainerDefinition(
+                name, task, spec, labels, environment, hostname, mounts, files, other, volumesFrom);
     }
 
     /** Returns a copy that joins other containers' namespaces, given as the engine's modes. */
-    public ContainerDefinition joining(Map<SharedNamespaces.Kind, String> modes) {
+    public ContainerDefinition withSharedNamespaces(Map<SharedNamespaces.Kind, String> modes) {
         if (modes.isEmpty()) {
             return this;
         }
         var access = spec.container().access();
-        var own = access.namespaces();
+        var current = access.namespaces();
         var namespaces = new NodeAccess.Namespaces(
-                Optional.ofNullable(modes.get(SharedNamespaces.Kind.PID)).or(own::process),
-                Optional.ofNullable(modes.get(SharedNamespaces.Kind.IPC)).or(own::ipc),
-                own.user(),
-                own.cgroup(),
-                own.uts());
+                Optional.ofNullable(modes.get(SharedNamespaces.Kind.PID)).or(current::process),
+                Optional.ofNullable(modes.get(SharedNamespaces.Kind.IPC)).or(current::ipc),
+                current.user(),
+                current.cgroup(),
+                current.uts());
         var joined = spec.withContainer(spec.container().withAccess(access.with(namespaces)));
         var network = Optional.ofNullable(modes.get(SharedNamespaces.Kind.NETWORK))
                 .<Networking>map(Networking.Predefined::new);
         return new ContainerDefinition(
-                name, task, joined, labels, environment, hostname, mounts, files, network.orElse(networking), mountsOf);
+                name,
+                task,
+                joined,
+                labels,
+                environment,
+                hostname,
+                mounts,
+                files,
+                network.orElse(networking),
+                volumesFrom);
     }
 
     /** A host file that is mounted at {@code target} in the container. */
@@ -100,8 +110,8 @@ public record ContainerDefinition(
     /** The container's network configuration. */
     public sealed interface Networking {
         /** One or more cluster networks, by their engine names. */
-        record Own(List<Endpoint> endpoints) implements Networking {
-            public Own {
+        record ClusterNetworks(List<Endpoint> endpoints) implements Networking {
+            public ClusterNetworks {
                 endpoints = List.copyOf(endpoints);
                 if (endpoints.isEmpty()) {
                     throw new IllegalArgumentException("a container on cluster networks needs at least one endpoint");

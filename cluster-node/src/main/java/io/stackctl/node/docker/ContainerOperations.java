@@ -11,7 +11,7 @@ public interface ContainerOperations {
     }
 
     /** Starts a command in the running container. */
-    ContainerCommand exec(ContainerCommand.Order order) throws RuntimeFailure;
+    ContainerCommand exec(ContainerCommand.ExecConfig config) throws RuntimeFailure;
 
     /** Attaches to the main process, without its earlier output. {@code input} also attaches stdin. */
     ContainerCommand attach(boolean input) throws RuntimeFailure;
@@ -20,10 +20,10 @@ public interface ContainerOperations {
     Optional<Kind> fileKind(String path) throws RuntimeFailure;
 
     /** Streams the file or directory at a path as a tar archive. */
-    ContainerCommand take(String path) throws RuntimeFailure;
+    ContainerCommand getArchive(String path) throws RuntimeFailure;
 
     /** Extracts the tar archive written to the result into an existing directory. */
-    ContainerCommand put(String directory) throws RuntimeFailure;
+    ContainerCommand putArchive(String directory) throws RuntimeFailure;
 
     /** Returns the running container's current resource usage. */
     ContainerUsage usage() throws RuntimeFailure;

@@ -26,7 +26,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * @throws RuntimeFailure also if the mapping cannot be determined, with {@link RuntimeFailure.Kind#REFUSED}
      */
     default FileOwners fileOwners() throws RuntimeFailure {
-        return FileOwners.SAME;
+        return FileOwners.IDENTITY;
     }
 
     /** Returns the engine's resolver settings, falling back to the host's. */
@@ -58,15 +58,15 @@ public interface ContainerRuntime extends AutoCloseable {
      * @throws RuntimeFailure if the lookup fails; {@link RuntimeFailure.Kind#LOGIN} if credentials are missing or
      *     rejected
      */
-    Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure;
+    Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure;
 
     /** Pulls an image and blocks until it is present. */
-    void pull(String reference, Optional<RegistryLogin> login) throws RuntimeFailure;
+    void pull(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure;
 
     /** Like {@link #pull(String, Optional)}, and passes on the engine's progress. An interrupt cancels the pull. */
-    default void pull(String reference, Optional<RegistryLogin> login, Consumer<PullEvent> progress)
+    default void pull(String reference, Optional<RegistryLogin> credentials, Consumer<PullEvent> progress)
             throws RuntimeFailure {
-        pull(reference, login);
+        pull(reference, credentials);
     }
 
     /**
@@ -82,12 +82,12 @@ public interface ContainerRuntime extends AutoCloseable {
     void removeNetwork(String id) throws RuntimeFailure;
 
     /** Returns the running containers on cluster networks that are not tasks. */
-    default List<StandaloneAttachment> joined() throws RuntimeFailure {
+    default List<StandaloneAttachment> standaloneAttachments() throws RuntimeFailure {
         return List.of();
     }
 
     /** Returns the interfaces of running tasks whose MAC address is not derived from their IP address. */
-    default List<TaskInterface> oddInterfaces() throws RuntimeFailure {
+    default List<TaskInterface> legacyMacInterfaces() throws RuntimeFailure {
         return List.of();
     }
 
@@ -97,7 +97,7 @@ public interface ContainerRuntime extends AutoCloseable {
     }
 
     /** Returns why local containers get no IPv6 addresses on IPv6 networks; empty if they do. */
-    default Optional<String> ipv6Obstacle() {
+    default Optional<String> ipv6Problem() {
         return Optional.empty();
     }
 
@@ -117,7 +117,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * Creates a container without starting it. An existing container of the same task is completed if necessary and
      * returned. Any other name clash fails with {@link RuntimeFailure.Kind#CONFLICT}.
      */
-    Created create(ContainerDefinition order) throws RuntimeFailure;
+    Created create(ContainerDefinition definition) throws RuntimeFailure;
 
     /** Sets whether to limit the logs of new containers for which neither their spec nor the engine configures logging. */
     default void rotateLogs(boolean rotate) {}
@@ -156,7 +156,7 @@ public interface ContainerRuntime extends AutoCloseable {
     Optional<ContainerState> inspect(String container) throws RuntimeFailure;
 
     /** Returns all owned containers, in any state. */
-    List<OwnContainer> containers() throws RuntimeFailure;
+    List<ContainerSummary> containers() throws RuntimeFailure;
 
     /** Opens the stream of container, network and image events. No event after this returns is missed. */
     EventStream events() throws RuntimeFailure;
@@ -165,7 +165,7 @@ public interface ContainerRuntime extends AutoCloseable {
     LogStream logs(String container, LogQuery query) throws RuntimeFailure;
 
     /** Returns the client operations on a container, without checking that it exists. */
-    ContainerOperations uses(String container);
+    ContainerOperations operations(String container);
 
     /** Returns the operations for stored images; empty if the runtime cannot load images. */
     default Optional<EngineImages> images() {
@@ -193,8 +193,8 @@ public interface ContainerRuntime extends AutoCloseable {
         }
     }
 
-    /** An entry in the container list. {@code written} has the volume names and host paths that it mounts for writing. */
-    record OwnContainer(String container, String name, String task, boolean running, Set<String> written) {}
+    /** An entry in the container list. {@code writableMounts} has the volume names and host paths that it mounts for writing. */
+    record ContainerSummary(String container, String name, String task, boolean running, Set<String> writableMounts) {}
 
     /** A live stream of engine events. {@link #close} may be called from another thread and ends a blocked call. */
     interface EventStream extends AutoCloseable {
@@ -227,11 +227,12 @@ public interface ContainerRuntime extends AutoCloseable {
      *
      * @param since nanoseconds since the epoch, or 0 for no bound; the same applies to {@code until}
      * @param tail the number of lines from the end, or -1 for all
-     * @param longest the maximum line length in bytes; longer lines are truncated
+     * @param maxLineBytes the maximum line length in bytes; longer lines are truncated
      */
-    record LogQuery(boolean follow, long since, long until, long tail, boolean stdout, boolean stderr, int longest) {
+    record LogQuery(
+            boolean follow, long since, long until, long tail, boolean stdout, boolean stderr, int maxLineBytes) {
         public LogQuery(boolean follow, long since, long until, long tail, boolean stdout, boolean stderr) {
-            this(follow, since, until, tail, stdout, stderr, LogLimits.LINE_BYTES);
+            this(follow, since, until, tail, stdout, stderr, LogLimits.MAX_LINE_BYTES);
         }
     }
 }

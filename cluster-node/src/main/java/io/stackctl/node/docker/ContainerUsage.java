@@ -6,11 +6,11 @@ import tools.jackson.databind.JsonNode;
 /**
  * A container's resource usage.
  *
- * @param processor the CPU time since the container started
+ * @param cpuTime the CPU time since the container started
  * @param memory bytes in use, excluding reclaimable cache
  * @param limit the memory limit, or the host's memory if the container has no limit
  */
-public record ContainerUsage(Duration processor, long memory, long limit) {
+public record ContainerUsage(Duration cpuTime, long memory, long limit) {
     public static ContainerUsage of(JsonNode stats) {
         var memory = stats.path("memory_stats");
         var parts = memory.path("stats");

@@ -7,10 +7,10 @@ public final class EngineLimits {
     private EngineLimits() {}
 
     /** The maximum number of concurrent image pulls, shared fairly between stacks. */
-    public static final int PULLS_IN_FLIGHT = 3;
+    public static final int MAX_PULLS_IN_FLIGHT = 3;
 
     /** The maximum number of stored images that are loaded concurrently, shared fairly between stacks. */
-    public static final int LOADS_IN_FLIGHT = 3;
+    public static final int MAX_LOADS_IN_FLIGHT = 3;
 
     /** The size of one log file of a task whose log is rotated. */
     public static final int LOG_FILE_MEGABYTES = 20;
@@ -19,7 +19,7 @@ public final class EngineLimits {
     public static final int LOG_FILES = 5;
 
     /** How long a stop may take beyond its grace period. Recent engines give up on a killed container after 12 s. */
-    public static final Duration KILL = Duration.ofSeconds(20);
+    public static final Duration KILL_TIMEOUT = Duration.ofSeconds(20);
 
     /** The maximum total size of a node's secrets and configs, in bytes. */
     public static final long SECRET_FILES_BYTES = 512L << 20;
@@ -28,38 +28,38 @@ public final class EngineLimits {
     public static final Duration MOUNT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The maximum number of engine connections. Each call in flight and each event stream uses one. */
-    public static final int CONNECTIONS = 256;
+    public static final int MAX_CONNECTIONS = 256;
 
     /** The maximum number of connections in each pool for long calls: clients' events, their logs and usage, and container stops. */
-    public static final int FOLLOWERS = 2_048;
+    public static final int MAX_LONG_CALLS = 2_048;
 
     /** The timeout for connecting to the engine's socket. */
-    public static final Duration CONNECT = Duration.ofSeconds(5);
+    public static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
 
     /** The timeout for one engine call. Container operations can be slow on a slow disk. */
-    public static final Duration CALL = Duration.ofMinutes(2);
+    public static final Duration CALL_TIMEOUT = Duration.ofMinutes(2);
 
     /** The maximum number of bytes read from an error response. */
-    public static final int ERROR_BYTES = 64 * 1024;
+    public static final int MAX_ERROR_BYTES = 64 * 1024;
 
     /** The maximum length of a response that is edited for a client, enough for about 4,000 containers. */
-    public static final int EDITED_CHARS = 8 << 20;
+    public static final int MAX_EDITED_CHARS = 8 << 20;
 
     /** The read size for a command's output, in bytes. */
     public static final int STREAM_BYTES = 32 << 10;
 
     /** The maximum size of the response headers, in bytes. */
-    public static final int HEAD_BYTES = 16 << 10;
+    public static final int MAX_HEADER_BYTES = 16 << 10;
 
     /** How long to wait for the exit code of a command that has closed its output. */
-    public static final Duration EXIT_CODE = Duration.ofSeconds(10);
+    public static final Duration EXIT_CODE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The poll interval for the exit code. */
-    public static final Duration EXIT_CODE_POLL = Duration.ofMillis(20);
+    public static final Duration EXIT_CODE_POLL_INTERVAL = Duration.ofMillis(20);
 
     /** The maximum number of symbolic links followed in a container. */
-    public static final int LINKS = 16;
+    public static final int MAX_SYMLINKS = 16;
 
     /** The timeout for the engine's {@code /info} call, after which the node reports that it has no engine. */
-    public static final Duration DESCRIBE = Duration.ofSeconds(10);
+    public static final Duration DESCRIBE_TIMEOUT = Duration.ofSeconds(10);
 }

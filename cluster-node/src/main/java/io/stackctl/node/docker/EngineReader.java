@@ -42,9 +42,9 @@ public final class EngineReader {
      * Returns whether the engine lists this security option, as in {@code ["name=seccomp,profile=default",
      * "name=selinux"]}.
      */
-    public static boolean confinedBy(JsonNode info, String location) {
+    public static boolean hasSecurityOption(JsonNode info, String name) {
         for (var option : info.path("SecurityOptions")) {
-            if (List.of(option.asString("").split(",", -1)).contains("name=" + location)) {
+            if (List.of(option.asString("").split(",", -1)).contains("name=" + name)) {
                 return true;
             }
         }
@@ -74,10 +74,12 @@ public final class EngineReader {
     private static SortedMap<String, Long> generic(JsonNode json) {
         var generic = new TreeMap<String, Long>();
         for (var resource : json) {
-            var counted = resource.path("DiscreteResourceSpec");
-            if (!counted.isMissingNode() && !counted.isNull()) {
+            var discrete = resource.path("DiscreteResourceSpec");
+            if (!discrete.isMissingNode() && !discrete.isNull()) {
                 generic.merge(
-                        counted.path("Kind").asString(""), counted.path("Value").asLong(0), Long::sum);
+                        discrete.path("Kind").asString(""),
+                        discrete.path("Value").asLong(0),
+                        Long::sum);
             }
             var named = resource.path("NamedResourceSpec");
             if (!named.isMissingNode() && !named.isNull()) {

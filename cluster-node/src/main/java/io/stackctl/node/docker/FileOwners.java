@@ -16,13 +16,13 @@ public record FileOwners(Range users, Range groups) {
     private static final int ALL = -1;
 
     /** The identity mapping, for an engine without user namespaces. */
-    public static final FileOwners SAME = new FileOwners(new Range(0, ALL), new Range(0, ALL));
+    public static final FileOwners IDENTITY = new FileOwners(new Range(0, ALL), new Range(0, ALL));
 
     /** With userns-remap, the data directory is named after the host user and group of the containers' root. */
     private static final Pattern ROOT = Pattern.compile(".*/(\\d+)\\.(\\d+)/?");
 
     /** The default number of IDs in a user namespace. */
-    private static final int USUAL = 65_536;
+    private static final int DEFAULT_ID_COUNT = 65_536;
 
     /** The host IDs that container IDs from 0 map to. {@code count} is negative for the identity mapping. */
     public record Range(int first, int count) {}
@@ -34,8 +34,8 @@ public record FileOwners(Range users, Range groups) {
      *     /etc/subgid}
      */
     public static FileOwners read(JsonNode info, List<String> users, List<String> groups) throws RuntimeFailure {
-        if (!EngineReader.confinedBy(info, "userns")) {
-            return SAME;
+        if (!EngineReader.hasSecurityOption(info, "userns")) {
+            return IDENTITY;
         }
         var root = ROOT.matcher(info.path("DockerRootDir").asString(""));
         if (!root.matches()) {
@@ -53,7 +53,7 @@ public record FileOwners(Range users, Range groups) {
                 .filter(fields -> fields.length == 3 && fields[1].equals(first) && fields[2].matches("\\d{1,9}"))
                 .mapToInt(fields -> Integer.parseInt(fields[2]))
                 .max()
-                .orElse(USUAL);
+                .orElse(DEFAULT_ID_COUNT);
         return new Range(Integer.parseUnsignedInt(first), count);
     }
 
@@ -61,38 +61,38 @@ public record FileOwners(Range users, Range groups) {
      * Returns the files with their owners mapped to host IDs. Non-numeric IDs are left as they are and rejected when
      * the file is created.
      */
-    public List<AssignedFile> of(List<AssignedFile> files) throws RuntimeFailure {
-        if (equals(SAME)) {
+    public List<AssignedFile> remap(List<AssignedFile> files) throws RuntimeFailure {
+        if (equals(IDENTITY)) {
             return files;
         }
-        var owned = new ArrayList<AssignedFile>();
+        var remapped = new ArrayList<AssignedFile>();
         for (var file : files) {
             var reference = file.reference();
-            owned.add(new AssignedFile(
+            remapped.add(new AssignedFile(
                     file.content(),
                     new FileReference(
                             reference.name(),
                             reference.version(),
                             reference.target(),
-                            onNode(users, "user", reference.uid(), reference.name()),
-                            onNode(groups, "group", reference.gid(), reference.name()),
+                            toHostId(users, "user", reference.uid(), reference.name()),
+                            toHostId(groups, "group", reference.gid(), reference.name()),
                             reference.mode())));
         }
-        return owned;
+        return remapped;
     }
 
-    private static String onNode(Range range, String what, String id, String file) throws RuntimeFailure {
+    private static String toHostId(Range range, String idKind, String id, String file) throws RuntimeFailure {
         if (!id.matches("\\d{1,10}")) {
             return id;
         }
-        long inside = Long.parseLong(id);
-        if (inside >= range.count) {
+        long containerId = Long.parseLong(id);
+        if (containerId >= range.count) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    what + " " + id + " of " + file
+                    idKind + " " + id + " of " + file
                             + " is out of range on this node: its engine runs containers in a user namespace "
                             + "(--userns-remap) with only " + range.count + " IDs");
         }
-        return Long.toString(Integer.toUnsignedLong(range.first) + inside);
+        return Long.toString(Integer.toUnsignedLong(range.first) + containerId);
     }
 }

@@ -8,22 +8,22 @@ public final class RegistryLimits {
     public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** The maximum length of a registry's error message, in characters. */
-    public static final int MESSAGE_LENGTH = 240;
+    public static final int MAX_MESSAGE_LENGTH = 240;
 
     /** The minimum time between lookups of an image that the node already has. Registries limit request rates. */
-    public static final Duration FRESH = Duration.ofMinutes(1);
+    public static final Duration MIN_LOOKUP_INTERVAL = Duration.ofMinutes(1);
 
     /** The number of images whose last lookup time a node remembers. */
-    public static final int REMEMBERED = 256;
+    public static final int MAX_CACHED_LOOKUPS = 256;
 
     /** The maximum length of encoded credentials. Tokens of the large cloud providers have a few thousand characters. */
-    static final int LOGIN_LENGTH = 32 * 1024;
+    static final int MAX_CREDENTIALS_LENGTH = 32 * 1024;
 
     /** How many pairs of image repository and stack a node remembers as permitted. */
-    public static final int IMAGE_USERS = 4_096;
+    public static final int MAX_IMAGE_USERS = 4_096;
 
     /** How many pulled images a node remembers. It never removes one that it has forgotten. */
-    public static final int PULLED_IMAGES = 10_000;
+    public static final int MAX_PULLED_IMAGES = 10_000;
 
     private RegistryLimits() {}
 }

@@ -11,10 +11,10 @@ public record RegistryLogin(String encoded) {
     private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9_-]+={0,2}");
 
     public RegistryLogin {
-        if (encoded.length() > RegistryLimits.LOGIN_LENGTH
+        if (encoded.length() > RegistryLimits.MAX_CREDENTIALS_LENGTH
                 || !BASE64.matcher(encoded).matches()) {
             throw new IllegalArgumentException("registry credentials must be base64url-encoded and at most "
-                    + RegistryLimits.LOGIN_LENGTH + " characters long");
+                    + RegistryLimits.MAX_CREDENTIALS_LENGTH + " characters long");
         }
     }
 

@@ -23,17 +23,17 @@ public record ResolverDefaults(List<String> search, List<String> options) {
         List<String> lines;
         try {
             lines = Files.readAllLines(file, StandardCharsets.ISO_8859_1);
-        } catch (IOException none) {
+        } catch (IOException unreadable) {
             return NONE;
         }
         var search = List.<String>of();
         var options = new ArrayList<String>();
         for (var line : lines) {
-            var words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+", -1));
-            var values = words.subList(1, words.size());
-            if (words.getFirst().equals("options")) {
+            var fields = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+", -1));
+            var values = fields.subList(1, fields.size());
+            if (fields.getFirst().equals("options")) {
                 options.addAll(values);
-            } else if (List.of("search", "domain").contains(words.getFirst()) && !values.isEmpty()) {
+            } else if (List.of("search", "domain").contains(fields.getFirst()) && !values.isEmpty()) {
                 search = values;
             }
         }

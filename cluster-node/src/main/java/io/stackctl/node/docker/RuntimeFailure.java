@@ -71,8 +71,8 @@ public final class RuntimeFailure extends Exception {
     }
 
     /** Whether the call timed out, in which case the engine may otherwise be healthy. */
-    public boolean late() {
-        return getCause() instanceof IOException lost && lost.getCause() instanceof TimeoutException;
+    public boolean isTimeout() {
+        return getCause() instanceof IOException ioFailure && ioFailure.getCause() instanceof TimeoutException;
     }
 
     /** The engine's complete message. Never null, unlike {@code getMessage()}. */

@@ -80,7 +80,7 @@ public record ApiState(
                 member.address(),
                 member.manager().isPresent(),
                 member.problem().orElse(""),
-                List.copyOf(member.managers().known()));
+                List.copyOf(member.managers().addresses()));
     }
 
     private static LocalNode locked(NodeIdentity identity) {
@@ -94,18 +94,18 @@ public record ApiState(
     }
 
     @Override
-    public Optional<ClusterState> after(Revision seen, Duration limit) throws InterruptedException {
+    public Optional<ClusterState> awaitAfter(Revision seen, Duration timeout) throws InterruptedException {
         var manager = membership.get().flatMap(Membership::manager);
-        return manager.isEmpty() ? Optional.empty() : Optional.of(manager.get().after(seen, limit));
+        return manager.isEmpty() ? Optional.empty() : Optional.of(manager.get().awaitStateAfter(seen, timeout));
     }
 
     @Override
-    public ClusterState fresh() throws StatusException, InterruptedException {
+    public ClusterState freshState() throws StatusException, InterruptedException {
         return membership
                 .get()
                 .flatMap(Membership::manager)
-                .orElseThrow(DaemonRefusals::noMember)
-                .fresh();
+                .orElseThrow(DaemonRefusals::notMember)
+                .freshState();
     }
 
     @Override

@@ -44,9 +44,9 @@ public final class RemoteEngineApi {
     private final EngineApi api;
     private final InstantSource clock = InstantSource.system();
     private final Thread thread = Thread.ofVirtual().name("docker-tools").unstarted(this::run);
-    private Optional<ServerCertificate> shown = Optional.empty();
+    private Optional<ServerCertificate> certificate = Optional.empty();
     private Optional<RemoteApiPort> port = Optional.empty();
-    private String message = "";
+    private String lastError = "";
 
     /**
      * The server certificate presented to clients.
@@ -69,7 +69,7 @@ public final class RemoteEngineApi {
                 && member.manager().isPresent()) {
             var remoteApi = new RemoteEngineApi(
                     config.dockerApi().get(), member, member.manager().get(), api.get());
-            member.beforeEnd(remoteApi::close);
+            member.beforeStop(remoteApi::close);
             remoteApi.thread.start();
         }
     }
@@ -78,11 +78,11 @@ public final class RemoteEngineApi {
         var seen = Revision.ZERO;
         try {
             while (true) {
-                var state = manager.after(seen, MemberLimits.CONNECTION_CHECK);
+                var state = manager.awaitStateAfter(seen, MemberLimits.CONNECTION_CHECK_INTERVAL);
                 seen = state.revision();
-                var pause = serve(state);
-                if (!pause.isZero()) {
-                    TimeUnit.NANOSECONDS.sleep(pause.toNanos());
+                var retryDelay = serve(state);
+                if (!retryDelay.isZero()) {
+                    TimeUnit.NANOSECONDS.sleep(retryDelay.toNanos());
                     seen = Revision.ZERO;
                 }
             }
@@ -95,57 +95,59 @@ public final class RemoteEngineApi {
      * Brings the port and the certificate up to date. Returns the delay before the next attempt, or zero on success.
      */
     private Duration serve(ClusterState state) {
-        var own = member.credentials();
-        if (own.isEmpty() || state.trust().isEmpty()) {
-            return MemberLimits.PORT_RETRY;
+        var credentials = member.credentials();
+        if (credentials.isEmpty() || state.trust().isEmpty()) {
+            return MemberLimits.PORT_RETRY_DELAY;
         }
-        shown.ifPresent(now -> now.gate.expel(state));
+        certificate.ifPresent(current -> current.gate.closeUnauthorized(state));
         try {
-            var gate = gate(state, own.get());
+            var gate = gate(state, credentials.get());
             if (port.isEmpty()) {
                 port = Optional.of(api.listen(address.listen(), gate));
                 LOG.info(
                         "serving the Docker Engine API to remote clients on port {}",
                         port.get().port());
             }
-            message = "";
+            lastError = "";
             return Duration.ZERO;
         } catch (TrustException | IOException failure) {
             var reason = String.valueOf(failure.getMessage());
-            if (!reason.equals(message)) {
+            if (!reason.equals(lastError)) {
                 LOG.warn("cannot serve the Docker Engine API to remote clients: {}; retrying", reason);
-                message = reason;
+                lastError = reason;
             }
-            return TrustLimits.RENEW_RETRY_FIRST;
+            return TrustLimits.MIN_RENEW_RETRY_DELAY;
         }
     }
 
-    private DockerApiGate gate(ClusterState state, NodeCredentials own) throws TrustException {
+    private DockerApiGate gate(ClusterState state, NodeCredentials credentials) throws TrustException {
         var server = new DockerApiServerSubject(
                 member.identity().node(), names(), member.identity().cluster());
         var root = state.trust().orElseThrow().issuingRoot();
-        var before = shown.filter(now -> now.server.equals(server)
+        var reusable = certificate.filter(now -> now.server.equals(server)
                 && now.root.equals(root)
                 && clock.instant().isBefore(now.renewAt));
-        if (before.isPresent()) {
-            return before.get().gate;
+        if (reusable.isPresent()) {
+            return reusable.get().gate;
         }
         var request = SigningRequest.create();
-        var chain = manager.certify(server, request.encoded());
-        var gate = shown.isPresent() ? shown.get().gate : new DockerApiGate(own, request, chain, manager::state, clock);
-        gate.show(request, chain);
+        var chain = manager.issueCertificate(server, request.encoded());
+        var gate = certificate.isPresent()
+                ? certificate.get().gate
+                : new DockerApiGate(credentials, request, chain, manager::state, clock);
+        gate.setCertificate(request, chain);
         var now = clock.instant();
-        var life = Duration.between(now, NodeCertificate.expires(chain));
-        shown = Optional.of(new ServerCertificate(gate, server, root, now.plus(life.dividedBy(2))));
+        var lifetime = Duration.between(now, NodeCertificate.expires(chain));
+        certificate = Optional.of(new ServerCertificate(gate, server, root, now.plus(lifetime.dividedBy(2))));
         return gate;
     }
 
     private List<String> names() {
-        var reached = PeerAddress.parse(member.address()).map(PeerAddress::host);
+        var advertised = PeerAddress.parse(member.address()).map(PeerAddress::host);
         return Stream.of(
                         Stream.of("localhost", "127.0.0.1", Host.name()),
-                        reached.stream(),
-                        HostAddresses.own().stream(),
+                        advertised.stream(),
+                        HostAddresses.reachable().stream(),
                         address.names().stream())
                 .flatMap(names -> names)
                 .filter(DockerApiAddress::isName)
@@ -153,7 +155,7 @@ public final class RemoteEngineApi {
     }
 
     private void close() {
-        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
         port.ifPresent(RemoteApiPort::close);
     }
 }

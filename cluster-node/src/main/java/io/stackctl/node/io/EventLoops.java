@@ -110,10 +110,10 @@ public final class EventLoops implements AutoCloseable {
     }
 
     /** Whether every event loop runs a new task within the time limit. */
-    public boolean getOn(Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    public boolean isResponsive(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         for (var loop : group) {
-            if (!loop.submit(() -> {}).await(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+            if (!loop.submit(() -> {}).await(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 return false;
             }
         }

@@ -40,14 +40,14 @@ final class HalfCloseSafeEpoll implements IoHandler {
 
     @Override
     public IoRegistration register(IoHandle handle) throws Exception {
-        return new Lasting(epoll.register(handle));
+        return new PersistentRegistration(epoll.register(handle));
     }
 
-    private static final class Lasting implements IoRegistration {
+    private static final class PersistentRegistration implements IoRegistration {
         private final IoRegistration registration;
         private boolean added;
 
-        Lasting(IoRegistration registration) {
+        PersistentRegistration(IoRegistration registration) {
             this.registration = registration;
         }
 

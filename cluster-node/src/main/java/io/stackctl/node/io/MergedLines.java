@@ -21,13 +21,13 @@ public final class MergedLines implements AutoCloseable {
     private final int capacity;
     private final Optional<Duration> timeout;
     private final Map<Integer, Source> sources = new TreeMap<>();
-    private int opened;
+    private int lastSourceId;
     private boolean closed;
 
-    private record Waiting(LogLine line, long since) {}
+    private record QueuedLine(LogLine line, long queuedAt) {}
 
     private static final class Source {
-        private final Deque<Waiting> lines = new ArrayDeque<>();
+        private final Deque<QueuedLine> lines = new ArrayDeque<>();
         private int weight;
         private boolean ended;
     }
@@ -45,36 +45,36 @@ public final class MergedLines implements AutoCloseable {
 
     /** Returns how many lines this line counts as, so that the buffer is bounded in bytes as well as lines. */
     public static int weight(LogLine line) {
-        return 1 + line.getText().size() / LogLimits.LINE_BYTES_AT_LEAST;
+        return 1 + line.getText().size() / LogLimits.MIN_SPLIT_BYTES;
     }
 
     /** Adds a source. Lines already read are not held back for it. */
     public synchronized int open() {
-        opened++;
-        sources.put(opened, new Source());
-        return opened;
+        lastSourceId++;
+        sources.put(lastSourceId, new Source());
+        return lastSourceId;
     }
 
     /** Adds a source's next line, blocking until there is room. Lines from a source that has ended are dropped. */
     public synchronized void put(int source, LogLine line) throws InterruptedException {
-        var own = sources.get(source);
-        while (own != null && !closed && own.weight >= capacity) {
+        var state = sources.get(source);
+        while (state != null && !closed && state.weight >= capacity) {
             wait();
-            own = sources.get(source);
+            state = sources.get(source);
         }
-        if (own != null && !closed && !own.ended) {
-            own.lines.add(new Waiting(line, System.nanoTime()));
-            own.weight += weight(line);
+        if (state != null && !closed && !state.ended) {
+            state.lines.add(new QueuedLine(line, System.nanoTime()));
+            state.weight += weight(line);
             notifyAll();
         }
     }
 
     /** Marks the source as ended. */
     public synchronized void end(int source) {
-        var own = sources.get(source);
-        if (own != null) {
-            own.ended = true;
-            tidy(source, own);
+        var state = sources.get(source);
+        if (state != null) {
+            state.ended = true;
+            removeIfDrained(source, state);
             notifyAll();
         }
     }
@@ -85,24 +85,24 @@ public final class MergedLines implements AutoCloseable {
     }
 
     /** Whether every source has ended and every line has been read. */
-    public synchronized boolean over() {
+    public synchronized boolean isExhausted() {
         return sources.isEmpty();
     }
 
     /** Returns the next line, or empty if none is due within the limit or all sources are exhausted. */
     public synchronized Optional<LogLine> next(Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+        long deadline = System.nanoTime() + limit.toNanos();
         while (true) {
             long now = System.nanoTime();
             var due = untilDue(now);
             if (due.isPresent() && due.get() <= 0) {
                 return Optional.of(takeEarliest());
             }
-            long left = Math.min(end - now, due.orElse(Long.MAX_VALUE));
-            if (end - now <= 0 || sources.isEmpty()) {
+            long remaining = Math.min(deadline - now, due.orElse(Long.MAX_VALUE));
+            if (deadline - now <= 0 || sources.isEmpty()) {
                 return Optional.empty();
             }
-            TimeUnit.NANOSECONDS.timedWait(this, Math.max(1, left));
+            TimeUnit.NANOSECONDS.timedWait(this, Math.max(1, remaining));
         }
     }
 
@@ -111,13 +111,13 @@ public final class MergedLines implements AutoCloseable {
         if (!sources.isEmpty() && sources.values().stream().noneMatch(source -> source.lines.isEmpty())) {
             return Optional.of(0L);
         }
-        return timeout.flatMap(most -> untilOver(most.toNanos(), now));
+        return timeout.flatMap(maxWait -> untilTimeout(maxWait.toNanos(), now));
     }
 
-    private Optional<Long> untilOver(long most, long now) {
+    private Optional<Long> untilTimeout(long maxWait, long now) {
         return sources.values().stream()
                 .flatMap(source -> Optional.ofNullable(source.lines.peek()).stream())
-                .map(first -> most - (now - first.since))
+                .map(first -> maxWait - (now - first.queuedAt))
                 .min(Comparator.naturalOrder());
     }
 
@@ -129,12 +129,12 @@ public final class MergedLines implements AutoCloseable {
                 .orElseThrow();
         var line = earliest.getValue().lines.remove().line();
         earliest.getValue().weight -= weight(line);
-        tidy(earliest.getKey(), earliest.getValue());
+        removeIfDrained(earliest.getKey(), earliest.getValue());
         notifyAll();
         return line;
     }
 
-    private void tidy(int number, Source source) {
+    private void removeIfDrained(int number, Source source) {
         if (source.ended && source.lines.isEmpty()) {
             sources.remove(number);
         }

@@ -19,20 +19,20 @@ public final class ResponseFieldFilter implements ServerInterceptor {
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        int known = ReaderFormat.of(headers);
-        boolean fits = known >= FieldFormats.newest()
+        int clientFormat = ReaderFormat.of(headers);
+        boolean compatible = clientFormat >= FieldFormats.newest()
                 || !ControlGrpc.SERVICE_NAME.equals(call.getMethodDescriptor().getServiceName());
-        return next.startCall(fits ? call : cutting(call, known), headers);
+        return next.startCall(compatible ? call : filtering(call, clientFormat), headers);
     }
 
-    private static <Q, R> ServerCall<Q, R> cutting(ServerCall<Q, R> call, int known) {
+    private static <Q, R> ServerCall<Q, R> filtering(ServerCall<Q, R> call, int clientFormat) {
         return new SimpleForwardingServerCall<>(call) {
             @Override
             @SuppressWarnings("unchecked") // Removing fields does not change the message's type.
             public void sendMessage(R response) {
                 super.sendMessage(
                         response instanceof Message message
-                                ? (R) FieldFormats.without(DataLossWarnings.added(message, known), known)
+                                ? (R) FieldFormats.without(DataLossWarnings.addTo(message, clientFormat), clientFormat)
                                 : response);
             }
         };

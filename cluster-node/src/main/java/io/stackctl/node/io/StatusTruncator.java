@@ -16,65 +16,68 @@ import java.nio.charset.StandardCharsets;
  */
 public final class StatusTruncator implements ServerInterceptor {
     /** Bytes reserved for other headers and trailers. */
-    private static final int OTHERS = 1024;
+    private static final int RESERVED_BYTES = 1024;
 
-    private static final String CUT = "\n... (shortened)";
+    private static final String TRUNCATION_MARKER = "\n... (shortened)";
 
     @Override
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
-        int room = MetadataLimit.of(headers) - OTHERS;
+        int maxBytes = MetadataLimit.of(headers) - RESERVED_BYTES;
         return next.startCall(
                 new SimpleForwardingServerCall<>(call) {
                     @Override
                     public void close(Status status, Metadata trailers) {
-                        super.close(status.isOk() ? status : fitted(status, trailers, room), trailers);
+                        super.close(status.isOk() ? status : truncate(status, trailers, maxBytes), trailers);
                     }
                 },
                 headers);
     }
 
     /** Drops the details first, because the description repeats whatever a person needs from them. */
-    static Status fitted(Status status, Metadata trailers, int room) {
-        var sentence = status.getDescription() == null ? "" : status.getDescription();
+    static Status truncate(Status status, Metadata trailers, int maxBytes) {
+        var description = status.getDescription() == null ? "" : status.getDescription();
         var problem = trailers.get(ProblemTrailer.KEY);
-        int left = room - (problem == null ? 0 : inBase64(problem.getSerializedSize()));
-        if (problem != null && left < encoded(sentence)) {
-            var bare = problem.toBuilder().clearDetails().clearViolations().build();
+        int remaining = maxBytes - (problem == null ? 0 : base64Size(problem.getSerializedSize()));
+        if (problem != null && remaining < encodedSize(description)) {
+            var withoutDetails =
+                    problem.toBuilder().clearDetails().clearViolations().build();
             trailers.discardAll(ProblemTrailer.KEY);
-            trailers.put(ProblemTrailer.KEY, bare);
-            left = room - inBase64(bare.getSerializedSize());
+            trailers.put(ProblemTrailer.KEY, withoutDetails);
+            remaining = maxBytes - base64Size(withoutDetails.getSerializedSize());
         }
-        return encoded(sentence) <= left ? status : status.withDescription(cut(sentence, left));
+        return encodedSize(description) <= remaining
+                ? status
+                : status.withDescription(truncateText(description, remaining));
     }
 
-    private static int inBase64(int bytes) {
+    private static int base64Size(int bytes) {
         return (bytes + 2) / 3 * 4;
     }
 
     /** Truncates at a line break if there is one. */
-    private static String cut(String sentence, int room) {
-        int left = room - encoded(CUT);
+    private static String truncateText(String description, int maxBytes) {
+        int remaining = maxBytes - encodedSize(TRUNCATION_MARKER);
         int end = 0;
-        while (end < sentence.length()) {
-            int next = sentence.offsetByCodePoints(end, 1);
-            left -= encoded(sentence.substring(end, next));
-            if (left < 0) {
+        while (end < description.length()) {
+            int next = description.offsetByCodePoints(end, 1);
+            remaining -= encodedSize(description.substring(end, next));
+            if (remaining < 0) {
                 break;
             }
             end = next;
         }
-        int line = sentence.lastIndexOf('\n', end);
-        return sentence.substring(0, line > 0 ? line : end) + CUT;
+        int line = description.lastIndexOf('\n', end);
+        return description.substring(0, line > 0 ? line : end) + TRUNCATION_MARKER;
     }
 
     /**
      * Returns the size of the text in {@code grpc-message}, where every byte other than printable ASCII takes three.
      */
-    private static int encoded(String text) {
+    private static int encodedSize(String text) {
         int bytes = 0;
-        for (byte each : text.getBytes(StandardCharsets.UTF_8)) {
-            bytes += each >= ' ' && each < 0x7f && each != '%' ? 1 : 3;
+        for (byte value : text.getBytes(StandardCharsets.UTF_8)) {
+            bytes += value >= ' ' && value < 0x7f && value != '%' ? 1 : 3;
         }
         return bytes;
     }

@@ -5,11 +5,11 @@ public final class Strings {
     private Strings() {}
 
     /** Truncates the text if it is too long, without splitting a surrogate pair. */
-    public static String atMost(String text, int length) {
-        if (text.length() <= length) {
+    public static String truncate(String text, int maxLength) {
+        if (text.length() <= maxLength) {
             return text;
         }
-        int end = length - 1;
+        int end = maxLength - 1;
         return text.substring(0, Character.isHighSurrogate(text.charAt(end - 1)) ? end - 1 : end) + "…";
     }
 }

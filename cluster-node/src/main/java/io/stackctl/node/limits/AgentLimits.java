@@ -16,25 +16,25 @@ public final class AgentLimits {
     private AgentLimits() {}
 
     /** Maximum unanswered heartbeats tracked per session. The leader responds to the newest. */
-    public static final int UNACKNOWLEDGED_HEARTBEATS = 64;
+    public static final int MAX_UNACKNOWLEDGED_HEARTBEATS = 64;
 
     /** A lease that was not renewed for this long may be blocking tasks, so they are checked when it is renewed. */
-    public static final Duration LEASE_REVIVED = Duration.ofSeconds(3);
+    public static final Duration LEASE_STALE_AFTER = Duration.ofSeconds(3);
 
     /** Minimum remaining time before a task with a lease would have to stop, for the task to be started. */
-    public static final Duration LEASE_START = Duration.ofSeconds(2);
+    public static final Duration MIN_LEASE_TO_START = Duration.ofSeconds(2);
 
     /**
      * How long a task's shutdown is delayed while this node's own DNS and load balancers still route to it. Managers
      * wait equally long for other nodes.
      */
-    public static final Duration OWN_TRAFFIC = io.stackctl.cluster.Limits.ACKNOWLEDGE_WITHIN;
+    public static final Duration LOCAL_DRAIN_TIMEOUT = io.stackctl.cluster.Limits.ACKNOWLEDGE_WITHIN;
 
     /** Poll interval for tasks with an expired lease, until they have stopped. */
-    public static final Duration LEASE_POLL = Duration.ofMillis(500);
+    public static final Duration LEASE_POLL_INTERVAL = Duration.ofMillis(500);
 
     /** How long a starting daemon waits for tasks to stop whose lease expired while it was down. */
-    public static final Duration LEASE_OVERDUE = Duration.ofSeconds(5);
+    public static final Duration EXPIRED_LEASE_STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * On a returning node, how long a stale container may take to stop, beyond its stop grace period, before other
@@ -43,7 +43,7 @@ public final class AgentLimits {
     public static final Duration STALE_TASK_TIMEOUT = Duration.ofSeconds(30);
 
     /** How often a returning node checks that its engine still responds, while stale containers are stopping. */
-    public static final Duration STALE_TASK_POLL = Duration.ofSeconds(5);
+    public static final Duration STALE_TASK_POLL_INTERVAL = Duration.ofSeconds(5);
 
     /**
      * How long an engine may be unresponsive before its tasks without a process are rescheduled. An engine upgrade
@@ -52,19 +52,19 @@ public final class AgentLimits {
     public static final Duration ENGINE_GRACE = Duration.ofSeconds(30);
 
     /** Maximum characters and steps for rendering one template: about a second, and tens of megabytes. */
-    public static final long TEMPLATE_WORK = 16 << 20;
+    public static final long MAX_TEMPLATE_WORK = 16 << 20;
 
     /** Maximum size of a secret or config rendered from a template. It stays in memory for the life of its task. */
-    public static final int RENDERED_BYTES = 4 << 20;
+    public static final int MAX_RENDERED_BYTES = 4 << 20;
 
     /** Shortest interval between checks of a task that is not listening on its published port. */
-    public static final Duration LISTEN_POLL = Duration.ofMillis(10);
+    public static final Duration MIN_LISTEN_POLL_INTERVAL = Duration.ofMillis(10);
 
     /** Longest interval between those checks, and therefore the longest that a warning outlives its cause. */
-    public static final Duration LISTEN_POLL_LONGEST = Duration.ofMinutes(1);
+    public static final Duration MAX_LISTEN_POLL_INTERVAL = Duration.ofMinutes(1);
 
     /** How long an application may take to listen before its task reports what it is waiting for. */
-    public static final Duration LISTEN_SILENCE = Duration.ofSeconds(3);
+    public static final Duration LISTEN_REPORT_DELAY = Duration.ofSeconds(3);
 
     /**
      * How long a task without a health check is kept out of service while it is not listening. Even slow applications
@@ -73,25 +73,25 @@ public final class AgentLimits {
     public static final Duration LISTEN_TIMEOUT = Duration.ofSeconds(30);
 
     /** Delay before the node sweeps for orphaned resources, after a change that leaves nothing behind. */
-    public static final Duration SWEEP_LATER = Duration.ofSeconds(10);
+    public static final Duration SWEEP_DELAY = Duration.ofSeconds(10);
 
     /** Maximum containers being created or started concurrently on one engine. More would slow each one down. Shared fairly between stacks. */
-    public static final int STARTS_IN_FLIGHT = 4;
+    public static final int MAX_STARTS_IN_FLIGHT = 4;
 
     /** How long a task waits for its turn to be created or started before it reports that. */
-    public static final Duration START_WAIT_REPORT = Duration.ofSeconds(5);
+    public static final Duration START_WAIT_REPORT_DELAY = Duration.ofSeconds(5);
 
     /** How long after its stop grace period a container that cannot be stopped is abandoned, unless it may write data. */
     public static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
     /** How often an engine call is attempted before the task fails with its error. */
-    public static final int ENGINE_TRIES = 5;
+    public static final int MAX_ENGINE_ATTEMPTS = 5;
 
     /** Maximum characters of health check output included in a task's error. */
-    public static final int PROBE_OUTPUT = 500;
+    public static final int MAX_PROBE_OUTPUT_LENGTH = 500;
 
     /** Maximum task statuses in one message to the managers. */
-    public static final int REPORTS_PER_MESSAGE = 1_000;
+    public static final int MAX_REPORTS_PER_MESSAGE = 1_000;
 
     /** Stop grace period of a container whose task the managers no longer know. */
     public static final Duration UNKNOWN_TASK_GRACE = Duration.ofSeconds(10);
@@ -100,10 +100,10 @@ public final class AgentLimits {
     public static final Duration MANUAL_START_GRACE = Duration.ofSeconds(2);
 
     /** How long a task's container may stay paused before the agent unpauses it. */
-    public static final Duration PAUSE = Duration.ofSeconds(10);
+    public static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(10);
 
     /** Poll interval for a container that is paused, or has had no health check since it was paused. */
-    public static final Duration PAUSE_POLL = Duration.ofSeconds(1);
+    public static final Duration PAUSE_POLL_INTERVAL = Duration.ofSeconds(1);
 
     /**
      * How long a node must fail to apply an update before it reports the cause. Well below the time after which
@@ -112,7 +112,7 @@ public final class AgentLimits {
     public static final Duration SYNC_ERROR_AFTER = Duration.ofSeconds(3);
 
     /** Maximum length of a reported sync error. */
-    public static final int SYNC_ERROR_LENGTH = 500;
+    public static final int MAX_SYNC_ERROR_LENGTH = 500;
 
     /** How long an update of DNS and load balancing waits for further networks while the engine is creating them. */
     public static final Duration NETWORK_SETUP_ROUND = Duration.ofSeconds(1);
@@ -121,56 +121,56 @@ public final class AgentLimits {
     public static final Duration NETWORK_READY_TIMEOUT = Duration.ofSeconds(30);
 
     /** How often a wait for networks checks whether it should end. */
-    public static final Duration NETWORK_POLL = Duration.ofMillis(500);
+    public static final Duration NETWORK_POLL_INTERVAL = Duration.ofMillis(500);
 
     /** How often a task checks again for a volume that has disappeared. */
-    public static final Duration VOLUME_POLL = Duration.ofSeconds(1);
+    public static final Duration VOLUME_POLL_INTERVAL = Duration.ofSeconds(1);
 
     /** How often a task checks whether the container whose namespaces it joins has started. */
-    public static final Duration NAMESPACE_POLL = Duration.ofMillis(250);
+    public static final Duration NAMESPACE_POLL_INTERVAL = Duration.ofMillis(250);
 
     /** Delay before the second attempt to open a session. It doubles with each further attempt. */
-    public static final Duration RECONNECT_FIRST = Duration.ofMillis(100);
+    public static final Duration MIN_RECONNECT_DELAY = Duration.ofMillis(100);
 
     /**
      * Maximum delay between attempts to open a session. Well below the node-down timeout, so that nodes reconnect to a
      * returning manager in time.
      */
-    public static final Duration RECONNECT_LONGEST = Duration.ofSeconds(2);
+    public static final Duration MAX_RECONNECT_DELAY = Duration.ofSeconds(2);
 
     /** Maximum concurrent client commands in a node's containers, shared fairly between stacks. */
-    public static final int COMMANDS = 64;
+    public static final int MAX_COMMANDS = 64;
 
     /** How often a watching client receives the resource usage of the node's tasks. */
-    public static final Duration USAGE_EVERY = Duration.ofSeconds(2);
+    public static final Duration USAGE_INTERVAL = Duration.ofSeconds(2);
 
     /** Maximum concurrent usage requests to the engine. */
-    public static final int USAGE_CALLS = 64;
+    public static final int MAX_USAGE_CALLS = 64;
 
     /** How often an agent checks whether its node description has changed. */
-    public static final Duration DESCRIBE_EVERY = Duration.ofSeconds(20);
+    public static final Duration DESCRIBE_INTERVAL = Duration.ofSeconds(20);
 
     /** How long a stopping agent waits for its goodbye to be sent. */
-    public static final Duration GOODBYE_WAIT = Duration.ofSeconds(2);
+    public static final Duration GOODBYE_TIMEOUT = Duration.ofSeconds(2);
 
     /** Minimum interval between writes of task statuses to the node's disk. */
-    public static final Duration KEEP_STATUSES_EVERY = Duration.ofMillis(500);
+    public static final Duration STATUS_SAVE_INTERVAL = Duration.ofMillis(500);
 
     /** Idle time after which the desired node state is written in full, replacing its journal. */
-    public static final Duration KEEP_WHOLE_AFTER = Duration.ofSeconds(3);
+    public static final Duration JOURNAL_COMPACTION_DELAY = Duration.ofSeconds(3);
 
     /**
      * Number of journal entries that also triggers a full write. A killed daemon must replay them all before it serves
      * again.
      */
-    public static final int JOURNAL_ENTRIES = 100;
+    public static final int MAX_JOURNAL_ENTRIES = 100;
 
     /** Journal size in bytes that also triggers a full write. */
-    public static final long JOURNAL_BYTES = 1 << 20;
+    public static final long MAX_JOURNAL_BYTES = 1 << 20;
 
     /** Time after which unacknowledged reports are sent again. */
-    public static final Duration REPORT_RESEND = Duration.ofSeconds(10);
+    public static final Duration REPORT_RESEND_DELAY = Duration.ofSeconds(10);
 
     /** A manager that does not accept an agent's greeting within this time counts as unreachable. */
-    public static final Duration MANAGER_DIAL = Duration.ofSeconds(3);
+    public static final Duration MANAGER_DIAL_TIMEOUT = Duration.ofSeconds(3);
 }

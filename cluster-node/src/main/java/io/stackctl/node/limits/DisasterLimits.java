@@ -7,46 +7,46 @@ public final class DisasterLimits {
     private DisasterLimits() {}
 
     /** Minimum length of a backup passphrase. */
-    public static final int PASSPHRASE_LEAST = 12;
+    public static final int MIN_PASSPHRASE_LENGTH = 12;
 
     /** Maximum length of a backup passphrase. */
-    public static final int PASSPHRASE_MOST = 1024;
+    public static final int MAX_PASSPHRASE_LENGTH = 1024;
 
     /** Maximum size in bytes of a backup's unencrypted header. */
-    public static final int BACKUP_HEADER_BYTES = 4096;
+    public static final int MAX_BACKUP_HEADER_BYTES = 4096;
 
     /** Key derivation iterations for a passphrase: about half a second of work per guess. */
     public static final int BACKUP_KEY_ROUNDS = 600_000;
 
     /** Maximum key derivation iterations that a backup file may specify. */
-    public static final int BACKUP_KEY_ROUNDS_MOST = 10_000_000;
+    public static final int MAX_BACKUP_KEY_ROUNDS = 10_000_000;
 
     /** Size in bytes of each chunk when a backup is streamed to a client. */
-    public static final int BACKUP_PIECE_BYTES = 256 << 10;
+    public static final int BACKUP_CHUNK_BYTES = 256 << 10;
 
     /** Maximum size in bytes of a backup to restore. */
-    public static final long BACKUP_BYTES = 4L << 30;
+    public static final long MAX_BACKUP_BYTES = 4L << 30;
 
     /**
      * How far a restore advances the revision. It exceeds what the cluster can have written since the backup, so that
      * no node rejects the restored state as outdated.
      */
-    public static final long RESTORE_REVISIONS = 1_000_000_000L;
+    public static final long RESTORE_REVISION_BUMP = 1_000_000_000L;
 
     /**
      * How long a removed manager stays blocked: effectively forever, but finite so that the order of removals is
      * preserved.
      */
-    public static final Duration MANAGER_SHUT_OUT = Duration.ofDays(36_500);
+    public static final Duration MANAGER_BLOCK_DURATION = Duration.ofDays(36_500);
 
     /** How long a manager has to respond to the leader before it counts as unreachable. */
     public static final Duration MANAGER_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a leaving manager may take to list the remaining managers. */
-    public static final Duration MANAGERS_LISTED = Duration.ofSeconds(8);
+    public static final Duration LIST_MANAGERS_TIMEOUT = Duration.ofSeconds(8);
 
     /** How long a recovery waits for a quorum to respond before it makes this manager the only manager. */
-    public static final Duration RECOVER_WATCH = Duration.ofSeconds(5);
+    public static final Duration RECOVERY_QUORUM_TIMEOUT = Duration.ofSeconds(5);
 
     /** Timeout of each quorum check during that wait. */
     public static final Duration RECOVERY_CHECK_TIMEOUT = Duration.ofSeconds(1);

@@ -76,14 +76,14 @@ public final class FairLimit {
     public Optional<Permit> acquire(String stack, Duration interval, BooleanSupplier keepWaiting)
             throws InterruptedException {
         var permit = enqueue(stack);
-        boolean taken = false;
+        boolean acquired = false;
         try {
             do {
-                taken = permit.granted.await(interval.toNanos(), TimeUnit.NANOSECONDS);
-            } while (!taken && keepWaiting.getAsBoolean());
-            return taken ? Optional.of(permit) : Optional.empty();
+                acquired = permit.granted.await(interval.toNanos(), TimeUnit.NANOSECONDS);
+            } while (!acquired && keepWaiting.getAsBoolean());
+            return acquired ? Optional.of(permit) : Optional.empty();
         } finally {
-            if (!taken) {
+            if (!acquired) {
                 permit.close();
             }
         }

@@ -7,41 +7,41 @@ public final class Limits {
     private Limits() {}
 
     /** How long to wait for a component of the daemon to close. */
-    public static final Duration CLOSE_WAIT = Duration.ofSeconds(5);
+    public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
-    /** How long a daemon that announced its shutdown may stay away before its node is marked down. */
+    /** How long a daemon that announced its shutdown may stay offline before its node is marked down. */
     public static final Duration GOODBYE_GRACE = Duration.ofSeconds(60);
 
     /** Delay before the second attempt of an engine call. It doubles with each further attempt. */
-    public static final Duration ENGINE_RETRY_FIRST = Duration.ofMillis(200);
+    public static final Duration MIN_ENGINE_RETRY_DELAY = Duration.ofMillis(200);
 
     /** Maximum delay between attempts of an engine call. */
-    public static final Duration ENGINE_RETRY_LONGEST = Duration.ofSeconds(5);
+    public static final Duration MAX_ENGINE_RETRY_DELAY = Duration.ofSeconds(5);
 
     /** The heartbeat interval, except in large clusters ({@link NodeLimits#heartbeat}). */
-    public static final Duration HEARTBEAT = Duration.ofSeconds(1);
+    public static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
     /** How long a receiver may stop reading before its stream is abandoned. */
-    public static final Duration SEND_WAIT = Duration.ofSeconds(30);
+    public static final Duration SEND_TIMEOUT = Duration.ofSeconds(30);
 
     /** Idle time after which a client is sent a keepalive ping. */
-    public static final Duration CLIENT_SILENCE = Duration.ofSeconds(20);
+    public static final Duration CLIENT_PING_INTERVAL = Duration.ofSeconds(20);
 
     /** How long a client has to respond to a keepalive ping before it is disconnected and loses its locks. */
     public static final Duration CLIENT_PING_TIMEOUT = Duration.ofSeconds(20);
 
     /** Maximum message size in bytes. The largest message is a deploy with many large configs. */
-    public static final int MESSAGE_BYTES = 64 << 20;
+    public static final int MAX_MESSAGE_BYTES = 64 << 20;
 
     /** Number of heartbeats within the node-down timeout. A long timeout does not lengthen the interval. */
-    public static final int HEARTBEATS_OF_DOWN_TIME = 5;
+    public static final int HEARTBEATS_PER_DOWN_TIMEOUT = 5;
 
     /** Number of missed heartbeats after which a session counts as lost. */
-    public static final int HEARTBEATS_MISSED = 3;
+    public static final int MAX_MISSED_HEARTBEATS = 3;
 
     /**
      * The shortest silence after which an agent looks for another manager. At three heartbeats, it finds the next leader before that
      * leader marks its node down.
      */
-    public static final Duration MANAGER_SILENCE = Duration.ofSeconds(3);
+    public static final Duration MIN_MANAGER_TIMEOUT = Duration.ofSeconds(3);
 }

@@ -7,71 +7,71 @@ public final class NodeLimits {
     private NodeLimits() {}
 
     /** Maximum size in bytes of a node description, most of which is engine labels. */
-    public static final int DESCRIPTION_BYTES = 32 << 10;
+    public static final int MAX_DESCRIPTION_BYTES = 32 << 10;
 
     /** Maximum length of a host name. */
-    public static final int HOSTNAME_LENGTH = 255;
+    public static final int MAX_HOSTNAME_LENGTH = 255;
 
     /**
      * Maximum nodes whose state changes in one turn, so that even the largest descriptions fit into one transaction.
      */
-    public static final int CHANGED_PER_TURN = 200;
+    public static final int MAX_CHANGED_PER_TURN = 200;
 
     /**
      * Minimum time that a new leader gives nodes to connect, however short the node-down timeout is. They must notice
-     * that the previous leader is silent ({@link Limits#MANAGER_SILENCE}) and then find the new leader.
+     * that the previous leader is silent ({@link Limits#MIN_MANAGER_TIMEOUT}) and then find the new leader.
      */
-    public static final Duration FIND_LEADER = Duration.ofSeconds(5);
+    public static final Duration FIND_LEADER_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * Time that a new leader gives nodes whose daemon is running. After an outage of all managers or a restore, their
      * reconnect backoff has grown long.
      */
-    public static final Duration MEET_LEADER = Duration.ofSeconds(15);
+    public static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(15);
 
     /** The number of nodes from which timeouts grow. */
     public static final int LARGE_CLUSTER = 100;
 
     /** Maximum number of nodes in a cluster: the size in the scale benchmark, with room for managers and for replacing nodes. */
-    public static final int NODES = 2_500;
+    public static final int MAX_NODES = 2_500;
 
-    /** The longest heartbeat interval, in multiples of {@link Limits#HEARTBEAT}. */
-    private static final int LONGEST_HEARTBEAT_FACTOR = 4;
+    /** The longest heartbeat interval, in multiples of {@link Limits#HEARTBEAT_INTERVAL}. */
+    private static final int MAX_HEARTBEAT_FACTOR = 4;
 
-    /** {@link Limits#HEARTBEAT}, plus the same again for every 500 nodes, so that heartbeats do not occupy the leader. */
+    /** {@link Limits#HEARTBEAT_INTERVAL}, plus the same again for every 500 nodes, so that heartbeats do not occupy the leader. */
     public static Duration heartbeat(int nodes) {
-        return Limits.HEARTBEAT.multipliedBy(Math.min(LONGEST_HEARTBEAT_FACTOR, 1 + nodes / 500));
+        return Limits.HEARTBEAT_INTERVAL.multipliedBy(Math.min(MAX_HEARTBEAT_FACTOR, 1 + nodes / 500));
     }
 
     /** The configured node-down timeout, extended where {@link #heartbeat} is. */
     public static Duration downAfter(Duration configured, int nodes) {
         var interval = heartbeat(nodes);
-        return interval.equals(Limits.HEARTBEAT)
+        return interval.equals(Limits.HEARTBEAT_INTERVAL)
                 ? configured
-                : atLeast(configured, interval.multipliedBy(Limits.HEARTBEATS_OF_DOWN_TIME));
+                : atLeast(configured, interval.multipliedBy(Limits.HEARTBEATS_PER_DOWN_TIMEOUT));
     }
 
-    /** {@link #FIND_LEADER}, extended above 500 nodes: probing thousands of nodes takes a busy leader longer. */
-    public static Duration findLeader(int nodes) {
-        return atLeast(FIND_LEADER, Duration.ofMillis(10L * nodes));
+    /** {@link #FIND_LEADER_TIMEOUT}, extended above 500 nodes: probing thousands of nodes takes a busy leader longer. */
+    public static Duration findLeaderTimeout(int nodes) {
+        return atLeast(FIND_LEADER_TIMEOUT, Duration.ofMillis(10L * nodes));
     }
 
-    /** {@link #MEET_LEADER}, extended above 250 nodes: each node needs a TLS handshake and its complete desired state. */
-    public static Duration meetLeader(int nodes) {
-        return atLeast(MEET_LEADER, Duration.ofMillis(60L * nodes));
+    /** {@link #RECONNECT_TIMEOUT}, extended above 250 nodes: each node needs a TLS handshake and its complete desired state. */
+    public static Duration reconnectTimeout(int nodes) {
+        return atLeast(RECONNECT_TIMEOUT, Duration.ofMillis(60L * nodes));
     }
 
     /** How long after a node connects a new leader expects further nodes. Zero in a small cluster. */
-    public static Duration nextConnection(int nodes) {
-        return nodes < LARGE_CLUSTER ? Duration.ZERO : MEET_LEADER;
+    public static Duration nextConnectionTimeout(int nodes) {
+        return nodes < LARGE_CLUSTER ? Duration.ZERO : RECONNECT_TIMEOUT;
     }
 
-    /** The most that {@link #meetLeader} grows to while nodes keep connecting. */
-    public static Duration longestMeetLeader(int nodes) {
-        return meetLeader(nodes).multipliedBy(4);
+    /** The most that {@link #reconnectTimeout} grows to while nodes keep connecting. */
+    public static Duration maxReconnectTimeout(int nodes) {
+        return reconnectTimeout(nodes).multipliedBy(4);
     }
 
-    private static Duration atLeast(Duration least, Duration wanted) {
-        return wanted.compareTo(least) > 0 ? wanted : least;
+    private static Duration atLeast(Duration minimum, Duration value) {
+        return value.compareTo(minimum) > 0 ? value : minimum;
     }
 }

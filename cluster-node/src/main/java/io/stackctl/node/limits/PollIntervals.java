@@ -12,7 +12,7 @@ public final class PollIntervals {
     /**
      * How often a manager checks its state with a quorum in the background, so that it knows how stale the state is.
      */
-    public static final Duration FRESH = Duration.ofSeconds(5);
+    public static final Duration FRESHNESS_CHECK = Duration.ofSeconds(5);
 
     /** Timeout of a client's long poll for a newer revision. */
     public static final Duration LONG_POLL = Duration.ofSeconds(15);
@@ -30,10 +30,10 @@ public final class PollIntervals {
     public static final Duration IDLE = Duration.ofMillis(10);
 
     /** How long a session pauses after an update, per node of the cluster. Limits all sessions together to 2,000 updates per second. */
-    public static final Duration UPDATE_PACE = Duration.ofNanos(500_000);
+    public static final Duration UPDATE_DELAY_PER_NODE = Duration.ofNanos(500_000);
 
     /** The same after a revision that needed no update, which is cheaper. */
-    public static final Duration CHECK_PACE = Duration.ofNanos(200_000);
+    public static final Duration CHECK_DELAY_PER_NODE = Duration.ofNanos(200_000);
 
     /** How often a session that waits for its turn to compute an update tells the control loop of the delay. */
     public static final Duration REPORTED_DELAY = Duration.ofSeconds(2);

@@ -43,9 +43,9 @@ final class AutolockKeeper implements AutoCloseable {
     private final Store store;
     private final Runnable onLocked;
     private final Thread thread;
-    private Optional<Bytes> seen = Optional.empty();
-    private Optional<UnlockKey> wanted = Optional.empty();
-    private boolean settled;
+    private Optional<Bytes> lastSealedKey = Optional.empty();
+    private Optional<UnlockKey> desiredKey = Optional.empty();
+    private boolean applied;
 
     /** {@code onLocked} runs when a key that was stored unencrypted is first locked, so that it can be replaced. */
     AutolockKeeper(DataKeys keys, CertificateFiles certificates, ControlPlane manager, Store store, Runnable onLocked) {
@@ -62,7 +62,7 @@ final class AutolockKeeper implements AutoCloseable {
         return new KeySeal() {
             @Override
             public Optional<byte[]> seal(byte[] key) {
-                return keys.lock().map(_ -> keys.seal(CONTEXT, key));
+                return keys.unlockKey().map(_ -> keys.seal(CONTEXT, key));
             }
 
             @Override
@@ -77,12 +77,12 @@ final class AutolockKeeper implements AutoCloseable {
         };
     }
 
-    static Store over(RaftStore store) {
+    static Store adapt(RaftStore store) {
         return new Store() {
             @Override
             public boolean awaitFresh() throws InterruptedException {
                 var quorum = store.quorum();
-                return quorum.isPresent() && quorum.get().awaitFresh(MemberLimits.FRESH_WAIT);
+                return quorum.isPresent() && quorum.get().awaitFresh(MemberLimits.FRESH_STATE_TIMEOUT);
             }
 
             @Override
@@ -99,17 +99,21 @@ final class AutolockKeeper implements AutoCloseable {
     private void run() {
         try {
             var last = Revision.ZERO;
-            long tried = System.nanoTime() - MemberLimits.KEY_STEP.toNanos();
+            long lastAttemptAt = System.nanoTime() - MemberLimits.KEY_CLEANUP_INTERVAL.toNanos();
             while (true) {
-                var state =
-                        manager.after(last, keys.hasOlder() ? MemberLimits.KEY_STEP : MemberLimits.CONNECTION_CHECK);
+                var state = manager.awaitStateAfter(
+                        last,
+                        keys.hasOlderKeys()
+                                ? MemberLimits.KEY_CLEANUP_INTERVAL
+                                : MemberLimits.CONNECTION_CHECK_INTERVAL);
                 last = state.revision();
                 // A starting manager replays old entries, whose lock settings must not be applied.
-                if (!settled(state) && store.awaitFresh()) {
+                if (!isApplied(state) && store.awaitFresh()) {
                     apply(manager.state());
                 }
-                if (keys.hasOlder() && System.nanoTime() - tried >= MemberLimits.KEY_STEP.toNanos()) {
-                    tried = System.nanoTime();
+                if (keys.hasOlderKeys()
+                        && System.nanoTime() - lastAttemptAt >= MemberLimits.KEY_CLEANUP_INTERVAL.toNanos()) {
+                    lastAttemptAt = System.nanoTime();
                     supersede();
                 }
             }
@@ -118,17 +122,17 @@ final class AutolockKeeper implements AutoCloseable {
         }
     }
 
-    private synchronized boolean settled(ClusterState state) {
-        return settled && wanted(state).equals(keys.lock());
+    private synchronized boolean isApplied(ClusterState state) {
+        return applied && desiredKey(state).equals(keys.unlockKey());
     }
 
-    private Optional<UnlockKey> wanted(ClusterState state) {
+    private Optional<UnlockKey> desiredKey(ClusterState state) {
         var sealed = state.trust().flatMap(trust -> trust.unlockKey());
-        if (!sealed.equals(seen)) {
-            wanted = UnlockKeys.of(state);
-            seen = sealed;
+        if (!sealed.equals(lastSealedKey)) {
+            desiredKey = UnlockKeys.of(state);
+            lastSealedKey = sealed;
         }
-        return wanted;
+        return desiredKey;
     }
 
     /** Applies the lock setting of this state, which must be up to date. The change is on disk when this returns. */
@@ -136,17 +140,17 @@ final class AutolockKeeper implements AutoCloseable {
         if (state.trust().isEmpty()) {
             return;
         }
-        var next = wanted(state);
+        var next = desiredKey(state);
         try {
-            boolean first = keys.lock().isEmpty() && next.isPresent();
-            if (!next.equals(keys.lock())) {
-                settled = false;
-                keys.relock(next);
+            boolean newlyLocked = keys.unlockKey().isEmpty() && next.isPresent();
+            if (!next.equals(keys.unlockKey())) {
+                applied = false;
+                keys.setUnlockKey(next);
                 LOG.info("this manager's data is {}", next.isPresent() ? "locked" : "no longer locked");
             }
             certificates.reseal();
-            settled = true;
-            if (first) {
+            applied = true;
+            if (newlyLocked) {
                 onLocked.run();
             }
         } catch (IOException | TrustException failure) {
@@ -156,7 +160,7 @@ final class AutolockKeeper implements AutoCloseable {
 
     private void supersede() throws InterruptedException {
         try {
-            if (settledNow()) {
+            if (isResealed()) {
                 store.supersede();
             }
         } catch (IOException failure) {
@@ -165,8 +169,8 @@ final class AutolockKeeper implements AutoCloseable {
     }
 
     /** Whether the certificate's key is encrypted with the newest data key. Older keys must be kept until then. */
-    private synchronized boolean settledNow() {
-        return settled;
+    private synchronized boolean isResealed() {
+        return applied;
     }
 
     @Override

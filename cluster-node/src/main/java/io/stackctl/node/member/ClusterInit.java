@@ -44,7 +44,7 @@ import java.util.function.Function;
 /** Validates a request to initialize a cluster before anything is created. */
 public final class ClusterInit {
     /** A /29 is the smallest subnet with room for a few containers besides the network's own addresses. */
-    private static final int LONGEST_POOL_PREFIX = 29;
+    private static final int MAX_POOL_PREFIX = 29;
 
     private static final Subnet DEFAULT_POOL = Subnet.parse("10.0.0.0/8").orElseThrow();
 
@@ -52,7 +52,8 @@ public final class ClusterInit {
      * Swarm mode allocates networks from the start of 10.0.0.0/8. The engine rejects overlapping networks, so two
      * clusters with the same pool would conflict.
      */
-    private static final Subnet BESIDE_SWARM = Subnet.parse("10.128.0.0/9").orElseThrow();
+    private static final Subnet SWARM_MODE_SAFE_POOL =
+            Subnet.parse("10.128.0.0/9").orElseThrow();
 
     /** Candidate data path ranges, in order of preference. None overlaps the default pool or the engine's own pools. */
     private static final List<Subnet> DATA_PATH_RANGES = List.of(
@@ -74,7 +75,7 @@ public final class ClusterInit {
         try {
             var listen = HostAddresses.listening(request.getListenAddress());
             var address = HostAddresses.advertised(request.getAdvertiseAddress(), listen);
-            NodeEndpoint.check(listen);
+            NodeEndpoint.checkAvailable(listen);
             return new NodeIdentity(
                     new ClusterId(ids.next()),
                     new NodeId(ids.next()),
@@ -82,10 +83,12 @@ public final class ClusterInit {
                     listen,
                     address,
                     HostAddresses.dataPath(request.getDataPathAddress(), address));
-        } catch (HostAddresses.InvalidAddressException unclear) {
-            throw invalid(String.valueOf(unclear.getMessage()));
-        } catch (IOException taken) {
-            throw Status.FAILED_PRECONDITION.withDescription(taken.getMessage()).asException();
+        } catch (HostAddresses.InvalidAddressException failure) {
+            throw invalid(String.valueOf(failure.getMessage()));
+        } catch (IOException bindFailure) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription(bindFailure.getMessage())
+                    .asException();
         }
     }
 
@@ -95,25 +98,26 @@ public final class ClusterInit {
         return read(request, id, identity, EngineStatus.isInDockerSwarm(engines));
     }
 
-    /** {@code besideSwarm} means that this host's engine is also in swarm mode. */
-    static InitializeCluster read(InitClusterRequest request, RequestId id, NodeIdentity identity, boolean besideSwarm)
+    /** {@code engineInSwarm} means that this host's engine is also in swarm mode. */
+    static InitializeCluster read(
+            InitClusterRequest request, RequestId id, NodeIdentity identity, boolean engineInSwarm)
             throws StatusException {
-        var down = request.getNodeDownAfterMillis() == 0
+        var nodeDownAfter = request.getNodeDownAfterMillis() == 0
                 ? ClusterSettings.INITIAL.nodeDownAfter()
                 : Duration.ofMillis(request.getNodeDownAfterMillis());
-        var life = request.getCertificateLifeSeconds() == 0
+        var lifetime = request.getCertificateLifeSeconds() == 0
                 ? Trust.CERTIFICATE_LIFE
                 : Duration.ofSeconds(request.getCertificateLifeSeconds());
         int history = request.hasTaskHistory() ? request.getTaskHistory() : DEFAULT_TASK_HISTORY;
-        var problem = ClusterRequests.problem(Optional.of(history), Optional.of(down), Optional.of(life));
+        var problem = ClusterRequests.problem(Optional.of(history), Optional.of(nodeDownAfter), Optional.of(lifetime));
         if (problem.isPresent()) {
             throw invalid(problem.get());
         }
-        var pools = pools(request, besideSwarm);
+        var pools = pools(request, engineInSwarm);
         int dataPathPort = request.getDataPathPort() == 0 ? ClusterSettings.DATA_PATH_PORT : request.getDataPathPort();
-        var samePort = DataPathCheck.ofPorts(dataPathPort, request.getWireguardPort());
-        if (samePort.isPresent()) {
-            throw invalid(samePort.get());
+        var portConflict = DataPathCheck.ofPorts(dataPathPort, request.getWireguardPort());
+        if (portConflict.isPresent()) {
+            throw invalid(portConflict.get());
         }
         return new InitializeCluster(
                 id,
@@ -126,20 +130,20 @@ public final class ClusterInit {
                 pools,
                 poolPrefix(request, pools),
                 history,
-                down,
-                trust(request, life),
+                nodeDownAfter,
+                trust(request, lifetime),
                 request.getAutolock() ? Optional.of(UnlockKey.create()) : Optional.empty(),
                 dataPathPort,
                 dataPathRange(
                         request,
                         pools,
                         new HostNetworkScanner(Path.of("/"))
-                                .besides(List.of())
+                                .scanExcluding(List.of())
                                 .withRoutes(new HostRoutes().outsideMainTable(List.of()))),
                 request.getWireguardPort());
     }
 
-    private static Trust trust(InitClusterRequest request, Duration life) throws StatusException {
+    private static Trust trust(InitClusterRequest request, Duration lifetime) throws StatusException {
         checkRoots(request);
         var urls = request.getExternalsList().stream()
                 .map(ExternalAuthorityMessage::getUrl)
@@ -148,14 +152,14 @@ public final class ClusterInit {
             if (!urls.isEmpty()) {
                 throw invalid("an external CA requires its root certificate: specify it with --ca-cert");
             }
-            return Authority.create(Instant.now()).trust(life);
+            return Authority.create(Instant.now()).trust(lifetime);
         }
         try {
             if (request.getRootKey().isEmpty()) {
-                return Authority.trustOutside(request.getRoot(), urls, life, Instant.now());
+                return Authority.externalTrust(request.getRoot(), urls, lifetime, Instant.now());
             }
             return Authority.of(request.getRoot(), request.getRootKey(), Instant.now())
-                    .trust(life, urls);
+                    .trust(lifetime, urls);
         } catch (TrustException refused) {
             throw invalid(String.valueOf(refused.getMessage()));
         }
@@ -171,10 +175,10 @@ public final class ClusterInit {
         }
     }
 
-    private static List<Subnet> pools(InitClusterRequest request, boolean besideSwarm) throws StatusException {
+    private static List<Subnet> pools(InitClusterRequest request, boolean engineInSwarm) throws StatusException {
         if (request.getAddressPoolsCount() == 0) {
-            boolean fits = request.getPoolPrefix() == 0 || request.getPoolPrefix() >= BESIDE_SWARM.prefix();
-            return List.of(besideSwarm && fits ? BESIDE_SWARM : DEFAULT_POOL);
+            boolean fits = request.getPoolPrefix() == 0 || request.getPoolPrefix() >= SWARM_MODE_SAFE_POOL.prefix();
+            return List.of(engineInSwarm && fits ? SWARM_MODE_SAFE_POOL : DEFAULT_POOL);
         }
         var pools = new ArrayList<Subnet>();
         for (var text : request.getAddressPoolsList()) {
@@ -214,30 +218,30 @@ public final class ClusterInit {
      */
     private static int poolPrefix(InitClusterRequest request, List<Subnet> pools) throws StatusException {
         int prefix = request.getPoolPrefix() == 0 ? DEFAULT_POOL_PREFIX : request.getPoolPrefix();
-        if (prefix < 0 || prefix > LONGEST_POOL_PREFIX) {
+        if (prefix < 0 || prefix > MAX_POOL_PREFIX) {
             throw invalid("--default-addr-pool-mask-length " + prefix
-                    + " leaves no room for containers: the maximum is " + LONGEST_POOL_PREFIX);
+                    + " leaves no room for containers: the maximum is " + MAX_POOL_PREFIX);
         }
         for (var pool : pools) {
             if (prefix < pool.prefix()) {
                 throw invalid("--default-addr-pool-mask-length " + prefix + " gives networks larger than address pool "
-                        + pool + ": use a length from " + pool.prefix() + " to " + LONGEST_POOL_PREFIX
+                        + pool + ": use a length from " + pool.prefix() + " to " + MAX_POOL_PREFIX
                         + ", or a larger pool");
             }
         }
         return prefix;
     }
 
-    public static Node.Availability availability(String word) throws StatusException {
-        return switch (word.toLowerCase(Locale.ROOT)) {
+    public static Node.Availability availability(String text) throws StatusException {
+        return switch (text.toLowerCase(Locale.ROOT)) {
             case "", "active" -> Node.Availability.ACTIVE;
             case "pause" -> Node.Availability.PAUSE;
             case "drain" -> Node.Availability.DRAIN;
-            default -> throw invalid("invalid availability \"" + word + "\": choose active, pause or drain");
+            default -> throw invalid("invalid availability \"" + text + "\": choose active, pause or drain");
         };
     }
 
-    public static StatusException invalid(String sentence) {
-        return Status.INVALID_ARGUMENT.withDescription(sentence).asException();
+    public static StatusException invalid(String message) {
+        return Status.INVALID_ARGUMENT.withDescription(message).asException();
     }
 }

@@ -40,13 +40,13 @@ public final class ClusterRestore {
         var listen = listen(options);
         var address = address(options, listen);
         try {
-            NodeEndpoint.check(listen);
-        } catch (IOException taken) {
-            throw refused(String.valueOf(taken.getMessage()));
+            NodeEndpoint.checkAvailable(listen);
+        } catch (IOException bindFailure) {
+            throw refused(String.valueOf(bindFailure.getMessage()));
         }
         if (!options.hasRepository()) {
-            return written(
-                    restored(
+            return write(
+                    prepare(
                             content(backup, BackupMessages.passphrase(options.getPassphrase())),
                             options,
                             listen,
@@ -56,15 +56,15 @@ public final class ClusterRestore {
         }
         try (var recovery = new RepositoryRecovery(
                 options.getRepository(), config.dataDirectory().resolve(Membership.IMAGES))) {
-            return written(
-                    restored(recovery.download(), options, listen, address, Optional.of(recovery)),
+            return write(
+                    prepare(recovery.download(), options, listen, address, Optional.of(recovery)),
                     Optional.of(recovery));
         } catch (IOException failure) {
             throw new StoreException("cannot download the backup: " + failure.getMessage(), failure);
         }
     }
 
-    private static Restored restored(
+    private static Restored prepare(
             BackupFile.Content content,
             RestoreOptionsMessage options,
             PeerAddress listen,
@@ -73,8 +73,9 @@ public final class ClusterRestore {
             throws StatusException {
         var label = content.label();
         try {
-            var wanted = Optional.of(options.getNode()).filter(name -> !name.isEmpty());
-            var cluster = RestoredState.of(content.state(), wanted, label.manager(), address.toString(), Instant.now());
+            var requestedNode = Optional.of(options.getNode()).filter(name -> !name.isEmpty());
+            var cluster = RestoredState.of(
+                    content.state(), requestedNode, label.manager(), address.toString(), Instant.now());
             if (recovery.isPresent()) {
                 cluster = cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keeps, Instant.now());
             }
@@ -90,7 +91,7 @@ public final class ClusterRestore {
         }
     }
 
-    private Restored written(Restored restored, Optional<RepositoryRecovery> recovery) throws StoreException {
+    private Restored write(Restored restored, Optional<RepositoryRecovery> recovery) throws StoreException {
         var directory = config.dataDirectory();
         // Without an identity, any existing files are left over from an incomplete attempt.
         DataFiles.wipe(directory);
@@ -127,20 +128,20 @@ public final class ClusterRestore {
     private static PeerAddress listen(RestoreOptionsMessage options) throws StatusException {
         try {
             return HostAddresses.listening(options.getListenAddress());
-        } catch (HostAddresses.InvalidAddressException unclear) {
-            throw ClusterInit.invalid(String.valueOf(unclear.getMessage()));
+        } catch (HostAddresses.InvalidAddressException failure) {
+            throw ClusterInit.invalid(String.valueOf(failure.getMessage()));
         }
     }
 
     private static PeerAddress address(RestoreOptionsMessage options, PeerAddress listen) throws StatusException {
         try {
             return HostAddresses.advertised(options.getAdvertiseAddress(), listen);
-        } catch (HostAddresses.InvalidAddressException unclear) {
-            throw ClusterInit.invalid(String.valueOf(unclear.getMessage()));
+        } catch (HostAddresses.InvalidAddressException failure) {
+            throw ClusterInit.invalid(String.valueOf(failure.getMessage()));
         }
     }
 
-    private static StatusException refused(String sentence) {
-        return Status.FAILED_PRECONDITION.withDescription(sentence).asException();
+    private static StatusException refused(String message) {
+        return Status.FAILED_PRECONDITION.withDescription(message).asException();
     }
 }

@@ -38,7 +38,7 @@ public final class CurrentMembership implements AutoCloseable {
     private final FatalExit fatal;
     private final SwitchedServices services = new SwitchedServices();
     /** Serializes joining and leaving, so that concurrent callers never see a half-completed membership change. */
-    private final ReentrantLock joining = new ReentrantLock();
+    private final ReentrantLock membershipLock = new ReentrantLock();
     /** Released once the daemon knows which cluster it belongs to. Requests on the local socket block until then. */
     private final CountDownLatch ready = new CountDownLatch(1);
 
@@ -78,7 +78,7 @@ public final class CurrentMembership implements AutoCloseable {
         this.onManager = onManager;
         this.fatal = fatal;
         this.standby = new ManagerStandby(config.dataDirectory());
-        this.departures = new Departures(config, engines, keys, services, joining);
+        this.departures = new Departures(config, engines, keys, services, membershipLock);
     }
 
     /** Continues in the state that the data directory records. */
@@ -87,7 +87,7 @@ public final class CurrentMembership implements AutoCloseable {
         if (departures.resume()) {
             LOG.info("this node is not part of a cluster");
         } else if (identity.isEmpty()) {
-            services.shut();
+            services.reject();
         } else {
             resume(identity.get());
         }
@@ -98,11 +98,11 @@ public final class CurrentMembership implements AutoCloseable {
         suspension = Suspension.read(config.dataDirectory());
         if (suspension.isPresent()) {
             locked = Optional.of(LockedNode.of(config, engines, identity));
-            services.shut(suspension.get().text());
+            services.reject(suspension.get().text());
             LOG.error("{}", suspension.get().text());
         } else if (UnlockKeyCredential.isMissing(config, keys)) {
             locked = Optional.of(LockedNode.of(config, engines, identity));
-            services.lock();
+            services.rejectAsLocked();
             LOG.warn("this manager is locked and will not start any tasks; run stackctl swarm unlock and enter the "
                     + "unlock key");
         } else {
@@ -142,11 +142,11 @@ public final class CurrentMembership implements AutoCloseable {
     /** Runs a change once the daemon is ready and no other change is running. */
     public <R, E extends Exception> R exclusively(Change<R, E> change) throws E, StoreException, InterruptedException {
         ready.await();
-        joining.lockInterruptibly();
+        membershipLock.lockInterruptibly();
         try {
             return change.run();
         } finally {
-            joining.unlock();
+            membershipLock.unlock();
         }
     }
 
@@ -165,19 +165,19 @@ public final class CurrentMembership implements AutoCloseable {
 
     private Membership create(NodeIdentity identity, Optional<String> standbyReason) throws StoreException {
         return Membership.open(
-                config, engines, identity, keys, loops, dial, new ReportedChanges(), this::failed, standbyReason);
+                config, engines, identity, keys, loops, dial, new ReportedChanges(), this::onFailure, standbyReason);
     }
 
     private Membership start(Membership opened) throws StoreException {
         var identity = opened.identity();
         membership = Optional.of(opened);
         if (opened.standby().isPresent()) {
-            services.shut(opened.standby().get());
-        } else if (opened.managing()) {
+            services.reject(opened.standby().get());
+        } else if (opened.isManager()) {
             services.open(opened.services());
             onManager.accept(opened);
         } else {
-            services.shutOfWorker();
+            services.rejectAsWorker();
         }
         opened.start();
         LOG.info("node {} of cluster {}", identity.node(), identity.cluster());
@@ -190,7 +190,7 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     /** Puts the manager on standby if its store has failed for lack of space. Any other fatal error ends the daemon. */
-    private void failed(String reason, Throwable cause) {
+    private void onFailure(String reason, Throwable cause) {
         var member = membership;
         if (!(cause instanceof StoreException)
                 || member.filter(this::mayStandBy).isEmpty()) {
@@ -198,7 +198,7 @@ public final class CurrentMembership implements AutoCloseable {
             return;
         }
         LOG.error("{}", reason);
-        CompletableFuture.delayedExecutor(MemberLimits.STAND_BY.toMillis(), TimeUnit.MILLISECONDS)
+        CompletableFuture.delayedExecutor(MemberLimits.STORE_CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .execute(() -> {
                     if (isCurrent(member.get())) {
                         fatal.exit(reason, cause);
@@ -211,16 +211,16 @@ public final class CurrentMembership implements AutoCloseable {
 
     private Membership standBy(Membership manager) throws StoreException {
         LOG.warn("{}", standby.explanation());
-        services.startAgain();
+        services.rejectAsStarting();
         manager.close();
-        var waiting = start(create(manager.identity(), Optional.of(standby.explanation())));
+        var standbyMember = start(create(manager.identity(), Optional.of(standby.explanation())));
         Thread.ofVirtual().name("manager-standby").start(() -> {
             try {
-                if (standby.awaitSpace(() -> isCurrent(waiting))) {
+                if (standby.awaitSpace(() -> isCurrent(standbyMember))) {
                     apply("resume this manager", () -> {
-                        if (isCurrent(waiting)) {
+                        if (isCurrent(standbyMember)) {
                             LOG.info("the disk has space again; resuming this manager");
-                            reopen(waiting::close, waiting.identity());
+                            reopen(standbyMember::close, standbyMember.identity());
                         }
                         return membership;
                     });
@@ -229,7 +229,7 @@ public final class CurrentMembership implements AutoCloseable {
                 // The daemon is stopping.
             }
         });
-        return waiting;
+        return standbyMember;
     }
 
     private boolean isCurrent(Membership member) {
@@ -237,14 +237,14 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     /** Runs on a separate thread, because the membership that asks for the change must be closed first. */
-    private void apply(String what, Change<Optional<Membership>, RuntimeException> change) {
+    private void apply(String action, Change<Optional<Membership>, RuntimeException> change) {
         Thread.ofVirtual().name("membership").start(() -> {
             try {
                 var _ = exclusively(change);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             } catch (StoreException | RuntimeException e) {
-                fatal.exit("cannot " + what + ": " + e.getMessage(), e);
+                fatal.exit("cannot " + action + ": " + e.getMessage(), e);
             }
         });
     }
@@ -266,22 +266,22 @@ public final class CurrentMembership implements AutoCloseable {
 
     /** Containers keep running, as they do across a daemon restart. */
     private Membership reopen(Runnable close, NodeIdentity identity) throws StoreException {
-        services.startAgain();
+        services.rejectAsStarting();
         close.run();
         return open(identity);
     }
 
     /** Resumes the membership of a locked node whose data keys have been decrypted. */
-    public Membership unlocked() throws StoreException {
+    public Membership resumeUnlocked() throws StoreException {
         var node = locked.orElseThrow();
         locked = Optional.empty();
         return reopenOrExit(node::close, node.identity(), "cannot resume this node's swarm membership");
     }
 
     /** Continues at the addresses of the new identity. */
-    public void moved(NodeIdentity next) throws StoreException {
+    public void resumeAt(NodeIdentity next) throws StoreException {
         if (suspension.isPresent()) {
-            services.startAgain();
+            services.rejectAsStarting();
             locked.ifPresent(LockedNode::close);
             locked = Optional.empty();
             try {
@@ -291,7 +291,7 @@ public final class CurrentMembership implements AutoCloseable {
                 throw failed;
             }
         } else if (locked.isPresent()) {
-            locked = locked.map(node -> node.at(next));
+            locked = locked.map(node -> node.withIdentity(next));
         } else {
             reopenOrExit(membership.orElseThrow()::close, next, "cannot resume this node's swarm membership");
         }
@@ -309,7 +309,7 @@ public final class CurrentMembership implements AutoCloseable {
         departures.begin(Departure.Reason.LEFT);
         suspension = Optional.empty();
         locked = Optional.empty();
-        node.leases().ifPresent(LockedLeases::giveUp);
+        node.leases().ifPresent(LockedLeases::stopAll);
         node.close();
     }
 
@@ -317,7 +317,7 @@ public final class CurrentMembership implements AutoCloseable {
     public void close() {
         closed = true;
         departures.close();
-        services.shut();
+        services.reject();
         locked.ifPresent(LockedNode::close);
         membership.ifPresent(Membership::close);
     }
@@ -325,7 +325,7 @@ public final class CurrentMembership implements AutoCloseable {
     /** Applies role changes and removals. */
     private final class ReportedChanges implements Membership.Changes {
         @Override
-        public void role(Node.Role role) {
+        public void onRoleChanged(Node.Role role) {
             var name = role.name().toLowerCase(Locale.ROOT);
             apply("switch to the " + name + " role", () -> {
                 if (membership.isPresent()) {
@@ -337,9 +337,10 @@ public final class CurrentMembership implements AutoCloseable {
         }
 
         @Override
-        public void removed(NodeId node) {
+        public void onRemoved(NodeId node) {
             apply("shut down this node's tasks after its removal", () -> {
-                var member = membership.filter(now -> now.identity().node().equals(node));
+                var member =
+                        membership.filter(current -> current.identity().node().equals(node));
                 if (member.isPresent()) {
                     LOG.warn("the managers report that this node was removed from the swarm; stopping its tasks");
                     depart(member.get(), Departure.Reason.REMOVED);
@@ -350,12 +351,13 @@ public final class CurrentMembership implements AutoCloseable {
         }
 
         @Override
-        public void duplicated(NodeId node, String reason) {
+        public void onDuplicated(NodeId node, String reason) {
             apply("suspend this node", () -> {
-                var member = membership.filter(now -> now.identity().node().equals(node));
+                var member =
+                        membership.filter(current -> current.identity().node().equals(node));
                 if (member.isPresent()) {
                     new Suspension(reason).write(config.dataDirectory());
-                    services.startAgain();
+                    services.rejectAsStarting();
                     member.get().close();
                     resume(member.get().identity());
                     membership = Optional.empty();

@@ -59,10 +59,10 @@ public final class DataFiles {
     }
 
     /** Removes the node's identity. The departure record goes last, so that an interrupted removal is resumed. */
-    static void forgetNode(Path dataDirectory) throws StoreException {
+    static void deleteIdentity(Path dataDirectory) throws StoreException {
         try {
-            NodeIdentity.forget(dataDirectory);
-            Departure.forget(dataDirectory);
+            NodeIdentity.delete(dataDirectory);
+            Departure.delete(dataDirectory);
         } catch (IOException e) {
             throw new StoreException("cannot remove the state in " + dataDirectory + ": " + e.getMessage(), e);
         }

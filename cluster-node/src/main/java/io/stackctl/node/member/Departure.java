@@ -52,7 +52,7 @@ public record Departure(Reason reason, Instant at) {
         }
     }
 
-    static void forget(Path dataDirectory) throws IOException {
+    static void delete(Path dataDirectory) throws IOException {
         Files.deleteIfExists(dataDirectory.resolve(FILE));
     }
 }

@@ -35,9 +35,9 @@ public final class Departures implements AutoCloseable {
     private final ReentrantLock lock;
     private volatile Optional<FormerNode> former = Optional.empty();
     /** The resources that the last attempt could not remove. */
-    private volatile List<String> left = List.of();
+    private volatile List<String> leftovers = List.of();
 
-    private Optional<Thread> trying = Optional.empty();
+    private Optional<Thread> retryThread = Optional.empty();
 
     public Departures(
             NodeConfig config,
@@ -57,8 +57,8 @@ public final class Departures implements AutoCloseable {
         former = FormerNode.find(config, engines);
         former.ifPresent(node -> {
             LOG.warn("{}", node.message());
-            services.shut(node.message());
-            keepTrying(Duration.ZERO);
+            services.reject(node.message());
+            startRetries(Duration.ZERO);
         });
         return former.isPresent();
     }
@@ -69,57 +69,58 @@ public final class Departures implements AutoCloseable {
 
     /** Returns a message if the node was removed or its cleanup is incomplete. */
     public Optional<String> problem() {
-        return former.filter(node -> node.removed() || !left.isEmpty())
-                .map(node -> node.message() + (left.isEmpty() ? "" : " Cleanup is incomplete: " + text(left)));
+        return former.filter(node -> node.removed() || !leftovers.isEmpty())
+                .map(node ->
+                        node.message() + (leftovers.isEmpty() ? "" : " Cleanup is incomplete: " + text(leftovers)));
     }
 
     /** Durably records that the node has departed. Its containers may still exist. */
     public void begin(Departure.Reason reason) throws StoreException {
         new Departure(reason, InstantSource.system().instant()).write(config.dataDirectory());
         former = FormerNode.find(config, engines);
-        left = List.of();
-        services.shut(former.orElseThrow().message());
+        leftovers = List.of();
+        services.reject(former.orElseThrow().message());
     }
 
     /**
      * Removes the node's remaining resources, so that the host belongs to no cluster.
      *
      * @param grace the stop grace period for containers
-     * @param force do not fail if cleanup is incomplete; the daemon keeps retrying, or gives up if {@code again} is
+     * @param force do not fail if cleanup is incomplete; the daemon keeps retrying, or gives up if {@code repeated} is
      *     also set
      * @return warnings about what was not removed
      * @throws StatusException if cleanup is incomplete
      */
-    public List<String> finish(Duration grace, boolean force, boolean again) throws StoreException, StatusException {
+    public List<String> finish(Duration grace, boolean force, boolean repeated) throws StoreException, StatusException {
         if (former.orElseThrow().removed()) {
             begin(Departure.Reason.LEFT);
         }
         var node = former.orElseThrow();
-        node.forgetData();
-        keys.forget();
-        left = node.clear(grace);
-        if (!left.isEmpty() && !(force && again)) {
-            LOG.warn("cleanup after leaving the cluster is incomplete: {}", text(left));
-            keepTrying(Limits.ENGINE_RETRY_LONGEST);
+        node.deleteData();
+        keys.clear();
+        leftovers = node.cleanUp(grace);
+        if (!leftovers.isEmpty() && !(force && repeated)) {
+            LOG.warn("cleanup after leaving the cluster is incomplete: {}", text(leftovers));
+            startRetries(Limits.MAX_ENGINE_RETRY_DELAY);
             if (force) {
-                return List.of(text(left) + ". The daemon will keep retrying the cleanup");
+                return List.of(text(leftovers) + ". The daemon will keep retrying the cleanup");
             }
-            throw DaemonRefusals.of("This node has left its swarm, but cleanup is incomplete: " + text(left)
+            throw DaemonRefusals.of("This node has left its swarm, but cleanup is incomplete: " + text(leftovers)
                     + ". The daemon will keep retrying. Run \"stackctl swarm leave\" again to check progress, or "
                     + "add --force to skip the remaining cleanup");
         }
-        var givenUp = left.isEmpty()
+        var warnings = leftovers.isEmpty()
                 ? List.<String>of()
-                : List.of(text(left) + ". Cleanup was skipped; finish it manually: " + node.remedy());
+                : List.of(text(leftovers) + ". Cleanup was skipped; finish it manually: " + node.remedy());
         end(node);
-        return givenUp;
+        return warnings;
     }
 
     private void end(FormerNode node) throws StoreException {
-        node.forgetIdentity();
+        node.deleteIdentity();
         former = Optional.empty();
-        left = List.of();
-        services.shut();
+        leftovers = List.of();
+        services.reject();
         LOG.info("left the cluster");
     }
 
@@ -138,43 +139,43 @@ public final class Departures implements AutoCloseable {
         var _ = finish(DisasterLimits.LOCKED_LEAVE_GRACE, false, true);
     }
 
-    private static String text(List<String> left) {
-        return String.join("; ", left);
+    private static String text(List<String> leftovers) {
+        return String.join("; ", leftovers);
     }
 
-    private synchronized void keepTrying(Duration first) {
-        if (trying.filter(Thread::isAlive).isEmpty()) {
-            trying = Optional.of(Thread.ofVirtual().name("departure").start(() -> tryUntilDone(first)));
+    private synchronized void startRetries(Duration initialDelay) {
+        if (retryThread.filter(Thread::isAlive).isEmpty()) {
+            retryThread = Optional.of(Thread.ofVirtual().name("departure").start(() -> tryUntilDone(initialDelay)));
         }
     }
 
-    private void tryUntilDone(Duration first) {
-        var pause = first;
+    private void tryUntilDone(Duration initialDelay) {
+        var pause = initialDelay;
         try {
             do {
                 TimeUnit.NANOSECONDS.sleep(pause.toNanos());
-                pause = Limits.ENGINE_RETRY_LONGEST;
-            } while (!tried());
+                pause = Limits.MAX_ENGINE_RETRY_DELAY;
+            } while (!tryCleanup());
         } catch (InterruptedException _) {
             // The daemon is stopping. The cleanup resumes when it restarts.
         }
     }
 
     /** Makes one cleanup attempt and returns whether nothing is left. */
-    private boolean tried() throws InterruptedException {
+    private boolean tryCleanup() throws InterruptedException {
         lock.lockInterruptibly();
         try {
             if (former.isEmpty()) {
                 return true;
             }
             var node = former.get();
-            left = node.clear(DisasterLimits.LOCKED_LEAVE_GRACE);
-            if (left.isEmpty() && !node.removed()) {
-                node.forgetData();
-                keys.forget();
+            leftovers = node.cleanUp(DisasterLimits.LOCKED_LEAVE_GRACE);
+            if (leftovers.isEmpty() && !node.removed()) {
+                node.deleteData();
+                keys.clear();
                 end(node);
             }
-            return left.isEmpty();
+            return leftovers.isEmpty();
         } catch (StoreException failure) {
             LOG.warn("{}", failure.getMessage());
             return false;
@@ -187,8 +188,8 @@ public final class Departures implements AutoCloseable {
     public void close() {
         Optional<Thread> thread;
         synchronized (this) {
-            thread = trying;
+            thread = retryThread;
         }
-        Threads.end(thread.stream().toList(), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(thread.stream().toList(), Limits.CLOSE_TIMEOUT);
     }
 }

@@ -58,29 +58,29 @@ record FormerNode(
      * @param grace the stop grace period for containers
      * @return what could not be removed, with reasons
      */
-    List<String> clear(Duration grace) {
-        var left = new ArrayList<String>();
-        identity.ifPresent(node -> left.addAll(clearEngine(node, grace)));
-        new SecretsDirectory(config.runDirectory()).drop().ifPresent(left::add);
+    List<String> cleanUp(Duration grace) {
+        var leftovers = new ArrayList<String>();
+        identity.ifPresent(node -> leftovers.addAll(cleanUpEngine(node, grace)));
+        new SecretsDirectory(config.runDirectory()).unmount().ifPresent(leftovers::add);
         try {
             new SocketMount(config.dockerSocket()).remove();
         } catch (IOException failure) {
-            left.add("the tasks' Docker API socket (" + failure.getMessage() + ")");
+            leftovers.add("the tasks' Docker API socket (" + failure.getMessage() + ")");
         }
-        return List.copyOf(left);
+        return List.copyOf(leftovers);
     }
 
-    private List<String> clearEngine(NodeIdentity node, Duration grace) {
+    private List<String> cleanUpEngine(NodeIdentity node, Duration grace) {
         try (var runtime = engines.apply(new Owner(node.cluster(), node.node()))) {
             runtime.describe();
             var cleanup = new NodeCleanup(runtime);
             if (grace.isPositive()) {
                 cleanup.stop(grace);
             }
-            var left = cleanup.force();
+            var leftovers = cleanup.forceRemove();
             new Tunnels(node.node(), node.dataPath()).removeAll();
             new Firewall(node.node()).remove();
-            return left;
+            return leftovers;
         } catch (IOException failure) {
             return List.of("the nftables table (" + failure.getMessage() + ")");
         } catch (RuntimeFailure failure) {
@@ -92,12 +92,12 @@ record FormerNode(
      * Deletes the Raft log, keys and certificates. The identity is deleted separately and last, because it is needed to
      * find the containers.
      */
-    void forgetData() throws StoreException {
+    void deleteData() throws StoreException {
         DataFiles.wipe(config.dataDirectory());
     }
 
-    void forgetIdentity() throws StoreException {
-        DataFiles.forgetNode(config.dataDirectory());
+    void deleteIdentity() throws StoreException {
+        DataFiles.deleteIdentity(config.dataDirectory());
     }
 
     /** Returns the command that removes the containers manually. */

@@ -22,9 +22,9 @@ public record LockedNode(NodeIdentity identity, ContainerRuntime runtime, Option
         var runtime = engines.apply(owner);
         try {
             var disk = new LocalState(DataFiles.assignment(config.dataDirectory()));
-            var leases = Leases.at(DataFiles.lease(config.dataDirectory()));
+            var leases = Leases.open(DataFiles.lease(config.dataDirectory()));
             return new LockedNode(
-                    identity, runtime, LockedLeases.keep(owner, runtime, disk, leases, InstantSource.system()));
+                    identity, runtime, LockedLeases.start(owner, runtime, disk, leases, InstantSource.system()));
         } catch (IOException e) {
             runtime.close();
             throw new StoreException("cannot read this node's saved state: " + e.getMessage(), e);
@@ -32,7 +32,7 @@ public record LockedNode(NodeIdentity identity, ContainerRuntime runtime, Option
     }
 
     /** Returns a copy with a changed address. */
-    public LockedNode at(NodeIdentity moved) {
+    public LockedNode withIdentity(NodeIdentity moved) {
         return new LockedNode(moved, runtime, leases);
     }
 

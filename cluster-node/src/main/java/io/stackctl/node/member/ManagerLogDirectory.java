@@ -21,26 +21,26 @@ final class ManagerLogDirectory {
      *
      * @return the node's identity from now on
      */
-    static NodeIdentity prepared(NodeConfig config, NodeIdentity identity, DataKeys keys, NodeCredentials own)
+    static NodeIdentity prepare(NodeConfig config, NodeIdentity identity, DataKeys keys, NodeCredentials credentials)
             throws IOException, StoreException {
-        boolean manages = own.certificate().role() == Node.Role.MANAGER;
-        int incarnation = own.certificate().subject().incarnation();
-        if (manages && incarnation <= identity.incarnation()) {
+        boolean isManager = credentials.certificate().role() == Node.Role.MANAGER;
+        int incarnation = credentials.certificate().subject().incarnation();
+        if (isManager && incarnation <= identity.incarnation()) {
             return identity;
         }
         var data = config.dataDirectory();
-        if (manages) {
+        if (isManager) {
             // The certificate's key may be encrypted with a data key that is deleted with the directory.
-            new CertificateFiles(data.resolve(Membership.CERTIFICATES)).write(own);
+            new CertificateFiles(data.resolve(Membership.CERTIFICATES)).write(credentials);
         }
         DurableFiles.remove(data.resolve(Membership.RAFT));
-        keys.forget();
-        if (!manages) {
+        keys.clear();
+        if (!isManager) {
             DurableFiles.remove(data.resolve(Membership.IMAGES));
             return identity;
         }
         // Write this last, so that an interrupted attempt is repeated on the next start.
-        var next = identity.as(incarnation);
+        var next = identity.withIncarnation(incarnation);
         next.write(data);
         return next;
     }

@@ -42,7 +42,7 @@ final class ManagerRole implements AutoCloseable {
     private final NodeChannels peers;
     private final RaftStore store;
     private final ControlPlane control;
-    private final AutolockKeeper locks;
+    private final AutolockKeeper autolock;
 
     /**
      * Creates the components without starting them.
@@ -78,7 +78,7 @@ final class ManagerRole implements AutoCloseable {
                 Optional.of(config.dataDirectory().resolve(Membership.IMAGES)),
                 config.safeMode() ? Optional.of(new SafeModeRequests()) : Optional.empty(),
                 fault -> fatal.exit("the control loop failed", fault));
-        this.locks = new AutolockKeeper(keys, files, control, AutolockKeeper.over(store), certificate::renewNow);
+        this.autolock = new AutolockKeeper(keys, files, control, AutolockKeeper.adapt(store), certificate::renewNow);
     }
 
     /** Returns a node's address according to the cluster state. */
@@ -92,7 +92,7 @@ final class ManagerRole implements AutoCloseable {
 
     void start() throws StoreException {
         control.start();
-        locks.start();
+        autolock.start();
     }
 
     ControlPlane control() {
@@ -109,27 +109,27 @@ final class ManagerRole implements AutoCloseable {
     }
 
     /** Initializes a new cluster. Other nodes can join it once this returns. */
-    InitClusterReply found(InitializeCluster request, NodeEndpoint endpoint)
+    InitClusterReply initCluster(InitializeCluster request, NodeEndpoint endpoint)
             throws StatusException, InterruptedException {
-        control.found(request, LeaderLimits.FIRST_ELECTION);
+        control.initializeCluster(request, LeaderLimits.FIRST_ELECTION_TIMEOUT);
         // Lock before returning the unlock key, so that the key is required from then on even after a crash.
-        locks.apply(control.state());
-        if (!endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION)) {
+        autolock.apply(control.state());
+        if (!endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION_TIMEOUT)) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("the swarm is initialized, but the daemon cannot listen on " + identity.listen()
                             + " yet; see the daemon's log for the cause")
                     .asException();
         }
         awaitOwnNode();
-        return MembershipReplies.founded(identity, control.state());
+        return MembershipReplies.initialized(identity, control.state());
     }
 
     /** Waits until this node is ready, so that an immediate deploy can check whether its tasks fit. */
     private void awaitOwnNode() throws InterruptedException {
-        long end = System.nanoTime() + MemberLimits.OWN_NODE.toNanos();
+        long deadline = System.nanoTime() + MemberLimits.FIRST_NODE_TIMEOUT.toNanos();
         var state = control.state();
-        while (!isReady(state) && System.nanoTime() < end) {
-            state = control.after(state.revision(), Duration.ofNanos(end - System.nanoTime()));
+        while (!isReady(state) && System.nanoTime() < deadline) {
+            state = control.awaitStateAfter(state.revision(), Duration.ofNanos(deadline - System.nanoTime()));
         }
     }
 
@@ -141,9 +141,10 @@ final class ManagerRole implements AutoCloseable {
     }
 
     /** Returns the reply to a restore once this manager is the leader and other nodes can join. */
-    RestoreClusterReply restored(ClusterRestore.Restored restored, NodeEndpoint endpoint)
+    RestoreClusterReply awaitRestored(ClusterRestore.Restored restored, NodeEndpoint endpoint)
             throws StatusException, InterruptedException {
-        if (!control.awaitLeading(LeaderLimits.FIRST_ELECTION) || !endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION)) {
+        if (!control.awaitLeading(LeaderLimits.FIRST_ELECTION_TIMEOUT)
+                || !endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION_TIMEOUT)) {
             throw Status.UNAVAILABLE
                     .withDescription(
                             "the cluster was restored, but its manager is not ready yet; see the daemon's log for the cause")
@@ -154,17 +155,17 @@ final class ManagerRole implements AutoCloseable {
 
     /** Continues the cluster with this node as the only manager. */
     RecoverClusterReply recover(RequestId id) throws StatusException, InterruptedException {
-        var gone = control.recover(id);
+        var dropped = control.recover(id);
         // Save the state now. The dropped managers may return before this daemon restarts, and it must then know that
         // they were dropped.
-        store.keepState();
-        return MembershipReplies.recovered(identity, gone, control.state());
+        store.saveSnapshot();
+        return MembershipReplies.recovered(identity, dropped, control.state());
     }
 
     /** Call before closing the node's endpoint, which the leadership transfer needs. */
     @Override
     public void close() {
-        locks.close();
+        autolock.close();
         control.close();
         peers.close();
     }

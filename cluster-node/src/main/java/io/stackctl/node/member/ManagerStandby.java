@@ -31,7 +31,7 @@ record ManagerStandby(Path dataDirectory) {
     /** Returns false if standby has ended for another reason. */
     boolean awaitSpace(BooleanSupplier waiting) throws InterruptedException {
         while (waiting.getAsBoolean()) {
-            Thread.sleep(MemberLimits.SPACE_POLL);
+            Thread.sleep(MemberLimits.DISK_POLL_INTERVAL);
             if (!diskIsFull()) {
                 return true;
             }

@@ -13,11 +13,11 @@ final class ManagerStatus {
     private ManagerStatus() {}
 
     static void add(DaemonStatusReply.Builder reply, NodeId self, ClusterState state) {
-        long managing = state.nodes()
+        long managerCount = state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
                 .count();
-        reply.setManagers((int) managing)
+        reply.setManagers((int) managerCount)
                 .setNodes(state.nodes().size())
                 .setRevision(state.revision().value())
                 .setTaskHistory(state.settings().taskHistory());
@@ -30,7 +30,7 @@ final class ManagerStatus {
                         TimeUnit.SECONDS.toNanos(node.createdAt().getEpochSecond())));
         try {
             reply.setCluster(ClusterDescription.of(state));
-        } catch (StatusException notFounded) {
+        } catch (StatusException uninitialized) {
             // The cluster is not initialized yet.
         }
     }

@@ -110,21 +110,21 @@ public final class Membership implements AutoCloseable {
 
     private final KnownManagers managers;
     private final NodeEndpoint endpoint;
-    private final JoinConnectivityCheck firstPackets;
+    private final JoinConnectivityCheck connectivityCheck;
     private final Agent agent;
     private final LostAddressCheck lostAddress;
-    private final List<Runnable> ends = new CopyOnWriteArrayList<>();
+    private final List<Runnable> stopActions = new CopyOnWriteArrayList<>();
 
     /** Receives membership changes. The membership must not be closed on the calling thread. */
     interface Changes {
         /** The node's role has changed. */
-        void role(Node.Role role);
+        void onRoleChanged(Node.Role role);
 
         /** The node was removed from the cluster. */
-        void removed(NodeId node);
+        void onRemoved(NodeId node);
 
         /** Another host is connected with the node's identity. */
-        void duplicated(NodeId node, String reason);
+        void onDuplicated(NodeId node, String reason);
     }
 
     private Membership(
@@ -136,12 +136,12 @@ public final class Membership implements AutoCloseable {
             Supplier<ManagedChannel> dial,
             SecretFiles files,
             CertificateFiles certificates,
-            Optional<NodeCredentials> found,
+            Optional<NodeCredentials> savedCredentials,
             Changes changes,
             FatalExit fatal,
             Optional<String> standby)
             throws IOException {
-        this.standby = standby.filter(_ -> manages(found));
+        this.standby = standby.filter(_ -> hasManagerRole(savedCredentials));
         this.identity = identity;
         var owner = new Owner(identity.cluster(), identity.node());
         this.runtime = engines.apply(owner);
@@ -158,8 +158,8 @@ public final class Membership implements AutoCloseable {
                 runtime::rank,
                 retries);
         var reporter = new Reporter();
-        var leases = Leases.at(DataFiles.lease(config.dataDirectory()));
-        this.worker = Worker.on(
+        var leases = Leases.open(DataFiles.lease(config.dataDirectory()));
+        this.worker = Worker.create(
                 owner,
                 runtime,
                 files,
@@ -170,24 +170,24 @@ public final class Membership implements AutoCloseable {
                 InstantSource.system(),
                 new ClusterSockets(config.engine(), config.dockerSocket()),
                 new UsedVolumes(DataFiles.volumes(config.dataDirectory()), runtime.volumes()));
-        this.certificate = new OwnCertificate(loops, found);
-        this.manager = manages(found) && standby.isEmpty()
+        this.certificate = new OwnCertificate(loops, savedCredentials);
+        this.manager = hasManagerRole(savedCredentials) && standby.isEmpty()
                 ? Optional.of(new ManagerRole(
                         config, identity, keys, certificates, certificate, new ImageDigests(runtime::lookUp), fatal))
                 : Optional.empty();
         this.managers = new KnownManagers(
                 config.dataDirectory().resolve(MANAGERS),
                 certificate::dialer,
-                manages(found) ? Optional.of(dial.get()) : Optional.empty(),
+                hasManagerRole(savedCredentials) ? Optional.of(dial.get()) : Optional.empty(),
                 certificate::membershipReceived);
-        this.firstPackets = new JoinConnectivityCheck(identity.node(), managers, tunnels::leadAnywhere);
+        this.connectivityCheck = new JoinConnectivityCheck(identity.node(), managers, tunnels::hasRemoteHosts);
         this.agent = new Agent(
                 new Agent.Settings(
                         owner,
                         identity.incarnation(),
                         LogFormat.HIGHEST,
                         identity.address().toString()),
-                new GrpcManagerLink(managers, reason -> changes.duplicated(identity.node(), reason)),
+                new GrpcManagerLink(managers, reason -> changes.onDuplicated(identity.node(), reason)),
                 worker,
                 reporter,
                 runtime,
@@ -201,25 +201,29 @@ public final class Membership implements AutoCloseable {
                 TimeUnit.MILLISECONDS);
         var _ = retries.scheduleWithFixedDelay(
                 managers::retrySave,
-                MemberLimits.SPACE_POLL.toMillis(),
-                MemberLimits.SPACE_POLL.toMillis(),
+                MemberLimits.DISK_POLL_INTERVAL.toMillis(),
+                MemberLimits.DISK_POLL_INTERVAL.toMillis(),
                 TimeUnit.MILLISECONDS);
         this.lostAddress = new LostAddressCheck(
-                identity, DataFiles.seenAddress(config.dataDirectory()), LostAddressCheck::isOfThisHost);
+                identity, DataFiles.seenAddress(config.dataDirectory()), LostAddressCheck::isLocalAddress);
         watchHostNetwork();
         var disk = new DiskCheck(config.dataDirectory(), runtime);
         // Closing the store frees a little space, but the disk counts as full for as long as standby lasts.
-        agent.conditions().watch(NodeCondition.Kind.DISK_LOW, () -> disk.low().or(this::standby));
-        agent.conditions().watch(NodeCondition.Kind.DISK_FULL, () -> standby().isPresent() ? standby() : disk.full());
+        agent.conditions()
+                .watch(NodeCondition.Kind.DISK_LOW, () -> disk.checkLow().or(this::standby));
+        agent.conditions()
+                .watch(NodeCondition.Kind.DISK_FULL, () -> standby().isPresent() ? standby() : disk.checkFull());
         agent.conditions().watch(NodeCondition.Kind.DNS, dns::upstreamProblem);
         agent.conditions()
                 .watch(
                         NodeCondition.Kind.OVERLAY,
                         new OverlayCheck(agent::transit, identity.address().port()));
-        agent.onRemoved(() -> changes.removed(identity.node()));
+        agent.onRemoved(() -> changes.onRemoved(identity.node()));
         var control = manager.map(ManagerRole::control);
         var listener = new CertificateChangeListener(
-                manages(found) ? identity.incarnation() : 0, changes::role, agent::certified);
+                hasManagerRole(savedCredentials) ? identity.incarnation() : 0,
+                changes::onRoleChanged,
+                agent::reportCertified);
         var renewal = new RenewalCall(identity.node(), control, managers);
         this.endpoint = new NodeEndpoint(identity, loops, certificates, certificate, control, renewal, listener);
         var volumes = new DirectTransfers(new VolumeReceiver(), certificate::dialer);
@@ -238,20 +242,23 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Reads the role from the certificate. A node without a certificate is initializing a new cluster. */
-    private static boolean manages(Optional<NodeCredentials> found) {
-        return found.map(own -> own.certificate().role() == Node.Role.MANAGER).orElse(true);
+    private static boolean hasManagerRole(Optional<NodeCredentials> savedCredentials) {
+        return savedCredentials
+                .map(credentials -> credentials.certificate().role() == Node.Role.MANAGER)
+                .orElse(true);
     }
 
     /** The advertised host, which is empty on a node that joined without one, then those of the managers. */
     private List<String> clusterHosts() {
-        var ofManagers = managers.known().stream().map(PeerAddress::parse).flatMap(Optional::stream);
-        return Stream.concat(Stream.of(identity.address()), ofManagers)
+        var managerAddresses =
+                managers.addresses().stream().map(PeerAddress::parse).flatMap(Optional::stream);
+        return Stream.concat(Stream.of(identity.address()), managerAddresses)
                 .map(PeerAddress::host)
                 .toList();
     }
 
-    JoinConnectivityCheck firstPackets() {
-        return firstPackets;
+    JoinConnectivityCheck connectivityCheck() {
+        return connectivityCheck;
     }
 
     public KnownManagers managers() {
@@ -270,12 +277,25 @@ public final class Membership implements AutoCloseable {
             Optional<String> standby)
             throws StoreException {
         try {
-            var files = SecretFiles.at(new SecretsDirectory(config.runDirectory()).prepare(), new TmpfsMount());
+            var files = SecretFiles.open(new SecretsDirectory(config.runDirectory()).prepare(), new TmpfsMount());
             var certificates = certificates(config, keys);
-            var found = certificates.read();
-            var next = found.isPresent() ? ManagerLogDirectory.prepared(config, identity, keys, found.get()) : identity;
+            var savedCredentials = certificates.read();
+            var next = savedCredentials.isPresent()
+                    ? ManagerLogDirectory.prepare(config, identity, keys, savedCredentials.get())
+                    : identity;
             return new Membership(
-                    config, engines, next, keys, loops, dial, files, certificates, found, changes, fatal, standby);
+                    config,
+                    engines,
+                    next,
+                    keys,
+                    loops,
+                    dial,
+                    files,
+                    certificates,
+                    savedCredentials,
+                    changes,
+                    fatal,
+                    standby);
         } catch (TrustException e) {
             throw new StoreException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -290,12 +310,12 @@ public final class Membership implements AutoCloseable {
 
     /** Serves an operator service on the node's port once the port is open. */
     public void alsoServe(BindableService service) {
-        endpoint.alsoServe(service);
+        endpoint.serveToOperators(service);
     }
 
     /** Registers an action to run before the manager role stops. */
-    public void beforeEnd(Runnable end) {
-        ends.add(end);
+    public void beforeStop(Runnable action) {
+        stopActions.add(action);
     }
 
     /** The node's certificate and trusted roots; empty until it has a certificate. */
@@ -314,8 +334,8 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Returns the node's certificate if it is no longer valid. */
-    public Optional<NodeCertificate> endedCertificate() {
-        return certificate.ended();
+    public Optional<NodeCertificate> invalidCertificate() {
+        return certificate.invalidCertificate();
     }
 
     /** Resumes the saved desired node state, then starts taking part in the cluster. */
@@ -336,7 +356,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Whether this node is a manager, even on standby. */
-    public boolean managing() {
+    public boolean isManager() {
         return manager.isPresent() || standby.isPresent();
     }
 
@@ -347,7 +367,7 @@ public final class Membership implements AutoCloseable {
 
     /** The address at which other nodes reach this node, as HOST:PORT. */
     public String address() {
-        return certificate.reachedAt().orElse(identity.address().toString());
+        return certificate.reportedAddress().orElse(identity.address().toString());
     }
 
     /** The manager's services for local callers; empty on a worker. */
@@ -356,13 +376,14 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Initializes a new cluster. Other nodes can join it once this returns. */
-    public InitClusterReply found(InitializeCluster request) throws StatusException, InterruptedException {
-        return manager.orElseThrow().found(request, endpoint);
+    public InitClusterReply initCluster(InitializeCluster request) throws StatusException, InterruptedException {
+        return manager.orElseThrow().initCluster(request, endpoint);
     }
 
     /** Returns the reply to a restore once this manager is the leader and other nodes can join. */
-    public RestoreClusterReply restored(ClusterRestore.Restored restored) throws StatusException, InterruptedException {
-        return manager.orElseThrow().restored(restored, endpoint);
+    public RestoreClusterReply awaitRestored(ClusterRestore.Restored restored)
+            throws StatusException, InterruptedException {
+        return manager.orElseThrow().awaitRestored(restored, endpoint);
     }
 
     /** Continues the cluster with this node as the only manager. */
@@ -372,7 +393,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Whether the cluster is initialized. A manager without the first transaction was stopped during init. */
-    public boolean founded() {
+    public boolean isInitialized() {
         return manager.map(role -> role.state().settings().id().isPresent()).orElse(true);
     }
 
@@ -385,13 +406,13 @@ public final class Membership implements AutoCloseable {
         return identity;
     }
 
-    public NodeMetricsSnapshot measures() {
+    public NodeMetricsSnapshot metrics() {
         return new NodeMetricsSnapshot(
                 agent.connected(),
                 agent.appliedRevision().value(),
                 agent.applyTimes(),
                 worker.engineResponds(),
-                worker.tasks(),
+                worker.taskCount(),
                 network.traffic());
     }
 
@@ -399,8 +420,8 @@ public final class Membership implements AutoCloseable {
         reply.setNodeId(identity.node().value())
                 .setClusterId(identity.cluster().value())
                 .setAddress(address())
-                .setManager(managing())
-                .addAllManagerAddresses(managers.known());
+                .setManager(isManager())
+                .addAllManagerAddresses(managers.addresses());
         manager.ifPresent(role -> ManagerStatus.add(reply, identity.node(), role.state()));
         problem().or(lostAddress::problem).ifPresent(reply::setProblem);
         EngineStatus.add(reply, runtime);
@@ -410,13 +431,13 @@ public final class Membership implements AutoCloseable {
     public void leave() throws InterruptedException {
         agent.leave();
         closeManager();
-        worker.apply(nothing(identity.node()), Map.of(), true);
-        new NodeCleanup(runtime).await(MemberLimits.LEAVE_WAIT);
+        worker.apply(emptyState(identity.node()), Map.of(), true);
+        new NodeCleanup(runtime).await(MemberLimits.LEAVE_TIMEOUT);
         worker.close();
         closeRest();
     }
 
-    private static NodePicture nothing(NodeId node) {
+    private static NodePicture emptyState(NodeId node) {
         return new NodePicture(
                 new Revision(Long.MAX_VALUE),
                 node,
@@ -435,7 +456,7 @@ public final class Membership implements AutoCloseable {
     }
 
     private void closeManager() {
-        ends.forEach(Runnable::run);
+        stopActions.forEach(Runnable::run);
         manager.ifPresent(ManagerRole::close);
         endpoint.close();
     }

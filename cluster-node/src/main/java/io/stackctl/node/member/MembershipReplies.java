@@ -21,22 +21,23 @@ public final class MembershipReplies {
     private MembershipReplies() {}
 
     /** {@code warning} reports clock skew. */
-    public static JoinClusterReply joinedFirst(Membership taken, Optional<String> warning) throws InterruptedException {
-        var reply = joined(taken, warning).toBuilder();
-        taken.firstPackets().warning().ifPresent(reply::addWarnings);
+    public static JoinClusterReply newlyJoined(Membership membership, Optional<String> warning)
+            throws InterruptedException {
+        var reply = joined(membership, warning).toBuilder();
+        membership.connectivityCheck().warning().ifPresent(reply::addWarnings);
         return reply.build();
     }
 
-    public static JoinClusterReply joined(Membership taken, Optional<String> warning) {
+    public static JoinClusterReply joined(Membership membership, Optional<String> warning) {
         var reply = JoinClusterReply.newBuilder()
-                .setNodeId(taken.identity().node().value())
-                .setClusterId(taken.identity().cluster().value())
-                .setManager(taken.managing());
+                .setNodeId(membership.identity().node().value())
+                .setClusterId(membership.identity().cluster().value())
+                .setManager(membership.isManager());
         warning.ifPresent(reply::addWarnings);
         return reply.build();
     }
 
-    static InitClusterReply founded(NodeIdentity identity, ClusterState state) {
+    static InitClusterReply initialized(NodeIdentity identity, ClusterState state) {
         return InitClusterReply.newBuilder()
                 .setNodeId(identity.node().value())
                 .setClusterId(identity.cluster().value())
@@ -73,17 +74,18 @@ public final class MembershipReplies {
 
     /** Prefers the node's configured address, because the address in the state may predate a move. */
     private static String address(NodeIdentity identity, ClusterState state) {
-        var seen = state.nodes().get(identity.node()).map(node -> node.status().address());
+        var recorded =
+                state.nodes().get(identity.node()).map(node -> node.status().address());
         return identity.address().host().isEmpty()
-                ? seen.filter(address -> !address.isEmpty())
+                ? recorded.filter(address -> !address.isEmpty())
                         .orElse(identity.address().toString())
                 : identity.address().toString();
     }
 
     /** Returns the hostnames, with the node ID and address added where a hostname is ambiguous. */
     static List<String> names(List<Node> dropped, ClusterState state) {
-        var stayed = state.nodes().values().filter(node -> !dropped.contains(node));
-        var hosts = Stream.concat(dropped.stream(), stayed)
+        var remaining = state.nodes().values().filter(node -> !dropped.contains(node));
+        var hosts = Stream.concat(dropped.stream(), remaining)
                 .map(node -> node.description().hostname())
                 .toList();
         return dropped.stream()
@@ -92,9 +94,9 @@ public final class MembershipReplies {
                 .toList();
     }
 
-    private static String name(Node node, boolean shared) {
+    private static String name(Node node, boolean ambiguous) {
         var host = node.description().hostname();
-        return shared ? host + " (" + node.id() + " at " + node.status().address() + ")" : host;
+        return ambiguous ? host + " (" + node.id() + " at " + node.status().address() + ")" : host;
     }
 
     private static String workerToken(ClusterState state) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * Records that another host has this node's identity. The daemon then stays out of the cluster, also after a restart:
- * otherwise it would take over whenever the other host is briefly away, and run its tasks on stale copies of the volumes.
+ * otherwise it would take over whenever the other host is briefly down, and run its tasks on stale copies of the volumes.
  *
  * @param reason the leader's message
  */

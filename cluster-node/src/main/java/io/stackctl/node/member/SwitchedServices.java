@@ -53,10 +53,10 @@ public final class SwitchedServices extends HandlerRegistry {
     private volatile boolean locked;
     private volatile boolean worker;
     /** The error for calls while the host is in no cluster. */
-    private volatile String outside = NO_CLUSTER;
+    private volatile String rejectionMessage = NO_CLUSTER;
 
     public SwitchedServices() {
-        var ofClusters = List.of(
+        var clusterServices = List.of(
                 ControlGrpc.getServiceDescriptor(),
                 TrustRulesGrpc.getServiceDescriptor(),
                 WebhooksGrpc.getServiceDescriptor(),
@@ -68,7 +68,7 @@ public final class SwitchedServices extends HandlerRegistry {
                 EventsGrpc.getServiceDescriptor(),
                 NodeProbesGrpc.getServiceDescriptor(),
                 AgentsGrpc.getServiceDescriptor());
-        for (ServiceDescriptor service : ofClusters) {
+        for (ServiceDescriptor service : clusterServices) {
             for (var method : service.getMethods()) {
                 refusals.put(method.getFullMethodName(), refusing(method));
             }
@@ -88,32 +88,32 @@ public final class SwitchedServices extends HandlerRegistry {
     }
 
     /** Rejects calls because the node is a worker. */
-    public void shutOfWorker() {
-        shut();
+    public void rejectAsWorker() {
+        reject();
         worker = true;
     }
 
     /** Rejects calls as during startup, while the node changes its role. */
-    public void startAgain() {
+    public void rejectAsStarting() {
         starting = true;
         locked = false;
         methods.clear();
     }
 
     /** Rejects calls because the node's data is locked. */
-    public void lock() {
-        shut();
+    public void rejectAsLocked() {
+        reject();
         locked = true;
     }
 
     /** Rejects calls with this reason because the host no longer belongs to a cluster. */
-    public void shut(String why) {
-        shut();
-        outside = why;
+    public void reject(String reason) {
+        reject();
+        rejectionMessage = reason;
     }
 
-    public void shut() {
-        outside = NO_CLUSTER;
+    public void reject() {
+        rejectionMessage = NO_CLUSTER;
         starting = false;
         worker = false;
         locked = false;
@@ -122,8 +122,8 @@ public final class SwitchedServices extends HandlerRegistry {
 
     @Override
     public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
-        var open = methods.get(name);
-        return open != null ? open : refusals.get(name);
+        var registered = methods.get(name);
+        return registered != null ? registered : refusals.get(name);
     }
 
     private <Q, R> ServerMethodDefinition<Q, R> refusing(MethodDescriptor<Q, R> method) {
@@ -146,7 +146,7 @@ public final class SwitchedServices extends HandlerRegistry {
                                             ? ProblemKind.PROBLEM_KIND_NOT_A_MANAGER
                                             : ProblemKind.PROBLEM_KIND_NO_CLUSTER)
                             .build());
-            call.close(Status.FAILED_PRECONDITION.withDescription(worker ? WORKER : outside), trailers);
+            call.close(Status.FAILED_PRECONDITION.withDescription(worker ? WORKER : rejectionMessage), trailers);
             return new ServerCall.Listener<>() {};
         };
         return ServerMethodDefinition.create(method, refusal);

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UnlockKeyCredential {
     /** Maximum number of bytes read from an unlock key file. */
-    private static final int UNLOCK_KEY_BYTES = 4096;
+    private static final int MAX_KEY_FILE_BYTES = 4096;
 
     private static final Logger LOG = LoggerFactory.getLogger(UnlockKeyCredential.class);
     private static final String NAME = "stackctl-unlock-key";
@@ -43,13 +43,13 @@ final class UnlockKeyCredential {
             throw new StoreException("cannot read the certificate of this node: " + e.getMessage(), e);
         }
         var key = unlockKey(config.credentials());
-        boolean opened = key.isPresent() && keys.unlock(key.get());
-        if (key.isPresent() && !opened) {
+        boolean unlocked = key.isPresent() && keys.unlock(key.get());
+        if (key.isPresent() && !unlocked) {
             LOG.warn(
                     "the unlock key in {} does not match the key that this manager was locked with",
                     config.credentials().get());
         }
-        return !opened;
+        return !unlocked;
     }
 
     /** Returns empty if there is no key file. Also returns empty, and logs the reason, if the file is unusable. */
@@ -59,7 +59,7 @@ final class UnlockKeyCredential {
             return Optional.empty();
         }
         try (var in = Files.newInputStream(file.get())) {
-            var text = new String(in.readNBytes(UNLOCK_KEY_BYTES), StandardCharsets.UTF_8);
+            var text = new String(in.readNBytes(MAX_KEY_FILE_BYTES), StandardCharsets.UTF_8);
             var key = UnlockKey.parse(text);
             if (key.isEmpty()) {
                 LOG.warn("{} does not contain an unlock key; an unlock key starts with SWMKEY-1-", file.get());

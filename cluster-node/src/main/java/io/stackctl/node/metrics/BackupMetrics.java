@@ -10,7 +10,7 @@ import java.util.HashMap;
 final class BackupMetrics {
     private BackupMetrics() {}
 
-    static void add(ClusterState state, Instant now, MetricsBuilder page) {
+    static void add(ClusterState state, Instant now, MetricsBuilder metrics) {
         var succeeded = new HashMap<Labels, Long>();
         var failing = new HashMap<Labels, Integer>();
         state.backupStatuses().values().forEach(status -> {
@@ -30,7 +30,7 @@ final class BackupMetrics {
                     labels, status.lastSuccess().map(Instant::getEpochSecond).orElse(0L));
             failing.put(labels, status.problem(now).isPresent() ? 1 : 0);
         });
-        page.gauges(
+        metrics.gauges(
                         "backup_last_success_timestamp_seconds",
                         "When the last good backup began; 0 if there is none.",
                         succeeded)

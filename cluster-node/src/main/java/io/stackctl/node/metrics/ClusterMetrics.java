@@ -23,20 +23,20 @@ final class ClusterMetrics {
         this.state = state;
     }
 
-    static void add(ClusterState state, MetricsBuilder page) {
-        new ClusterMetrics(state).add(page);
-        BackupMetrics.add(state, Instant.now(), page);
+    static void add(ClusterState state, MetricsBuilder metrics) {
+        new ClusterMetrics(state).add(metrics);
+        BackupMetrics.add(state, Instant.now(), metrics);
     }
 
-    private void add(MetricsBuilder page) {
-        page.gauges("nodes", "Number of nodes, by role, state and availability.", nodes())
+    private void add(MetricsBuilder metrics) {
+        metrics.gauges("nodes", "Number of nodes, by role, state and availability.", nodes())
                 .gauges("node_condition", "1 for each condition of a node, by node and kind.", conditions())
                 .gauges(
                         "stacks",
                         "Stacks.",
                         Map.of(Labels.EMPTY, state.stacks().values().count()))
                 .gauges("tasks", "Number of desired tasks, by current state.", tasks());
-        var wanted = new HashMap<Labels, Long>();
+        var desired = new HashMap<Labels, Long>();
         var running = new HashMap<Labels, Long>();
         var serving = new HashMap<Labels, Long>();
         var rollouts = new HashMap<Labels, Long>();
@@ -49,16 +49,16 @@ final class ClusterMetrics {
             var tasks = state.tasks().of(service.id()).values().toList();
             var counts = ServiceCounts.of(service, state.spec(service).mode(), tasks, down);
             var labels = labels(service);
-            wanted.put(labels, counts.wanted());
+            desired.put(labels, counts.wanted());
             running.put(labels, counts.running());
             serving.put(
                     labels,
                     tasks.stream()
                             .filter(task -> task.alive() && task.serving() instanceof Serving.In)
                             .count());
-            rollout(service.progress()).ifPresent(word -> rollouts.put(labels.add("state", word), 1L));
+            rollout(service.progress()).ifPresent(rolloutState -> rollouts.put(labels.add("state", rolloutState), 1L));
         });
-        page.gauges("service_tasks_wanted", "Desired number of tasks of a service.", wanted)
+        metrics.gauges("service_tasks_wanted", "Desired number of tasks of a service.", desired)
                 .gauges(
                         "service_tasks_running",
                         "Number of a service's tasks that are running on nodes that are up.",
@@ -124,7 +124,7 @@ final class ClusterMetrics {
             case Progress.Rolling rolling ->
                 Optional.of(rolling.direction() == Progress.Direction.FORWARD ? "updating" : "rolling_back");
             case Progress.Paused _ -> Optional.of("paused");
-            case Progress.RolledBack back -> back.failed() ? Optional.of("rolled_back") : Optional.empty();
+            case Progress.RolledBack rollback -> rollback.failed() ? Optional.of("rolled_back") : Optional.empty();
         };
     }
 

@@ -21,10 +21,10 @@ public final class DurationHistogram {
      * @param bounds the upper bounds in seconds; the last is infinite
      * @param counts for each bucket, the number of durations above the previous bound and up to this bound
      */
-    public record Counted(List<Double> bounds, List<Long> counts, double seconds) {}
+    public record Snapshot(List<Double> bounds, List<Long> counts, double seconds) {}
 
     /** Records the time elapsed since {@code startedAt}, a {@link System#nanoTime} value. */
-    public void since(long startedAt) {
+    public void recordSince(long startedAt) {
         add(System.nanoTime() - startedAt);
     }
 
@@ -37,7 +37,7 @@ public final class DurationHistogram {
         nanoseconds.add(nanos);
     }
 
-    public Counted counted() {
-        return new Counted(BOUNDS, Arrays.stream(counts).map(LongAdder::sum).toList(), nanoseconds.sum() / 1e9);
+    public Snapshot snapshot() {
+        return new Snapshot(BOUNDS, Arrays.stream(counts).map(LongAdder::sum).toList(), nanoseconds.sum() / 1e9);
     }
 }

@@ -7,38 +7,37 @@ import java.util.HashMap;
 final class ManagerMetrics {
     private ManagerMetrics() {}
 
-    static void add(ManagerMetricsSnapshot manager, MetricsBuilder page) {
-        page.flag("manager_leading", "Whether this manager is the leader.", manager.leading())
+    static void add(ManagerMetricsSnapshot manager, MetricsBuilder metrics) {
+        metrics.flag("manager_leading", "Whether this manager is the leader.", manager.leading())
                 .flag("manager_has_leader", "Whether this manager knows of a leader.", manager.hasLeader())
                 .gauge("manager_voters", "Number of voting managers.", manager.voters())
                 .gauge("state_revision", "Revision of the cluster state on this manager.", (double)
                         manager.state().revision().value())
-                .gauge("control_queue", "Number of messages queued for the control loop.", manager.waiting())
+                .gauge("control_queue", "Number of messages queued for the control loop.", manager.queued())
                 .durations("control_turn_seconds", "Duration of one turn of the control loop.", manager.turns())
                 .durations(
                         "log_write_seconds",
                         "Time until a quorum of managers has written a change to disk.",
                         manager.writes());
-        addContainment(manager, page);
+        addContainment(manager, metrics);
         // Only the leader reports cluster-wide metrics, so that summing over all managers gives the right result.
         if (manager.leading()) {
             var events = new HashMap<Labels, Long>();
             manager.events()
-                    .forEach((what, count) ->
-                            events.put(Labels.of("type", what.type(), "action", what.action()), count));
-            page.counters("events", "Number of cluster events, as shown by `stackctl events`.", events);
-            ClusterMetrics.add(manager.state(), page);
+                    .forEach((key, count) -> events.put(Labels.of("type", key.type(), "action", key.action()), count));
+            metrics.counters("events", "Number of cluster events, as shown by `stackctl events`.", events);
+            ClusterMetrics.add(manager.state(), metrics);
         }
     }
 
-    private static void addContainment(ManagerMetricsSnapshot manager, MetricsBuilder page) {
+    private static void addContainment(ManagerMetricsSnapshot manager, MetricsBuilder metrics) {
         var quarantined = new HashMap<Labels, Long>();
         manager.quarantines()
                 .forEach(quarantine -> quarantined.put(
                         Labels.of("kind", quarantine.workload().kind(), "name", quarantine.name()), 1L));
         var bugs = new HashMap<Labels, Long>();
         manager.bugs().forEach((activity, count) -> bugs.put(Labels.of("activity", activity.label()), count));
-        page.gauges("quarantined", "1 for each stack or standalone service that is quarantined.", quarantined)
+        metrics.gauges("quarantined", "1 for each stack or standalone service that is quarantined.", quarantined)
                 .gauge(
                         "quarantines",
                         "Number of quarantined stacks and standalone services.",

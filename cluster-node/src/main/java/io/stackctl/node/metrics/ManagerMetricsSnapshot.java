@@ -12,7 +12,7 @@ import java.util.Map;
  * @param leading whether this manager is the leader
  * @param hasLeader whether this manager knows of a leader
  * @param voters the number of voting managers
- * @param waiting the number of messages queued for the control loop
+ * @param queued the number of messages queued for the control loop
  * @param turns the duration of each control loop turn
  * @param writes the time until a quorum had each transaction on disk
  * @param bugs how many internal errors this manager has contained
@@ -23,9 +23,9 @@ public record ManagerMetricsSnapshot(
         boolean leading,
         boolean hasLeader,
         int voters,
-        int waiting,
-        DurationHistogram.Counted turns,
-        DurationHistogram.Counted writes,
+        int queued,
+        DurationHistogram.Snapshot turns,
+        DurationHistogram.Snapshot writes,
         List<Quarantine> quarantines,
         Map<Activity, Long> bugs,
         boolean safeMode) {

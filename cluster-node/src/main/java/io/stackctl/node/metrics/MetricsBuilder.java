@@ -51,13 +51,13 @@ final class MetricsBuilder {
         return this;
     }
 
-    MetricsBuilder durations(String name, String help, DurationHistogram.Counted counted) {
+    MetricsBuilder durations(String name, String help, DurationHistogram.Snapshot histogram) {
         metrics.add(HistogramSnapshot.builder()
                 .name(PREFIX + name)
                 .help(help)
                 .dataPoint(HistogramDataPointSnapshot.builder()
-                        .classicHistogramBuckets(ClassicHistogramBuckets.of(counted.bounds(), counted.counts()))
-                        .sum(counted.seconds())
+                        .classicHistogramBuckets(ClassicHistogramBuckets.of(histogram.bounds(), histogram.counts()))
+                        .sum(histogram.seconds())
                         .build())
                 .build());
         return this;

@@ -25,21 +25,21 @@ import org.slf4j.LoggerFactory;
  */
 public final class MetricsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetricsServer.class);
-    private static final Duration TRY_AGAIN = Duration.ofSeconds(5);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
     private static final int BACKLOG = 16;
 
     static {
         // Limit the number of connections, and how long a stalled client can hold one.
-        setUnlessSet("sun.net.httpserver.maxReqTime", "10");
-        setUnlessSet("sun.net.httpserver.maxRspTime", "30");
-        setUnlessSet("jdk.httpserver.maxConnections", "64");
+        setIfAbsent("sun.net.httpserver.maxReqTime", "10");
+        setIfAbsent("sun.net.httpserver.maxRspTime", "30");
+        setIfAbsent("jdk.httpserver.maxConnections", "64");
     }
 
     private final MetricsAddress address;
     private final MetricsSource daemon;
     private final PrometheusRegistry registry = new PrometheusRegistry();
-    private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
-    private final Thread opening;
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
+    private final Thread bindThread;
     private Optional<HttpServer> server = Optional.empty();
     private boolean closed;
 
@@ -48,10 +48,10 @@ public final class MetricsServer implements AutoCloseable {
         this.daemon = daemon;
         ProcessMetrics.builder().register(registry);
         registry.register((MultiCollector) this::collect);
-        this.opening = Thread.ofVirtual().name("metrics").unstarted(this::open);
+        this.bindThread = Thread.ofVirtual().name("metrics").unstarted(this::open);
     }
 
-    private static void setUnlessSet(String property, String value) {
+    private static void setIfAbsent(String property, String value) {
         if (System.getProperty(property) == null) {
             System.setProperty(property, value);
         }
@@ -59,7 +59,7 @@ public final class MetricsServer implements AutoCloseable {
 
     public static MetricsServer start(MetricsAddress address, MetricsSource daemon) {
         var server = new MetricsServer(address, daemon);
-        server.opening.start();
+        server.bindThread.start();
         return server;
     }
 
@@ -77,7 +77,7 @@ public final class MetricsServer implements AutoCloseable {
                         problem = text;
                     }
                 }
-                TimeUnit.NANOSECONDS.sleep(TRY_AGAIN.toNanos());
+                TimeUnit.NANOSECONDS.sleep(RETRY_INTERVAL.toNanos());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping.
@@ -90,12 +90,12 @@ public final class MetricsServer implements AutoCloseable {
             throw new IOException("no such host");
         }
         var created = HttpServer.create(socket, BACKLOG);
-        created.setExecutor(calls);
+        created.setExecutor(executor);
         created.createContext("/metrics", new MetricsHandler(registry));
         created.createContext(
                 "/healthz",
-                call -> respond(call, daemon.alive() ? List.of() : List.of("the daemon is not responding")));
-        created.createContext("/readyz", call -> respond(call, daemon.problems()));
+                exchange -> respond(exchange, daemon.alive() ? List.of() : List.of("the daemon is not responding")));
+        created.createContext("/readyz", exchange -> respond(exchange, daemon.problems()));
         synchronized (this) {
             if (closed) {
                 created.stop(0);
@@ -108,35 +108,35 @@ public final class MetricsServer implements AutoCloseable {
     }
 
     private MetricSnapshots collect() {
-        var page = new MetricsBuilder();
-        daemon.node().ifPresent(node -> NodeMetrics.add(node, page));
-        daemon.manager().ifPresent(manager -> ManagerMetrics.add(manager, page));
-        return page.snapshots();
+        var metrics = new MetricsBuilder();
+        daemon.node().ifPresent(node -> NodeMetrics.add(node, metrics));
+        daemon.manager().ifPresent(manager -> ManagerMetrics.add(manager, metrics));
+        return metrics.snapshots();
     }
 
     /** Responds with 200 if there are no problems, and otherwise with 503 and one line per problem. */
-    private static void respond(HttpExchange call, List<String> problems) throws IOException {
+    private static void respond(HttpExchange exchange, List<String> problems) throws IOException {
         var text = problems.isEmpty() ? "ok\n" : String.join("\n", problems) + "\n";
         var body = text.getBytes(StandardCharsets.UTF_8);
-        try (call) {
-            call.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
-            boolean head = call.getRequestMethod().equals("HEAD");
-            call.sendResponseHeaders(problems.isEmpty() ? 200 : 503, head ? -1 : body.length);
+        try (exchange) {
+            exchange.getResponseHeaders().set("Content-Type", "text/plain; charset=utf-8");
+            boolean head = exchange.getRequestMethod().equals("HEAD");
+            exchange.sendResponseHeaders(problems.isEmpty() ? 200 : 503, head ? -1 : body.length);
             if (!head) {
-                call.getResponseBody().write(body);
+                exchange.getResponseBody().write(body);
             }
         }
     }
 
     @Override
     public void close() {
-        opening.interrupt();
+        bindThread.interrupt();
         Optional<HttpServer> open;
         synchronized (this) {
             closed = true;
             open = server;
         }
         open.ifPresent(listening -> listening.stop(0));
-        calls.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -7,9 +7,9 @@ import java.util.Map;
 final class NodeMetrics {
     private NodeMetrics() {}
 
-    static void add(NodeMetricsSnapshot node, MetricsBuilder page) {
+    static void add(NodeMetricsSnapshot node, MetricsBuilder metrics) {
         var traffic = node.traffic();
-        page.flag("node_connected", "Whether the node has a session with a manager.", node.connected())
+        metrics.flag("node_connected", "Whether the node has a session with a manager.", node.connected())
                 .gauge(
                         "node_revision",
                         "Cluster revision that this node has applied to DNS and load balancing.",
@@ -18,7 +18,7 @@ final class NodeMetrics {
                         "node_follow_seconds",
                         "Time to apply a new revision to DNS and load balancing.",
                         node.applyTimes())
-                .flag("engine_up", "Whether the node's Docker Engine is responding.", node.engine())
+                .flag("engine_up", "Whether the node's Docker Engine is responding.", node.engineUp())
                 .gauge("node_tasks", "Number of tasks running on or assigned to the node.", node.tasks())
                 .counters(
                         "dns_questions",
@@ -26,7 +26,7 @@ final class NodeMetrics {
                                 + "name servers.",
                         Map.of(
                                 Labels.of("answer", "cluster"), traffic.resolvedLocally(),
-                                Labels.of("answer", "upstream"), traffic.passedOn()))
+                                Labels.of("answer", "upstream"), traffic.forwarded()))
                 .gauge("published_ports", "Number of published ports that the node serves.", traffic.ports())
                 .gauge(
                         "proxy_connections",

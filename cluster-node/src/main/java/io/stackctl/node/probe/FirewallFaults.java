@@ -8,11 +8,12 @@ import java.util.Optional;
 /**
  * Firewall problems that only the host's operator can fix.
  *
- * @param dropping third-party chains that may drop DNS or tunnel traffic, one user-facing line each
+ * @param droppingChains third-party chains that may drop DNS or tunnel traffic, one user-facing line each
  * @param closeWait the kernel's timeout for half-closed connections; empty if our own rules set the timeout
- * @param connectionsRefused why the kernel denies the daemon access to the connection tracking table
+ * @param conntrackError why the kernel denies the daemon access to the connection tracking table
  */
-public record FirewallFaults(List<String> dropping, Optional<Duration> closeWait, Optional<String> connectionsRefused) {
+public record FirewallFaults(
+        List<String> droppingChains, Optional<Duration> closeWait, Optional<String> conntrackError) {
     public static final FirewallFaults NONE = new FirewallFaults(List.of(), Optional.empty(), Optional.empty());
 
     /** The rule that lets all our traffic through such a chain. */
@@ -20,6 +21,6 @@ public record FirewallFaults(List<String> dropping, Optional<Duration> closeWait
             .formatted(ConnectionMark.text(ConnectionMark.MASK), ConnectionMark.text(ConnectionMark.OURS));
 
     public FirewallFaults {
-        dropping = List.copyOf(dropping);
+        droppingChains = List.copyOf(droppingChains);
     }
 }

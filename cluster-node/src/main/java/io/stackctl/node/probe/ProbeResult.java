@@ -22,10 +22,10 @@ public enum ProbeResult {
     SILENCE;
 
     /** Opens a TCP connection and closes it without sending anything. */
-    public static ProbeResult on(PeerAddress address) {
+    public static ProbeResult probe(PeerAddress address) {
         try (var socket = new Socket()) {
-            socket.connect(
-                    new InetSocketAddress(address.host(), address.port()), (int) ProbeLimits.NODE_PORT.toMillis());
+            socket.connect(new InetSocketAddress(address.host(), address.port()), (int)
+                    ProbeLimits.NODE_PORT_TIMEOUT.toMillis());
             return OPENED;
         } catch (ConnectException e) {
             return String.valueOf(e.getMessage()).contains("refused") ? REFUSED : SILENCE;
@@ -39,13 +39,13 @@ public enum ProbeResult {
      * none if the thread is interrupted. Dialing a powered-off manager takes seconds, so a node that dialed two of them
      * in sequence would be marked down before it found the surviving manager.
      */
-    public static List<PeerAddress> openedBy(List<PeerAddress> addresses) {
+    public static List<PeerAddress> reachable(List<PeerAddress> addresses) {
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         try {
             var calls = addresses.stream()
-                    .<Callable<ProbeResult>>map(address -> () -> on(address))
+                    .<Callable<ProbeResult>>map(address -> () -> probe(address))
                     .toList();
-            var results = threads.invokeAll(calls, ProbeLimits.NODE_PORT.toMillis(), TimeUnit.MILLISECONDS);
+            var results = threads.invokeAll(calls, ProbeLimits.NODE_PORT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             return IntStream.range(0, addresses.size())
                     .filter(index -> results.get(index).state() == Future.State.SUCCESS
                             && results.get(index).resultNow() == OPENED)

@@ -37,15 +37,15 @@ final class LocalCallers implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         var peer = Optional.ofNullable(call.getAttributes().get(PEER));
-        var name = Principal.passedOn(headers)
+        var name = Principal.forwardedName(headers)
                 .filter(_ -> peer.map(LocalPeer::isThisProcess).orElse(true))
                 .or(() -> peer.map(LocalPeer::name))
                 .orElse("");
-        return Contexts.interceptCall(Principal.named(Context.current(), name), call, headers, next);
+        return Contexts.interceptCall(Principal.withName(Context.current(), name), call, headers, next);
     }
 
     /** Returns the interceptor for the daemon's calls to itself. */
-    static ClientInterceptor onBehalf() {
+    static ClientInterceptor principalForwarder() {
         return new ClientInterceptor() {
             @Override
             public <Q, R> ClientCall<Q, R> interceptCall(
@@ -53,7 +53,7 @@ final class LocalCallers implements ServerInterceptor {
                 return new ForwardingClientCall.SimpleForwardingClientCall<>(next.newCall(method, options)) {
                     @Override
                     public void start(Listener<R> listener, Metadata headers) {
-                        Principal.passOn(headers);
+                        Principal.forwardName(headers);
                         super.start(listener, headers);
                     }
                 };

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The process at the other end of a Unix socket connection, as the kernel reports it. */
 public final class LocalPeer {
-    private final long process;
-    private final int user;
+    private final long pid;
+    private final int uid;
     private volatile @Nullable String name;
 
-    LocalPeer(long process, int user) {
-        this.process = process;
-        this.user = user;
+    LocalPeer(long pid, int uid) {
+        this.pid = pid;
+        this.uid = uid;
     }
 
     public static LocalPeer of(Channel connection) throws IOException {
@@ -26,30 +26,30 @@ public final class LocalPeer {
     }
 
     boolean isThisProcess() {
-        return process == ProcessHandle.current().pid();
+        return pid == ProcessHandle.current().pid();
     }
 
     /** Returns {@code unix:USER@HOST}. The first call may query a directory service, so keep it off the event loops. */
     public String name() {
-        var known = name;
-        if (known == null) {
-            known = "unix:" + userName() + "@" + Host.name();
-            name = known;
+        var cached = name;
+        if (cached == null) {
+            cached = "unix:" + userName() + "@" + Host.name();
+            name = cached;
         }
-        return known;
+        return cached;
     }
 
     /** Java resolves a user ID only as the owner of a file. The process may have exited or changed its user since. */
     private String userName() {
         try {
-            var attributes = Files.readAttributes(Path.of("/proc", Long.toString(process)), "unix:uid,owner");
-            if (Integer.valueOf(user).equals(attributes.get("uid"))
+            var attributes = Files.readAttributes(Path.of("/proc", Long.toString(pid)), "unix:uid,owner");
+            if (Integer.valueOf(uid).equals(attributes.get("uid"))
                     && attributes.get("owner") instanceof UserPrincipal owner) {
                 return owner.getName();
             }
         } catch (IOException gone) {
             // The number identifies the user too.
         }
-        return Integer.toUnsignedString(user);
+        return Integer.toUnsignedString(uid);
     }
 }

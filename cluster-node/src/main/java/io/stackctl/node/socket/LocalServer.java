@@ -33,23 +33,24 @@ public final class LocalServer implements AutoCloseable {
     private final EventLoops loops;
     private final Server server;
     private final Server inProcess;
-    private final ExecutorService calls;
+    private final ExecutorService executor;
     private final SocketLock lock;
 
     private LocalServer(
-            Path socket, SocketLock lock, EventLoops loops, Server server, Server inProcess, ExecutorService calls) {
+            Path socket, SocketLock lock, EventLoops loops, Server server, Server inProcess, ExecutorService executor) {
         this.inProcess = inProcess;
         this.socket = socket;
         this.lock = lock;
         this.loops = loops;
         this.server = server;
-        this.calls = calls;
+        this.executor = executor;
     }
 
-    public static LocalServer start(Path socket, EventLoops loops, BindableService always, HandlerRegistry switched)
+    public static LocalServer start(
+            Path socket, EventLoops loops, BindableService permanentService, HandlerRegistry dynamicServices)
             throws StoreException {
-        var lock = SocketLock.take(socket);
-        var calls = Executors.newVirtualThreadPerTaskExecutor();
+        var lock = SocketLock.acquire(socket);
+        var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
             // An existing socket file was left by a killed daemon: a running daemon would hold the lock.
             Files.deleteIfExists(socket);
@@ -57,34 +58,40 @@ public final class LocalServer implements AutoCloseable {
                     .channelType(EpollServerDomainSocketChannel.class)
                     .bossEventLoopGroup(loops.group())
                     .workerEventLoopGroup(loops.group())
-                    .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                    .maxInboundMetadataSize(MetadataLimit.BYTES)
-                    .keepAliveTime(Limits.CLIENT_SILENCE.toSeconds(), TimeUnit.SECONDS)
+                    .maxInboundMessageSize(Limits.MAX_MESSAGE_BYTES)
+                    .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
+                    .keepAliveTime(Limits.CLIENT_PING_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                     .keepAliveTimeout(Limits.CLIENT_PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     .protocolNegotiator(LocalCallers.negotiator());
-            var server = serve(onSocket, calls, always, switched);
+            var server = serve(onSocket, executor, permanentService, dynamicServices);
             SocketPermissions.apply(socket);
             var inProcess = serve(
-                    InProcessServerBuilder.forAddress(new AnonymousInProcessSocketAddress()), calls, always, switched);
-            return new LocalServer(socket, lock, loops, server, inProcess, calls);
+                    InProcessServerBuilder.forAddress(new AnonymousInProcessSocketAddress()),
+                    executor,
+                    permanentService,
+                    dynamicServices);
+            return new LocalServer(socket, lock, loops, server, inProcess, executor);
         } catch (IOException e) {
-            calls.shutdownNow();
+            executor.shutdownNow();
             lock.close();
             throw new StoreException("cannot listen on " + socket + ": " + e.getMessage(), e);
         }
     }
 
     private static Server serve(
-            ServerBuilder<?> transport, ExecutorService calls, BindableService always, HandlerRegistry switched)
+            ServerBuilder<?> transport,
+            ExecutorService executor,
+            BindableService permanentService,
+            HandlerRegistry dynamicServices)
             throws IOException {
         return transport
                 .intercept(new StatusTruncator())
                 .intercept(new ResponseFieldFilter())
-                .executor(calls)
+                .executor(executor)
                 .intercept(Caller.local())
                 .intercept(new LocalCallers())
-                .addService(always)
-                .fallbackHandlerRegistry(switched)
+                .addService(permanentService)
+                .fallbackHandlerRegistry(dynamicServices)
                 .build()
                 .start();
     }
@@ -92,7 +99,7 @@ public final class LocalServer implements AutoCloseable {
     /** Opens a channel to the same services that skips HTTP/2, serialization and the event loops. */
     public ManagedChannel dialInProcess() {
         return InProcessChannelBuilder.forAddress(inProcess.getListenSockets().getFirst())
-                .intercept(MetadataLimit.announcer(), LocalCallers.onBehalf())
+                .intercept(MetadataLimit.announcer(), LocalCallers.principalForwarder())
                 .build();
     }
 
@@ -101,9 +108,9 @@ public final class LocalServer implements AutoCloseable {
         return NettyChannelBuilder.forAddress(new DomainSocketAddress(socket.toString()))
                 .channelType(EpollDomainSocketChannel.class)
                 .eventLoopGroup(loops.group())
-                .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                .maxInboundMetadataSize(MetadataLimit.BYTES)
-                .intercept(MetadataLimit.announcer(), LocalCallers.onBehalf())
+                .maxInboundMessageSize(Limits.MAX_MESSAGE_BYTES)
+                .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
+                .intercept(MetadataLimit.announcer(), LocalCallers.principalForwarder())
                 .usePlaintext()
                 .build();
     }
@@ -116,7 +123,7 @@ public final class LocalServer implements AutoCloseable {
         try {
             if (!server.awaitTermination(1, TimeUnit.SECONDS)) {
                 server.shutdownNow();
-                server.awaitTermination(Limits.CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+                server.awaitTermination(Limits.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             }
             Files.deleteIfExists(socket);
         } catch (InterruptedException e) {
@@ -124,7 +131,7 @@ public final class LocalServer implements AutoCloseable {
         } catch (IOException e) {
             throw new IllegalStateException("cannot remove " + socket, e);
         } finally {
-            calls.shutdownNow();
+            executor.shutdownNow();
             lock.close();
         }
     }

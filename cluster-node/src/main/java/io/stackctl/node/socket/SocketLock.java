@@ -26,7 +26,7 @@ final class SocketLock implements AutoCloseable {
      *
      * @throws StoreException if another daemon holds the lock; the message includes its process ID
      */
-    static SocketLock take(Path socket) throws StoreException {
+    static SocketLock acquire(Path socket) throws StoreException {
         var path = socket.resolveSibling(socket.getFileName() + ".lock");
         try {
             Files.createDirectories(path.toAbsolutePath().getParent());
@@ -38,9 +38,9 @@ final class SocketLock implements AutoCloseable {
                         + Files.readString(path).strip() + ") is already using " + socket
                         + "; stop it, or choose a different --run-dir");
             }
-            var process = Long.toString(ProcessHandle.current().pid());
+            var pid = Long.toString(ProcessHandle.current().pid());
             file.truncate(0);
-            file.write(ByteBuffer.wrap(process.getBytes(StandardCharsets.US_ASCII)));
+            file.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)));
             return new SocketLock(file);
         } catch (IOException e) {
             throw new StoreException("cannot lock " + path + ": " + e.getMessage(), e);

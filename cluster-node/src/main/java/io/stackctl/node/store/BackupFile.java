@@ -39,12 +39,12 @@ public final class BackupFile {
             throws IOException {
         var salt = new byte[SALT_BYTES];
         new SecureRandom().nextBytes(salt);
-        var sealing = new DataCipher(passphrase.key(salt, rounds));
-        var header = new BackupHeader(state.settings().format(), label, rounds, Bytes.of(salt), Bytes.of(sealing.id()))
+        var cipher = new DataCipher(passphrase.key(salt, rounds));
+        var header = new BackupHeader(state.settings().format(), label, rounds, Bytes.of(salt), Bytes.of(cipher.id()))
                 .bytes();
         var output = new DataOutputStream(new BufferedOutputStream(stream));
         output.write(header);
-        new StateParts(sealing, BackupHeader.binding(header)).write(output, new SnapshotFile.Snapshot(state, NO_INDEX));
+        new StateParts(cipher, BackupHeader.binding(header)).write(output, new SnapshotFile.Snapshot(state, NO_INDEX));
         output.flush();
     }
 
@@ -58,18 +58,18 @@ public final class BackupFile {
         try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
             var bytes = BackupHeader.read(input);
             var header = BackupHeader.parse(bytes);
-            var sealing = new DataCipher(passphrase.key(header.salt().toArray(), header.rounds()));
-            if (!Bytes.of(sealing.id()).equals(header.keyId())) {
+            var cipher = new DataCipher(passphrase.key(header.salt().toArray(), header.rounds()));
+            if (!Bytes.of(cipher.id()).equals(header.keyId())) {
                 throw new StoreException("cannot decrypt the backup of cluster "
                         + header.label().cluster() + " taken at "
                         + header.label().takenAt() + ": the passphrase is wrong, or the file's header was modified");
             }
-            var state = new StateParts(sealing, BackupHeader.binding(bytes))
+            var state = new StateParts(cipher, BackupHeader.binding(bytes))
                     .read(input)
                     .state();
             return new Content(header.label(), state);
-        } catch (EOFException cutOff) {
-            throw new StoreException("the backup is truncated; use another copy", cutOff);
+        } catch (EOFException truncated) {
+            throw new StoreException("the backup is truncated; use another copy", truncated);
         } catch (DecodeException unreadable) {
             throw new StoreException("the backup cannot be read: " + unreadable.getMessage(), unreadable);
         }

@@ -70,25 +70,25 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
      */
     static byte[] read(InputStream input) throws IOException, DecodeException {
         var header = new ByteArrayOutputStream();
-        int before = 0;
-        while (header.size() < DisasterLimits.BACKUP_HEADER_BYTES) {
+        int previous = 0;
+        while (header.size() < DisasterLimits.MAX_BACKUP_HEADER_BYTES) {
             int next = input.read();
             if (next < 0) {
                 if (header.toString(StandardCharsets.UTF_8).startsWith(TITLE)) {
                     throw new EOFException();
                 }
-                throw noBackup();
+                throw notABackup();
             }
             header.write(next);
-            if (next == '\n' && before == '\n') {
+            if (next == '\n' && previous == '\n') {
                 return header.toByteArray();
             }
-            before = next;
+            previous = next;
         }
-        throw noBackup();
+        throw notABackup();
     }
 
-    private static DecodeException noBackup() {
+    private static DecodeException notABackup() {
         return new DecodeException("the file is not a stackctl cluster backup");
     }
 
@@ -97,7 +97,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
         var text = new String(bytes, StandardCharsets.UTF_8);
         int end = text.indexOf('\n');
         if (end < 0 || !text.startsWith(TITLE)) {
-            throw noBackup();
+            throw notABackup();
         }
         var layout = text.substring(TITLE.length(), end);
         if (!layout.equals(Integer.toString(LAYOUT))) {
@@ -127,7 +127,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
         int format = Integer.parseInt(value(lines, "format"));
         LogFormat.check(format, "the file");
         int rounds = Integer.parseInt(key[1]);
-        if (!key[0].equals(DERIVATION) || rounds < 1 || rounds > DisasterLimits.BACKUP_KEY_ROUNDS_MOST) {
+        if (!key[0].equals(DERIVATION) || rounds < 1 || rounds > DisasterLimits.MAX_BACKUP_KEY_ROUNDS) {
             throw new DecodeException("it uses a key derivation that this version does not support");
         }
         return new BackupHeader(
@@ -145,16 +145,16 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
     }
 
     private static BackupLabel.Counts counts(String text) {
-        var found = COUNTS.matcher(text);
-        if (!found.matches()) {
+        var matcher = COUNTS.matcher(text);
+        if (!matcher.matches()) {
             throw new IllegalArgumentException("invalid object counts");
         }
         return new BackupLabel.Counts(
-                Integer.parseInt(found.group(1)),
-                Integer.parseInt(found.group(2)),
-                Integer.parseInt(found.group(3)),
-                Integer.parseInt(found.group(4)),
-                Integer.parseInt(found.group(5)));
+                Integer.parseInt(matcher.group(1)),
+                Integer.parseInt(matcher.group(2)),
+                Integer.parseInt(matcher.group(3)),
+                Integer.parseInt(matcher.group(4)),
+                Integer.parseInt(matcher.group(5)));
     }
 
     private static String[] fields(SortedMap<String, String> lines, String name, int count) {

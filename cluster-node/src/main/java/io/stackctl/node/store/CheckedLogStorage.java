@@ -70,13 +70,13 @@ final class CheckedLogStorage implements LogStorage {
 
     @Override
     public @Nullable LogEntry getEntry(long index) {
-        var written = newest;
-        if (written != null && written.getId().getIndex() == index) {
-            return written;
+        var cached = newest;
+        if (cached != null && cached.getId().getIndex() == index) {
+            return cached;
         }
         var entry = storage.getEntry(index);
         if (entry != null && entry.getId().getIndex() != index) {
-            throw fatalErrors.failing(new StoreException("the Raft log is damaged: entry "
+            throw fatalErrors.reportAndWrap(new StoreException("the Raft log is damaged: entry "
                     + entry.getId().getIndex() + " is stored in place of entry " + index));
         }
         return entry;
@@ -100,7 +100,7 @@ final class CheckedLogStorage implements LogStorage {
         newest = null;
         voters.written(entries);
         int count = storage.appendEntries(entries);
-        if (written(count == entries.size()) && !entries.isEmpty()) {
+        if (checkWrite(count == entries.size()) && !entries.isEmpty()) {
             newest = entries.getLast();
         }
         return count;
@@ -109,27 +109,27 @@ final class CheckedLogStorage implements LogStorage {
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
         newest = null;
-        return written(storage.truncatePrefix(firstIndexKept));
+        return checkWrite(storage.truncatePrefix(firstIndexKept));
     }
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
         newest = null;
-        voters.cut(lastIndexKept);
-        return written(storage.truncateSuffix(lastIndexKept));
+        voters.truncateAfter(lastIndexKept);
+        return checkWrite(storage.truncateSuffix(lastIndexKept));
     }
 
     @Override
     public boolean reset(long nextLogIndex) {
         newest = null;
-        voters.cut(0);
-        return written(storage.reset(nextLogIndex));
+        voters.truncateAfter(0);
+        return checkWrite(storage.reset(nextLogIndex));
     }
 
-    private boolean written(boolean done) {
-        if (!done) {
+    private boolean checkWrite(boolean succeeded) {
+        if (!succeeded) {
             fatalErrors.report(space.explain("cannot write the Raft log"));
         }
-        return done;
+        return succeeded;
     }
 }

@@ -43,16 +43,16 @@ final class ClusterStateMachine implements StateMachine {
         OptionalLong lastApplied();
 
         /** Reports the state loaded from a snapshot. Later entries are applied on top of it. */
-        void loaded(ClusterState state);
+        void snapshotLoaded(ClusterState state);
 
         /** Reports that a snapshot of this state was written and is about to be committed. */
-        void written(ClusterState state);
+        void snapshotWritten(ClusterState state);
 
         /** Reports the state after entries were applied. */
         void applied(ClusterState state);
 
         /** Reports the new set of voters. */
-        void voters(List<Peer> voters) throws StoreException;
+        void votersChanged(List<Peer> voters) throws StoreException;
     }
 
     private final Store.Listener listener;
@@ -63,8 +63,8 @@ final class ClusterStateMachine implements StateMachine {
     private final Raft raft;
     private volatile ClusterState state = ClusterState.EMPTY;
     private volatile long leaderTerm = NOT_LEADING;
-    private long entriesSince;
-    private long bytesSince;
+    private long entriesSinceSnapshot;
+    private long bytesSinceSnapshot;
 
     ClusterStateMachine(
             Store.Listener listener,
@@ -104,18 +104,18 @@ final class ClusterStateMachine implements StateMachine {
             entries.next();
         }
         raft.applied(state);
-        if (rule.due(entriesSince, bytesSince)) {
-            entriesSince = 0;
-            bytesSince = 0;
+        if (rule.isDue(entriesSinceSnapshot, bytesSinceSnapshot)) {
+            entriesSinceSnapshot = 0;
+            bytesSinceSnapshot = 0;
             raft.takeSnapshot();
         }
     }
 
     private void apply(Iterator entries) throws DecodeException {
-        entriesSince++;
-        bytesSince += entries.getData().remaining();
+        entriesSinceSnapshot++;
+        bytesSinceSnapshot += entries.getData().remaining();
         if (entries.done() instanceof Proposal proposal) {
-            proposal.applied(applyOwn(proposal.rehearsal(), entries.getData()));
+            proposal.applied(applyOwn(proposal.dryRun(), entries.getData()));
         } else {
             applyBytes(entries.getData());
         }
@@ -125,8 +125,8 @@ final class ClusterStateMachine implements StateMachine {
      * Reuses the result that the leader already computed, unless the state has changed since, as after a leader change.
      */
     @SuppressWarnings("ReferenceEquality") // The result is valid only for the very same state instance.
-    private ProposalOutcome applyOwn(TransactionDryRun.Passed rehearsal, ByteBuffer data) throws DecodeException {
-        return rehearsal.before() == state ? move(rehearsal.after(), rehearsal.transaction()) : applyBytes(data);
+    private ProposalOutcome applyOwn(TransactionDryRun.Passed dryRun, ByteBuffer data) throws DecodeException {
+        return dryRun.before() == state ? advance(dryRun.after(), dryRun.transaction()) : applyBytes(data);
     }
 
     private ProposalOutcome applyBytes(ByteBuffer data) throws DecodeException {
@@ -134,12 +134,12 @@ final class ClusterStateMachine implements StateMachine {
         data.duplicate().get(bytes);
         var transaction = LogFormat.decode(bytes);
         return switch (state.apply(transaction)) {
-            case Applied.Ok(var after) -> move(after, transaction);
+            case Applied.Ok(var after) -> advance(after, transaction);
             case Applied.Stale(var expected, var actual) -> stale(expected, actual);
         };
     }
 
-    private ProposalOutcome move(ClusterState after, Transaction transaction) {
+    private ProposalOutcome advance(ClusterState after, Transaction transaction) {
         var before = state;
         state = after;
         listener.applied(before, after, transaction);
@@ -181,7 +181,7 @@ final class ClusterStateMachine implements StateMachine {
             if (!writer.addFile(SnapshotFile.NAME)) {
                 throw new IOException("cannot add the state file to the snapshot");
             }
-            raft.written(saved.state());
+            raft.snapshotWritten(saved.state());
             LOG.info("saved a snapshot of revision {}", saved.state().revision());
             return Status.OK();
         } catch (IOException | RuntimeException failed) {
@@ -194,11 +194,11 @@ final class ClusterStateMachine implements StateMachine {
     public boolean onSnapshotLoad(SnapshotReader reader) {
         try {
             var loaded = snapshots.read(Path.of(reader.getPath(), SnapshotFile.NAME));
-            if (!belongs(loaded, reader.load())) {
+            if (!matchesMetadata(loaded, reader.load())) {
                 throw new IOException("its Raft metadata file is damaged");
             }
             state = loaded.state();
-            raft.loaded(state);
+            raft.snapshotLoaded(state);
             listener.restored(loaded.state());
             return true;
         } catch (StoreException unreadable) {
@@ -214,7 +214,7 @@ final class ClusterStateMachine implements StateMachine {
      * jraft's metadata file has no checksum. Its index decides what is read from the log, and a damaged peer name makes
      * jraft hang.
      */
-    private static boolean belongs(SnapshotFile.Snapshot loaded, RaftOutter.@Nullable SnapshotMeta meta) {
+    private static boolean matchesMetadata(SnapshotFile.Snapshot loaded, RaftOutter.@Nullable SnapshotMeta meta) {
         return meta != null
                 && meta.getLastIncludedIndex() == loaded.index()
                 && meta.getPeersList().stream().allMatch(name -> new PeerId().parse(name));
@@ -247,7 +247,7 @@ final class ClusterStateMachine implements StateMachine {
     public void onConfigurationCommitted(Configuration configuration) {
         LOG.info("voting managers: {}", configuration);
         try {
-            raft.voters(configuration.listPeers().stream().map(Peer::of).toList());
+            raft.votersChanged(configuration.listPeers().stream().map(Peer::of).toList());
         } catch (StoreException unwritable) {
             fatalErrors.report(unwritable);
         }

@@ -34,14 +34,14 @@ final class DataCipher implements DataCiphers {
 
     private static final byte[] PURPOSE = "stackctl raft data".getBytes(StandardCharsets.US_ASCII);
 
-    private record Derived(Bytes salt, SecretKey key) {}
+    private record DerivedKey(Bytes salt, SecretKey key) {}
 
     private final SecretKey root;
     private final byte[] id;
     private final SecureRandom random = new SecureRandom();
-    private Optional<Derived> writing = Optional.empty();
-    private long written;
-    private Optional<Derived> reading = Optional.empty();
+    private Optional<DerivedKey> encryptionKey = Optional.empty();
+    private long encryptedCount;
+    private Optional<DerivedKey> decryptionKey = Optional.empty();
 
     DataCipher(byte[] key) {
         if (key.length != KEY_BYTES) {
@@ -62,8 +62,8 @@ final class DataCipher implements DataCiphers {
     }
 
     @Override
-    public Optional<DataCipher> byId(byte[] wanted) {
-        return Arrays.equals(wanted, id) ? Optional.of(this) : Optional.empty();
+    public Optional<DataCipher> byId(byte[] keyId) {
+        return Arrays.equals(keyId, id) ? Optional.of(this) : Optional.empty();
     }
 
     @Override
@@ -73,7 +73,7 @@ final class DataCipher implements DataCiphers {
 
     /** Encrypts the plaintext and binds it to {@code context}, which must be the same for decryption. */
     byte[] seal(byte[] context, byte[] plain) {
-        var derived = writingKey();
+        var derived = encryptionKey();
         var nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
@@ -97,18 +97,18 @@ final class DataCipher implements DataCiphers {
         sealed.get(salt).get(nonce);
         try {
             var parameters = new GCMParameterSpec(TAG_BITS, nonce);
-            var cipher = cipher(Cipher.DECRYPT_MODE, readingKey(salt), parameters, context);
+            var cipher = cipher(Cipher.DECRYPT_MODE, decryptionKey(salt), parameters, context);
             var plain = ByteBuffer.allocate(cipher.getOutputSize(sealed.remaining()));
             cipher.doFinal(sealed, plain);
             return Optional.of(Arrays.copyOf(plain.array(), plain.position()));
-        } catch (AEADBadTagException changed) {
+        } catch (AEADBadTagException tampered) {
             return Optional.empty();
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("decryption failed", impossible);
         }
     }
 
-    private static Cipher cipher(int mode, Derived derived, AlgorithmParameterSpec parameters, byte[] context)
+    private static Cipher cipher(int mode, DerivedKey derived, AlgorithmParameterSpec parameters, byte[] context)
             throws GeneralSecurityException {
         var cipher = Cipher.getInstance("AES/GCM/NoPadding");
         cipher.init(mode, derived.key, parameters);
@@ -116,29 +116,29 @@ final class DataCipher implements DataCiphers {
         return cipher;
     }
 
-    private synchronized Derived writingKey() {
-        if (writing.isEmpty() || written >= StoreLimits.SEALS_PER_KEY) {
+    private synchronized DerivedKey encryptionKey() {
+        if (encryptionKey.isEmpty() || encryptedCount >= StoreLimits.SEALS_PER_KEY) {
             var salt = new byte[SALT_BYTES];
             random.nextBytes(salt);
-            writing = Optional.of(derive(salt));
-            written = 0;
+            encryptionKey = Optional.of(derive(salt));
+            encryptedCount = 0;
         }
-        written++;
-        return writing.get();
+        encryptedCount++;
+        return encryptionKey.get();
     }
 
-    private synchronized Derived readingKey(byte[] salt) {
-        if (reading.isEmpty() || !reading.get().salt.equals(Bytes.of(salt))) {
-            reading = Optional.of(derive(salt));
+    private synchronized DerivedKey decryptionKey(byte[] salt) {
+        if (decryptionKey.isEmpty() || !decryptionKey.get().salt.equals(Bytes.of(salt))) {
+            decryptionKey = Optional.of(derive(salt));
         }
-        return reading.get();
+        return decryptionKey.get();
     }
 
-    private Derived derive(byte[] salt) {
+    private DerivedKey derive(byte[] salt) {
         try {
             var parameters =
                     HKDFParameterSpec.ofExtract().addIKM(root).addSalt(salt).thenExpand(PURPOSE, KEY_BYTES);
-            return new Derived(Bytes.of(salt), KDF.getInstance("HKDF-SHA256").deriveKey("AES", parameters));
+            return new DerivedKey(Bytes.of(salt), KDF.getInstance("HKDF-SHA256").deriveKey("AES", parameters));
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("cannot derive a key", impossible);
         }

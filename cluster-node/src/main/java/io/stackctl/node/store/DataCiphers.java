@@ -11,7 +11,7 @@ interface DataCiphers {
 
     /** Encodes an entry with the given cipher. */
     interface Encoder {
-        byte[] encode(DataCipher sealing);
+        byte[] encode(DataCipher cipher);
     }
 
     /** Encodes a log entry with the current key. */

@@ -26,18 +26,18 @@ public final class DataKeys implements DataCiphers {
     private volatile List<Key> keys = List.of();
     private Optional<UnlockKey> lock = Optional.empty();
     /** Log entries up to this index may be encrypted with older keys. */
-    private long boundary;
+    private long lastOldKeyIndex;
 
-    private long lastSealed;
+    private long lastSealedIndex;
 
     /** A key and its cipher. */
-    private record Key(Bytes key, DataCipher sealing) {
+    private record Key(Bytes key, DataCipher cipher) {
         static Key of(Bytes key) {
             return new Key(key, new DataCipher(key.toArray()));
         }
 
-        boolean is(byte[] id) {
-            return Arrays.equals(sealing.id(), id);
+        boolean hasId(byte[] id) {
+            return Arrays.equals(cipher.id(), id);
         }
 
         /** Omits the key. */
@@ -50,8 +50,8 @@ public final class DataKeys implements DataCiphers {
     private DataKeys(KeyFile file, KeyFile.Content content) {
         this.file = file;
         this.content = content;
-        if (content instanceof KeyFile.Content.Open(var open)) {
-            keys = open.stream().map(Key::of).toList();
+        if (content instanceof KeyFile.Content.Plaintext(var plainKeys)) {
+            keys = plainKeys.stream().map(Key::of).toList();
         }
     }
 
@@ -60,7 +60,7 @@ public final class DataKeys implements DataCiphers {
      *
      * @throws StoreException if the keys cannot be read
      */
-    public static DataKeys in(Path raftDirectory) throws StoreException {
+    public static DataKeys load(Path raftDirectory) throws StoreException {
         var file = new KeyFile(raftDirectory.resolve("key"));
         return new DataKeys(file, file.read());
     }
@@ -72,33 +72,33 @@ public final class DataKeys implements DataCiphers {
 
     /** Returns false if the unlock key is wrong. */
     public synchronized boolean unlock(UnlockKey unlockKey) {
-        if (!(content instanceof KeyFile.Content.Locked closed)) {
+        if (!(content instanceof KeyFile.Content.Locked locked)) {
             throw new IllegalStateException("the keys are not locked");
         }
-        var opened = closed.open(unlockKey);
-        opened.ifPresent(open -> {
-            keys = open.stream().map(Key::of).toList();
+        var opened = locked.open(unlockKey);
+        opened.ifPresent(plainKeys -> {
+            keys = plainKeys.stream().map(Key::of).toList();
             lock = Optional.of(unlockKey);
         });
         return opened.isPresent();
     }
 
     /** Returns the unlock key that encrypts the keys on disk, or empty if they are stored in plaintext. */
-    public synchronized Optional<UnlockKey> lock() {
+    public synchronized Optional<UnlockKey> unlockKey() {
         return lock;
     }
 
     /**
-     * Generates the first key of a new directory. {@code needed} is whether data encrypted with an earlier key exists.
+     * Generates the first key of a new directory. {@code dataExists} is whether data encrypted with an earlier key exists.
      */
-    synchronized void ensure(boolean needed) throws IOException, StoreException {
+    synchronized void ensureKey(boolean dataExists) throws IOException, StoreException {
         if (locked()) {
             throw new StoreException("the key file " + file + " is locked; the swarm's unlock key is required");
         }
         if (!keys.isEmpty()) {
             return;
         }
-        if (needed) {
+        if (dataExists) {
             throw new StoreException("the key file " + file
                     + " is missing, and the Raft log cannot be read without it; restore the file from a copy");
         }
@@ -108,7 +108,7 @@ public final class DataKeys implements DataCiphers {
     /** Returns the cipher for new data. */
     @Override
     public DataCipher current() {
-        return keys.getFirst().sealing;
+        return keys.getFirst().cipher;
     }
 
     /**
@@ -118,49 +118,49 @@ public final class DataKeys implements DataCiphers {
      */
     @Override
     public Optional<DataCipher> byId(byte[] id) {
-        return keys.stream().filter(key -> key.is(id)).map(Key::sealing).findFirst();
+        return keys.stream().filter(key -> key.hasId(id)).map(Key::cipher).findFirst();
     }
 
     @Override
     public synchronized byte[] seal(long index, Encoder encoder) {
         var sealed = encoder.encode(current());
-        lastSealed = Math.max(lastSealed, index);
+        lastSealedIndex = Math.max(lastSealedIndex, index);
         return sealed;
     }
 
     /** Records the last index of the log that was just opened. */
     synchronized void opened(long lastIndex) {
-        lastSealed = Math.max(lastSealed, lastIndex);
-        boundary = lastSealed;
+        lastSealedIndex = Math.max(lastSealedIndex, lastIndex);
+        lastOldKeyIndex = lastSealedIndex;
     }
 
     /**
      * Sets, changes or removes the unlock key. Setting one also adds a new data key, so that new data never uses a key
      * that was stored in plaintext or under another unlock key.
      */
-    public synchronized void relock(Optional<UnlockKey> next) throws IOException {
+    public synchronized void setUnlockKey(Optional<UnlockKey> next) throws IOException {
         if (next.equals(lock)) {
             return;
         }
-        var more = new ArrayList<Key>();
+        var nextKeys = new ArrayList<Key>();
         if (next.isPresent()) {
-            more.add(Key.of(Bytes.of(UnlockKey.random())));
+            nextKeys.add(Key.of(Bytes.of(UnlockKey.random())));
         }
-        more.addAll(keys);
-        replace(more, next);
-        boundary = lastSealed;
+        nextKeys.addAll(keys);
+        replace(nextKeys, next);
+        lastOldKeyIndex = lastSealedIndex;
     }
 
     /** Whether there are older keys. */
-    public synchronized boolean hasOlder() {
+    public synchronized boolean hasOlderKeys() {
         return keys.size() > 1;
     }
 
     /** Drops the older keys unless any data may still use them. {@code firstIndex} is the first index of the log. */
-    synchronized boolean dropOlder(long firstIndex, List<Bytes> snapshots) throws IOException {
-        boolean needed = firstIndex <= boundary
-                || snapshots.stream().anyMatch(id -> keys.stream().skip(1).anyMatch(key -> key.is(id.toArray())));
-        if (needed || !hasOlder()) {
+    synchronized boolean dropOlderKeys(long firstIndex, List<Bytes> snapshots) throws IOException {
+        boolean needed = firstIndex <= lastOldKeyIndex
+                || snapshots.stream().anyMatch(id -> keys.stream().skip(1).anyMatch(key -> key.hasId(id.toArray())));
+        if (needed || !hasOlderKeys()) {
             return false;
         }
         replace(List.of(keys.getFirst()), lock);
@@ -174,45 +174,47 @@ public final class DataKeys implements DataCiphers {
     }
 
     /** Reloads the keys after other code has created the directory. */
-    public synchronized void reread() throws StoreException {
-        forget();
+    public synchronized void reload() throws StoreException {
+        clear();
         content = file.read();
-        if (content instanceof KeyFile.Content.Open(var open)) {
-            keys = open.stream().map(Key::of).toList();
+        if (content instanceof KeyFile.Content.Plaintext(var plainKeys)) {
+            keys = plainKeys.stream().map(Key::of).toList();
         }
     }
 
     /** Clears the keys after the directory and its data have been removed. */
-    public synchronized void forget() {
+    public synchronized void clear() {
         content = new KeyFile.Content.Missing();
         keys = List.of();
         lock = Optional.empty();
-        boundary = 0;
-        lastSealed = 0;
+        lastOldKeyIndex = 0;
+        lastSealedIndex = 0;
     }
 
     /** Encrypts data that this manager stores outside its log. The result starts with the key ID. */
     public synchronized byte[] seal(byte[] context, byte[] plain) {
-        var by = current();
-        var sealed = by.seal(context, plain);
-        var whole = Arrays.copyOf(by.id(), DataCipher.ID_BYTES + sealed.length);
-        System.arraycopy(sealed, 0, whole, DataCipher.ID_BYTES, sealed.length);
-        return whole;
+        var cipher = current();
+        var sealed = cipher.seal(context, plain);
+        var envelope = Arrays.copyOf(cipher.id(), DataCipher.ID_BYTES + sealed.length);
+        System.arraycopy(sealed, 0, envelope, DataCipher.ID_BYTES, sealed.length);
+        return envelope;
     }
 
     /** Decrypts the output of {@link #seal(byte[], byte[])}. Returns empty if it was modified or its key is unknown. */
-    public synchronized Optional<byte[]> open(byte[] context, byte[] whole) {
-        if (whole.length < DataCipher.ID_BYTES) {
+    public synchronized Optional<byte[]> open(byte[] context, byte[] envelope) {
+        if (envelope.length < DataCipher.ID_BYTES) {
             return Optional.empty();
         }
-        return byId(Arrays.copyOf(whole, DataCipher.ID_BYTES))
-                .flatMap(by -> by.open(
+        return byId(Arrays.copyOf(envelope, DataCipher.ID_BYTES))
+                .flatMap(cipher -> cipher.open(
                         context,
-                        java.nio.ByteBuffer.wrap(whole, DataCipher.ID_BYTES, whole.length - DataCipher.ID_BYTES)));
+                        java.nio.ByteBuffer.wrap(
+                                envelope, DataCipher.ID_BYTES, envelope.length - DataCipher.ID_BYTES)));
     }
 
     /** Whether the data was encrypted with the current key. */
-    public synchronized boolean isCurrent(byte[] whole) {
-        return whole.length >= DataCipher.ID_BYTES && keys.getFirst().is(Arrays.copyOf(whole, DataCipher.ID_BYTES));
+    public synchronized boolean isCurrent(byte[] envelope) {
+        return envelope.length >= DataCipher.ID_BYTES
+                && keys.getFirst().hasId(Arrays.copyOf(envelope, DataCipher.ID_BYTES));
     }
 }

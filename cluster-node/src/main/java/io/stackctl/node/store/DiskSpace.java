@@ -12,9 +12,9 @@ final class DiskSpace {
         this.directory = directory;
     }
 
-    /** Returns the failure with its likely cause. {@code what} is the start of the message. */
-    StoreException explain(String what) {
-        return new StoreException(what + reason());
+    /** Returns the failure with its likely cause. {@code prefix} is the start of the message. */
+    StoreException explain(String prefix) {
+        return new StoreException(prefix + reason());
     }
 
     private String reason() {

@@ -31,7 +31,7 @@ final class FatalErrors {
     }
 
     /** Reports the failure and returns an exception with which to abort library code. */
-    IllegalStateException failing(StoreException cause) {
+    IllegalStateException reportAndWrap(StoreException cause) {
         report(cause);
         return new IllegalStateException(cause.getMessage(), cause);
     }
@@ -41,7 +41,7 @@ final class FatalErrors {
     }
 
     /** Marks startup as complete. From now on a failure stops the process. */
-    void started() throws StoreException {
+    void markStarted() throws StoreException {
         synchronized (this) {
             if (first != null) {
                 throw first;

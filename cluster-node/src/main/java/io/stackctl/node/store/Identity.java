@@ -16,9 +16,9 @@ final class Identity {
 
     private final Path file;
     private final Peer peer;
-    private final SortedSet<String> givenUp = new TreeSet<>();
+    private final SortedSet<String> abandoned = new TreeSet<>();
     private boolean opened;
-    private boolean overtaken;
+    private boolean outdated;
 
     private Identity(Path file, Peer peer) {
         this.file = file;
@@ -38,20 +38,20 @@ final class Identity {
             throw new StoreException(
                     file + " was written by a newer version of stackctl (format " + format + "): upgrade this node");
         }
-        var found = lines.getOrDefault("peer", "");
-        if (!format.equals(Integer.toString(FORMAT)) || found.isEmpty()) {
+        var owner = lines.getOrDefault("peer", "");
+        if (!format.equals(Integer.toString(FORMAT)) || owner.isEmpty()) {
             throw new StoreException(file + " is damaged: the format or peer line is missing or invalid");
         }
-        if (!found.equals(self.toString())) {
-            throw new StoreException("the data directory " + file.getParent() + " belongs to " + found + ", not to "
+        if (!owner.equals(self.toString())) {
+            throw new StoreException("the data directory " + file.getParent() + " belongs to " + owner + ", not to "
                     + self + ": using a copied directory could let a manager vote twice");
         }
         var identity = new Identity(file, self);
         identity.opened = lines.getOrDefault("opened", "").equals("yes");
-        identity.overtaken = lines.getOrDefault("overtaken", "").equals("yes");
+        identity.outdated = lines.getOrDefault("overtaken", "").equals("yes");
         for (var other : lines.getOrDefault("given-up", "").split(" ", -1)) {
             if (!other.isEmpty()) {
-                identity.givenUp.add(other);
+                identity.abandoned.add(other);
             }
         }
         return identity;
@@ -68,7 +68,7 @@ final class Identity {
         return lines;
     }
 
-    synchronized boolean opened() {
+    synchronized boolean wasOpened() {
         return opened;
     }
 
@@ -80,37 +80,37 @@ final class Identity {
     }
 
     /** Whether the cluster has moved on without this log. */
-    synchronized boolean overtaken() {
-        return overtaken;
+    synchronized boolean isOutdated() {
+        return outdated;
     }
 
-    synchronized void markOvertaken() throws IOException {
-        overtaken = true;
+    synchronized void markOutdated() throws IOException {
+        outdated = true;
         write();
     }
 
     /** Records that the log has been removed. */
     synchronized void markEmpty() throws IOException {
         opened = false;
-        overtaken = false;
+        outdated = false;
         write();
     }
 
-    synchronized boolean abandoned(String other) {
-        return givenUp.contains(other);
+    synchronized boolean hasAbandoned(String other) {
+        return abandoned.contains(other);
     }
 
     /** Records that this voter continues without the given voters. */
-    synchronized void giveUp(Collection<String> others) throws IOException {
-        if (givenUp.addAll(others)) {
+    synchronized void abandon(Collection<String> others) throws IOException {
+        if (abandoned.addAll(others)) {
             write();
         }
     }
 
     private void write() throws IOException {
         var text = "format " + FORMAT + "\npeer " + peer + "\nopened " + (opened ? "yes" : "no") + "\n"
-                + (overtaken ? "overtaken yes\n" : "")
-                + (givenUp.isEmpty() ? "" : "given-up " + String.join(" ", givenUp) + "\n");
+                + (outdated ? "overtaken yes\n" : "")
+                + (abandoned.isEmpty() ? "" : "given-up " + String.join(" ", abandoned) + "\n");
         DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
 }

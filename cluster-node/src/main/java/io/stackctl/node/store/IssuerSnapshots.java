@@ -19,11 +19,11 @@ import java.util.function.Consumer;
 final class IssuerSnapshots {
     private final NodeId self;
     private final Consumer<Closure> snapshot;
-    private Optional<IssuerState> wanted = Optional.empty();
+    private Optional<IssuerState> desired = Optional.empty();
     /** The contents of the last snapshot written. They count only after jraft confirms the snapshot. */
     private Optional<IssuerState> written = Optional.empty();
 
-    private Optional<IssuerState> kept = Optional.empty();
+    private Optional<IssuerState> committed = Optional.empty();
     private boolean requesting;
 
     /** {@code snapshot} takes a snapshot if the store is open. */
@@ -35,7 +35,7 @@ final class IssuerSnapshots {
     /** Records the contents of the newest snapshot. */
     synchronized void loaded(ClusterState state) {
         written = IssuerState.of(state, self);
-        kept = written;
+        committed = written;
     }
 
     /** Called after a snapshot of this state is written, before jraft commits it. */
@@ -44,7 +44,7 @@ final class IssuerSnapshots {
     }
 
     synchronized void applied(ClusterState state) {
-        wanted = IssuerState.of(state, self);
+        desired = IssuerState.of(state, self);
         if (!requesting && isMissing()) {
             requesting = true;
             requestSoon();
@@ -52,13 +52,13 @@ final class IssuerSnapshots {
     }
 
     private boolean isMissing() {
-        return wanted.isPresent() && !wanted.equals(kept);
+        return desired.isPresent() && !desired.equals(committed);
     }
 
     private void requestSoon() {
         Thread.ofVirtual().name("next-snapshot").start(() -> {
             try {
-                TimeUnit.NANOSECONDS.sleep(StoreLimits.RAFT_CHANGE_PAUSE.toNanos());
+                TimeUnit.NANOSECONDS.sleep(StoreLimits.RAFT_RETRY_INTERVAL.toNanos());
                 snapshot.accept(this::onSnapshotDone);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
@@ -68,7 +68,7 @@ final class IssuerSnapshots {
 
     private synchronized void onSnapshotDone(Status status) {
         if (status.isOk()) {
-            kept = written;
+            committed = written;
         }
         requesting = isMissing();
         if (requesting) {
@@ -82,9 +82,9 @@ final class IssuerSnapshots {
      * have new ones.
      *
      * @param root the root certificate under which certificates are issued
-     * @param inside whether the cluster signs certificates itself
+     * @param signsLocally whether the cluster signs certificates itself
      */
-    private record IssuerState(String root, boolean inside) {
+    private record IssuerState(String root, boolean signsLocally) {
         /** Returns empty if the node is not a manager in this state, because there is then nothing to save. */
         static Optional<IssuerState> of(ClusterState state, NodeId self) {
             return state.nodes()

@@ -23,10 +23,10 @@ import java.util.Optional;
  */
 /** The file with a manager's data keys, in plaintext or encrypted with an unlock key. */
 final class KeyFile {
-    private static final String FORMAT = "format ";
-    private static final int NEWEST = 2;
+    private static final String FORMAT_PREFIX = "format ";
+    private static final int CURRENT_FORMAT = 2;
     private static final String LOCKED = "locked yes";
-    private static final String OPEN = "locked no";
+    private static final String UNLOCKED = "locked no";
     private static final byte[] CONTEXT = "stackctl data key ".getBytes(StandardCharsets.US_ASCII);
 
     private final Path file;
@@ -40,8 +40,8 @@ final class KeyFile {
         record Missing() implements Content {}
 
         /** The plaintext keys, with the current key first. */
-        record Open(List<Bytes> keys) implements Content {
-            public Open {
+        record Plaintext(List<Bytes> keys) implements Content {
+            public Plaintext {
                 keys = List.copyOf(keys);
             }
 
@@ -60,10 +60,10 @@ final class KeyFile {
 
             /** Decrypts the keys. Returns empty if the unlock key is wrong. */
             Optional<List<Bytes>> open(UnlockKey unlockKey) {
-                var by = new DataCipher(unlockKey.key().toArray());
+                var cipher = new DataCipher(unlockKey.key().toArray());
                 var opened = new ArrayList<Bytes>();
                 for (var key : keys) {
-                    var plain = by.open(context(key.id), ByteBuffer.wrap(key.sealed.toArray()));
+                    var plain = cipher.open(context(key.id), ByteBuffer.wrap(key.sealed.toArray()));
                     if (plain.isEmpty()) {
                         return Optional.empty();
                     }
@@ -91,10 +91,10 @@ final class KeyFile {
                 return new Content.Missing();
             }
             var lines = Files.readString(file).lines().toList();
-            if (lines.isEmpty() || !lines.getFirst().startsWith(FORMAT)) {
-                return new Content.Open(List.of(key(String.join("", lines))));
+            if (lines.isEmpty() || !lines.getFirst().startsWith(FORMAT_PREFIX)) {
+                return new Content.Plaintext(List.of(key(String.join("", lines))));
             }
-            if (!lines.getFirst().equals(FORMAT + NEWEST)) {
+            if (!lines.getFirst().equals(FORMAT_PREFIX + CURRENT_FORMAT)) {
                 throw new StoreException(
                         "the key file " + file + " was written by a newer version of stackctl: upgrade this node");
             }
@@ -113,7 +113,7 @@ final class KeyFile {
             }
             fields.add(parts);
         }
-        if (fields.isEmpty() || !(lines.get(1).equals(LOCKED) || lines.get(1).equals(OPEN))) {
+        if (fields.isEmpty() || !(lines.get(1).equals(LOCKED) || lines.get(1).equals(UNLOCKED))) {
             throw damaged();
         }
         if (lines.get(1).equals(LOCKED)) {
@@ -125,13 +125,13 @@ final class KeyFile {
         }
         var keys = new ArrayList<Bytes>();
         for (var key : fields) {
-            var open = key(key[2]);
-            if (!key[1].equals(id(open))) {
+            var plainKey = key(key[2]);
+            if (!key[1].equals(id(plainKey))) {
                 throw damaged();
             }
-            keys.add(open);
+            keys.add(plainKey);
         }
-        return new Content.Open(keys);
+        return new Content.Plaintext(keys);
     }
 
     private Bytes key(String digits) throws StoreException {
@@ -157,12 +157,13 @@ final class KeyFile {
 
     /** Replaces the file atomically, and returns once the new keys are on disk. */
     void write(List<Bytes> keys, Optional<UnlockKey> lock) throws IOException {
-        var text = new StringBuilder(FORMAT + NEWEST + "\n");
-        text.append(lock.isPresent() ? LOCKED : OPEN).append('\n');
-        var by = lock.map(key -> new DataCipher(key.key().toArray()));
+        var text = new StringBuilder(FORMAT_PREFIX + CURRENT_FORMAT + "\n");
+        text.append(lock.isPresent() ? LOCKED : UNLOCKED).append('\n');
+        var cipher = lock.map(key -> new DataCipher(key.key().toArray()));
         for (var key : keys) {
             var id = id(key);
-            var written = by.map(seal -> seal.seal(context(id), key.toArray())).orElseGet(key::toArray);
+            var written =
+                    cipher.map(seal -> seal.seal(context(id), key.toArray())).orElseGet(key::toArray);
             text.append("key ")
                     .append(id)
                     .append(' ')

@@ -30,34 +30,34 @@ final class KnownLeaders implements LeaderFilter {
 
     @Override
     public Optional<String> refusal(String from, Claim claim) throws InvalidProtocolBufferException {
-        if (isGivenUp(from)) {
+        if (isAbandoned(from)) {
             return Optional.of("recovered the cluster without " + from);
         }
-        if (!voters.alone()) {
+        if (!voters.isOnlyVoter()) {
             return Optional.empty();
         }
-        long own = stateMachine.leaderTerm();
+        long ownTerm = stateMachine.leaderTerm();
         long term = claim.term();
-        if (own == ClusterStateMachine.NOT_LEADING || term == Claim.NONE) {
+        if (ownTerm == ClusterStateMachine.NOT_LEADING || term == Claim.NONE) {
             return Optional.of("is the only voter");
         }
-        if (term < own) {
+        if (term < ownTerm) {
             // Raft responds with the newer term. The caller then either returns with an even newer term or was never
             // the leader.
             return Optional.empty();
         }
-        overtakenBy(from);
+        reportOutdatedLog(from);
         return Optional.of("has an outdated Raft log and will discard it");
     }
 
-    private boolean isGivenUp(String from) {
-        return Peer.named(from).filter(voters::abandoned).isPresent();
+    private boolean isAbandoned(String from) {
+        return Peer.parse(from).filter(voters::hasAbandoned).isPresent();
     }
 
-    private void overtakenBy(String leader) {
+    private void reportOutdatedLog(String leader) {
         LOG.warn("{} is the leader of this cluster, but is not in this manager's Raft log", leader);
         try {
-            directory.overtaken();
+            directory.markOutdated();
             fatalErrors.report(new StoreException(
                     "this manager's Raft log is an outdated copy: the cluster has continued under leader " + leader
                             + ". On the next start, this manager replicates the state from the other managers and discards "

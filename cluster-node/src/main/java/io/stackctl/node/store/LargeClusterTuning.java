@@ -23,10 +23,10 @@ final class LargeClusterTuning implements Runnable {
      * Followers notice a lost leader within about two timeouts, which must stay well within the 20 s for which the CLI
      * retries a request.
      */
-    private static final List<Integer> STEPS = List.of(100, 200, 500, 750, 1_000, 1_500, 2_000);
+    private static final List<Integer> NODE_THRESHOLDS = List.of(100, 200, 500, 750, 1_000, 1_500, 2_000);
 
     /** The election timeout is at most 1/n of every lease, so that losing the leader stops no task. */
-    private static final int LEASE_SHARE = 8;
+    private static final int LEASE_DIVISOR = 8;
 
     private final Node node;
     private final Quorum quorum;
@@ -45,12 +45,12 @@ final class LargeClusterTuning implements Runnable {
         var current = RaftLimits.ELECTION_TIMEOUT;
         try {
             while (true) {
-                var wanted = electionTimeout(state.get());
-                if (!wanted.equals(current)) {
-                    node.resetElectionTimeoutMs((int) wanted.toMillis());
-                    current = wanted;
+                var desired = electionTimeout(state.get());
+                if (!desired.equals(current)) {
+                    node.resetElectionTimeoutMs((int) desired.toMillis());
+                    current = desired;
                 }
-                if (!wanted.equals(RaftLimits.ELECTION_TIMEOUT)) {
+                if (!desired.equals(RaftLimits.ELECTION_TIMEOUT)) {
                     connectToVoters();
                 }
                 TimeUnit.NANOSECONDS.sleep(INTERVAL.toNanos());
@@ -62,14 +62,16 @@ final class LargeClusterTuning implements Runnable {
 
     static Duration electionTimeout(ClusterState state) {
         long factor = 1
-                + STEPS.stream().filter(nodes -> state.nodes().size() >= nodes).count();
+                + NODE_THRESHOLDS.stream()
+                        .filter(nodes -> state.nodes().size() >= nodes)
+                        .count();
         if (factor == 1) {
             return RaftLimits.ELECTION_TIMEOUT;
         }
         return state.specs()
                 .values()
                 .flatMap(spec -> spec.pace().lease().stream())
-                .map(lease -> lease.time().dividedBy(LEASE_SHARE))
+                .map(lease -> lease.time().dividedBy(LEASE_DIVISOR))
                 .reduce(RaftLimits.ELECTION_TIMEOUT.multipliedBy(factor), BinaryOperator.minBy(Duration::compareTo));
     }
 
@@ -78,8 +80,8 @@ final class LargeClusterTuning implements Runnable {
         var self = Peer.of(node.getNodeId().getPeerId());
         for (var voter : quorum.voters()) {
             if (!voter.equals(self)) {
-                channels.to(voter.node()).ifPresent(channel -> channel.getState(true));
-                channels.urgentlyTo(voter.node()).ifPresent(channel -> channel.getState(true));
+                channels.channelTo(voter.node()).ifPresent(channel -> channel.getState(true));
+                channels.urgentChannelTo(voter.node()).ifPresent(channel -> channel.getState(true));
             }
         }
     }

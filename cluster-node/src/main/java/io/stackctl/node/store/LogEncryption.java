@@ -23,8 +23,8 @@ import java.util.Arrays;
  * who can read the key can read the log.
  */
 final class LogEncryption implements LogEntryCodecFactory {
-    private static final byte ENVELOPE = 1;
-    private static final int HEADER = 1 + DataCipher.ID_BYTES + 2 * Long.BYTES;
+    private static final byte ENVELOPE_FORMAT = 1;
+    private static final int HEADER_BYTES = 1 + DataCipher.ID_BYTES + 2 * Long.BYTES;
     private static final long NOT_OPENING = -1;
 
     private final DataCiphers keys;
@@ -52,7 +52,7 @@ final class LogEncryption implements LogEntryCodecFactory {
         long last = lastWithoutKey;
         lastWithoutKey = NOT_OPENING;
         if (last >= firstIndex) {
-            throw fatalErrors.failing(noKey(last));
+            throw fatalErrors.reportAndWrap(noKey(last));
         }
     }
 
@@ -60,18 +60,18 @@ final class LogEncryption implements LogEntryCodecFactory {
     public LogEntryEncoder encoder() {
         var plain = LogEntryV2CodecFactory.getInstance().encoder();
         return entry ->
-                keys.seal(entry.getId().getIndex(), sealing -> encode(sealing, entry.getId(), plain.encode(entry)));
+                keys.seal(entry.getId().getIndex(), cipher -> encode(cipher, entry.getId(), plain.encode(entry)));
     }
 
-    private static byte[] encode(DataCipher sealing, LogId id, byte[] entry) {
-        var header = ByteBuffer.allocate(HEADER)
-                .put(ENVELOPE)
-                .put(sealing.id())
+    private static byte[] encode(DataCipher cipher, LogId id, byte[] entry) {
+        var header = ByteBuffer.allocate(HEADER_BYTES)
+                .put(ENVELOPE_FORMAT)
+                .put(cipher.id())
                 .putLong(id.getIndex())
                 .putLong(id.getTerm())
                 .array();
-        var sealed = sealing.seal(header, entry);
-        return ByteBuffer.allocate(HEADER + sealed.length)
+        var sealed = cipher.seal(header, entry);
+        return ByteBuffer.allocate(HEADER_BYTES + sealed.length)
                 .put(header)
                 .put(sealed)
                 .array();
@@ -88,18 +88,18 @@ final class LogEncryption implements LogEntryCodecFactory {
             try {
                 return decode(bytes, plain);
             } catch (StoreException unreadable) {
-                throw fatalErrors.failing(unreadable);
+                throw fatalErrors.reportAndWrap(unreadable);
             }
         };
     }
 
     private LogEntry decode(byte[] bytes, LogEntryDecoder plain) throws StoreException {
-        if (bytes.length < HEADER) {
+        if (bytes.length < HEADER_BYTES) {
             throw new StoreException("a Raft log entry is damaged: it has only " + bytes.length + " bytes");
         }
         var buffer = ByteBuffer.wrap(bytes);
         int envelope = Byte.toUnsignedInt(buffer.get());
-        if (envelope > ENVELOPE) {
+        if (envelope > ENVELOPE_FORMAT) {
             throw new StoreException("the Raft log was written by a newer version of stackctl (envelope " + envelope
                     + "): upgrade this node");
         }
@@ -107,15 +107,16 @@ final class LogEncryption implements LogEntryCodecFactory {
         buffer.get(key);
         long index = buffer.getLong();
         long term = buffer.getLong();
-        var sealing = keys.byId(key);
-        if (envelope == ENVELOPE && sealing.isEmpty() && lastWithoutKey != NOT_OPENING) {
+        var cipher = keys.byId(key);
+        if (envelope == ENVELOPE_FORMAT && cipher.isEmpty() && lastWithoutKey != NOT_OPENING) {
             lastWithoutKey = Math.max(lastWithoutKey, index);
             return new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
         }
-        if (envelope < ENVELOPE || sealing.isEmpty()) {
+        if (envelope < ENVELOPE_FORMAT || cipher.isEmpty()) {
             throw noKey(index);
         }
-        var entry = sealing.get().open(Arrays.copyOf(bytes, HEADER), buffer).map(plain::decode);
+        var entry =
+                cipher.get().open(Arrays.copyOf(bytes, HEADER_BYTES), buffer).map(plain::decode);
         if (entry.isEmpty()
                 || entry.get().getId().getIndex() != index
                 || entry.get().getId().getTerm() != term) {

@@ -38,12 +38,12 @@ public final class LogFormat {
         return TransactionCodec.fromBytes(Arrays.copyOfRange(entry, Short.BYTES, entry.length));
     }
 
-    static void check(int format, String what) throws DecodeException {
+    static void check(int format, String subject) throws DecodeException {
         if (format < 1) {
-            throw new DecodeException(what + " is damaged: invalid format number " + format);
+            throw new DecodeException(subject + " is damaged: invalid format number " + format);
         }
         if (format > HIGHEST) {
-            throw DecodeException.fromNewerVersion(what + " (format " + format + ")");
+            throw DecodeException.fromNewerVersion(subject + " (format " + format + ")");
         }
     }
 }

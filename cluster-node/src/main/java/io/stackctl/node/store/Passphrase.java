@@ -8,13 +8,13 @@ import javax.crypto.spec.PBEKeySpec;
 /** The passphrase that encrypts a backup. */
 public record Passphrase(String text) {
     public Passphrase {
-        if (text.length() < DisasterLimits.PASSPHRASE_LEAST) {
+        if (text.length() < DisasterLimits.MIN_PASSPHRASE_LENGTH) {
             throw new IllegalArgumentException(
-                    "the passphrase must have at least " + DisasterLimits.PASSPHRASE_LEAST + " characters");
+                    "the passphrase must have at least " + DisasterLimits.MIN_PASSPHRASE_LENGTH + " characters");
         }
-        if (text.length() > DisasterLimits.PASSPHRASE_MOST) {
+        if (text.length() > DisasterLimits.MAX_PASSPHRASE_LENGTH) {
             throw new IllegalArgumentException(
-                    "the passphrase must have at most " + DisasterLimits.PASSPHRASE_MOST + " characters");
+                    "the passphrase must have at most " + DisasterLimits.MAX_PASSPHRASE_LENGTH + " characters");
         }
     }
 

@@ -33,7 +33,7 @@ public record Peer(NodeId node, int incarnation) {
     }
 
     /** Parses a peer name; empty if it is invalid. */
-    static Optional<Peer> named(String name) {
+    static Optional<Peer> parse(String name) {
         return name.matches("[A-Za-z0-9_-]+\\.[1-9][0-9]{0,8}")
                 ? Optional.of(of(new PeerId(name, PORT)))
                 : Optional.empty();

@@ -19,15 +19,15 @@ final class ProfilerSignal {
     private ProfilerSignal() {}
 
     /** Triggers this class's initializer, which restores the JVM's handler once per process. */
-    static void keep() {}
+    static void preserve() {}
 
     private static void loadRaft() {
         try {
-            var before = handle(ignoreHandler());
+            var previous = install(ignoreHandler());
             try {
                 Class.forName(NodeImpl.class.getName());
             } finally {
-                handle(before);
+                install(previous);
             }
         } catch (ReflectiveOperationException unavailable) {
             LOG.debug("cannot keep jraft from handling SIGUSR2", unavailable);
@@ -38,7 +38,7 @@ final class ProfilerSignal {
      * Installs the handler and returns the previous one. Uses reflection because the compiler warns about every use of
      * sun.misc.
      */
-    static Object handle(Object handler) throws ReflectiveOperationException {
+    static Object install(Object handler) throws ReflectiveOperationException {
         var signals = Class.forName("sun.misc.Signal");
         var signal = signals.getConstructor(String.class).newInstance("USR2");
         return signals.getMethod("handle", signals, Class.forName("sun.misc.SignalHandler"))

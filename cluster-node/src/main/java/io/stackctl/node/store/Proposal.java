@@ -20,15 +20,15 @@ final class Proposal implements Closure {
     private static final Logger LOG = LoggerFactory.getLogger(Proposal.class);
 
     private final CompletableFuture<ProposalOutcome> outcome = new CompletableFuture<>();
-    private final TransactionDryRun.Passed rehearsal;
+    private final TransactionDryRun.Passed dryRun;
 
-    Proposal(TransactionDryRun.Passed rehearsal) {
-        this.rehearsal = rehearsal;
+    Proposal(TransactionDryRun.Passed dryRun) {
+        this.dryRun = dryRun;
     }
 
     /** Returns the result computed before proposing, which can be reused while the state is unchanged. */
-    TransactionDryRun.Passed rehearsal() {
-        return rehearsal;
+    TransactionDryRun.Passed dryRun() {
+        return dryRun;
     }
 
     /**
@@ -43,7 +43,7 @@ final class Proposal implements Closure {
         while (true) {
             try {
                 return outcome.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            } catch (TimeoutException late) {
+            } catch (TimeoutException timedOut) {
                 if (!isLeader.getAsBoolean()) {
                     return new ProposalOutcome.Unknown("no response within " + timeout.toSeconds() + " s");
                 }
@@ -59,8 +59,8 @@ final class Proposal implements Closure {
         }
     }
 
-    void applied(ProposalOutcome what) {
-        outcome.complete(what);
+    void applied(ProposalOutcome result) {
+        outcome.complete(result);
     }
 
     @Override

@@ -17,8 +17,8 @@ public sealed interface ProposalOutcome {
      * Nothing entered the log, because the entry could not be read back or applied: it is too large, or there is a bug.
      * Retrying gives the same result.
      */
-    record Refused(String why) implements ProposalOutcome {}
+    record Refused(String reason) implements ProposalOutcome {}
 
     /** The proposal may or may not be committed. Only a later state can tell, so the proposer must stop. */
-    record Unknown(String why) implements ProposalOutcome {}
+    record Unknown(String reason) implements ProposalOutcome {}
 }

@@ -13,10 +13,10 @@ public interface Quorum {
     List<Peer> voters();
 
     /** Returns the voters, plus the managers that would be voters again if a pending membership change failed. */
-    List<Peer> counting();
+    List<Peer> possibleVoters();
 
     /** Whether this manager permanently abandoned the other voter when it recovered the cluster alone. */
-    boolean abandoned(Peer other);
+    boolean hasAbandoned(Peer other);
 
     /**
      * Returns the voters that recently responded to this leader, including itself; empty if this manager is not the
@@ -28,20 +28,20 @@ public interface Quorum {
      * Adds a manager as a voter once it has caught up with the log. Retries on transient failures, such as another
      * change in progress or a manager that is still catching up.
      */
-    Voted add(Peer voter, Duration limit) throws InterruptedException;
+    ChangeResult add(Peer voter, Duration timeout) throws InterruptedException;
 
     /** Removes a voter. A leader that removes itself steps down. */
-    Voted remove(Peer voter, Duration limit) throws InterruptedException;
+    ChangeResult remove(Peer voter, Duration timeout) throws InterruptedException;
 
     /**
      * Transfers leadership to another voter that has the whole log. Returns false if there is none, or none took over
      * in time.
      */
-    boolean handOver(Duration limit) throws InterruptedException;
+    boolean transferLeadership(Duration timeout) throws InterruptedException;
 
-    /** Like {@link #handOver(Duration)}, but to this voter if the implementation can choose. */
-    default boolean handOver(Peer successor, Duration limit) throws InterruptedException {
-        return handOver(limit);
+    /** Like {@link #transferLeadership(Duration)}, but to this voter if the implementation can choose. */
+    default boolean transferLeadership(Peer successor, Duration timeout) throws InterruptedException {
+        return transferLeadership(timeout);
     }
 
     /**
@@ -49,28 +49,28 @@ public interface Quorum {
      * soon becomes the leader, and its whole log is committed. If a majority of the old voters is in fact alive, they
      * continue without it.
      */
-    Voted standAlone();
+    ChangeResult forceSingleVoter();
 
     /**
      * Waits until this manager's state includes everything acknowledged anywhere before the call, so that a following
      * read is linearizable. Returns false if no quorum responded in time.
      */
-    boolean awaitFresh(Duration limit) throws InterruptedException;
+    boolean awaitFresh(Duration timeout) throws InterruptedException;
 
     /**
      * Whether this manager is the leader, as confirmed by a quorum after the call began, so that no other leader was
      * elected before the call. Returns false if that is not confirmed in time.
      */
-    boolean confirmLead(Duration limit) throws InterruptedException;
+    boolean confirmLeadership(Duration timeout) throws InterruptedException;
 
     /** The outcome of a membership change. */
-    sealed interface Voted {
-        record Done() implements Voted {}
+    sealed interface ChangeResult {
+        record Done() implements ChangeResult {}
 
         /** The change must be sent to the leader. */
-        record NotLeader() implements Voted {}
+        record NotLeader() implements ChangeResult {}
 
-        /** Nothing changed, or the outcome is unknown. {@code why} is Raft's error message. */
-        record Failed(String why) implements Voted {}
+        /** Nothing changed, or the outcome is unknown. {@code reason} is Raft's error message. */
+        record Failed(String reason) implements ChangeResult {}
     }
 }

@@ -45,9 +45,9 @@ final class RaftDirectory implements AutoCloseable {
             var lockFile = lock(directory);
             try {
                 var identity = Identity.of(directory.resolve("identity"), self);
-                keys.ensure(identity.opened());
+                keys.ensureKey(identity.wasOpened());
                 var data = new RaftDirectory(directory, lockFile, identity, keys);
-                if (identity.overtaken()) {
+                if (identity.isOutdated()) {
                     data.reset();
                 }
                 return data;
@@ -65,16 +65,16 @@ final class RaftDirectory implements AutoCloseable {
         FileLock lock;
         try {
             lock = file.tryLock();
-        } catch (OverlappingFileLockException ours) {
+        } catch (OverlappingFileLockException alreadyHeld) {
             lock = null;
         } catch (IOException failed) {
             file.close();
             throw failed;
         }
-        return held(lock, file, directory);
+        return requireLock(lock, file, directory);
     }
 
-    private static FileChannel held(@Nullable FileLock lock, FileChannel file, Path directory)
+    private static FileChannel requireLock(@Nullable FileLock lock, FileChannel file, Path directory)
             throws IOException, StoreException {
         if (lock == null) {
             file.close();
@@ -86,7 +86,7 @@ final class RaftDirectory implements AutoCloseable {
 
     /** A log that has disappeared must not be mistaken for a new log, because it held acknowledged changes. */
     void checkComplete() throws StoreException {
-        if (!identity.opened()) {
+        if (!identity.wasOpened()) {
             return;
         }
         for (var needed :
@@ -100,11 +100,11 @@ final class RaftDirectory implements AutoCloseable {
 
     /** Whether an earlier start opened the log. */
     boolean wasOpened() {
-        return identity.opened();
+        return identity.wasOpened();
     }
 
     /** Records that the log was opened, so that it must exist from now on. */
-    void opened() throws StoreException {
+    void markOpened() throws StoreException {
         try {
             DurableFiles.syncDirectory(directory);
             identity.markOpened();
@@ -114,9 +114,9 @@ final class RaftDirectory implements AutoCloseable {
     }
 
     /** Records that the log is outdated. The next start discards it and replicates from the other managers. */
-    void overtaken() throws StoreException {
+    void markOutdated() throws StoreException {
         try {
-            identity.markOvertaken();
+            identity.markOutdated();
         } catch (IOException failed) {
             throw new StoreException("cannot write to the data directory " + directory + ": " + failed, failed);
         }
@@ -131,13 +131,13 @@ final class RaftDirectory implements AutoCloseable {
     }
 
     /** Whether this voter abandoned the other voter when it recovered the cluster alone. */
-    boolean abandoned(Peer other) {
-        return identity.abandoned(other.toString());
+    boolean hasAbandoned(Peer other) {
+        return identity.hasAbandoned(other.toString());
     }
 
-    void giveUp(List<Peer> others) throws StoreException {
+    void abandon(List<Peer> others) throws StoreException {
         try {
-            identity.giveUp(others.stream().map(Peer::toString).toList());
+            identity.abandon(others.stream().map(Peer::toString).toList());
         } catch (IOException failed) {
             throw new StoreException("cannot write to the data directory " + directory + ": " + failed, failed);
         }
@@ -148,17 +148,17 @@ final class RaftDirectory implements AutoCloseable {
     }
 
     /** Returns the IDs of the keys that encrypt the local snapshots, including a snapshot that is being downloaded. */
-    List<Bytes> keysOfSnapshots() throws IOException {
-        var found = new ArrayList<Bytes>();
+    List<Bytes> snapshotKeyIds() throws IOException {
+        var keyIds = new ArrayList<Bytes>();
         for (var file : snapshots()) {
             try (var input = Files.newInputStream(file)) {
-                var header = input.readNBytes(SnapshotHeader.HEADER);
-                if (header.length == SnapshotHeader.HEADER) {
-                    found.add(Bytes.of(SnapshotHeader.sealedWith(header)));
+                var header = input.readNBytes(SnapshotHeader.HEADER_BYTES);
+                if (header.length == SnapshotHeader.HEADER_BYTES) {
+                    keyIds.add(Bytes.of(SnapshotHeader.keyId(header)));
                 }
             }
         }
-        return found;
+        return keyIds;
     }
 
     /**
@@ -166,15 +166,15 @@ final class RaftDirectory implements AutoCloseable {
      * one.
      */
     void resealSnapshots() throws IOException {
-        var seal = new SnapshotHeader(keys, SnapshotFile.NAME);
+        var headerCodec = new SnapshotHeader(keys, SnapshotFile.NAME);
         for (var file : snapshots()) {
             try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
-                var header = ByteBuffer.allocate(SnapshotHeader.HEADER);
-                if (channel.read(header, 0) == SnapshotHeader.HEADER) {
-                    var renewed = seal.renewed(header.array());
-                    if (renewed.isPresent()) {
+                var header = ByteBuffer.allocate(SnapshotHeader.HEADER_BYTES);
+                if (channel.read(header, 0) == SnapshotHeader.HEADER_BYTES) {
+                    var resealed = headerCodec.reseal(header.array());
+                    if (resealed.isPresent()) {
                         // The header is small enough for the disk to write it atomically.
-                        channel.write(ByteBuffer.wrap(renewed.get()), 0);
+                        channel.write(ByteBuffer.wrap(resealed.get()), 0);
                         channel.force(false);
                     }
                 }

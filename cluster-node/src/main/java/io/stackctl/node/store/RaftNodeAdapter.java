@@ -17,7 +17,7 @@ final class RaftNodeAdapter implements ClusterStateMachine.Raft {
     private final Node node;
     private final Peer self;
     private final Consumer<Closure> snapshot;
-    private final IssuerSnapshots certifying;
+    private final IssuerSnapshots issuerSnapshots;
 
     /** {@code snapshot} takes a snapshot if the store is open. */
     RaftNodeAdapter(RaftDirectory directory, Node node, Peer self, Consumer<Closure> snapshot) {
@@ -25,7 +25,7 @@ final class RaftNodeAdapter implements ClusterStateMachine.Raft {
         this.node = node;
         this.self = self;
         this.snapshot = snapshot;
-        this.certifying = new IssuerSnapshots(self.node(), snapshot);
+        this.issuerSnapshots = new IssuerSnapshots(self.node(), snapshot);
     }
 
     /** The log is then truncated up to the previous snapshot. */
@@ -39,25 +39,25 @@ final class RaftNodeAdapter implements ClusterStateMachine.Raft {
     }
 
     @Override
-    public void loaded(ClusterState state) {
-        certifying.loaded(state);
+    public void snapshotLoaded(ClusterState state) {
+        issuerSnapshots.loaded(state);
     }
 
     @Override
-    public void written(ClusterState state) {
-        certifying.written(state);
+    public void snapshotWritten(ClusterState state) {
+        issuerSnapshots.written(state);
     }
 
     @Override
     public void applied(ClusterState state) {
-        certifying.applied(state);
+        issuerSnapshots.applied(state);
     }
 
     /** Once this manager is a voter, its data must exist at every later start. */
     @Override
-    public void voters(List<Peer> voters) throws StoreException {
+    public void votersChanged(List<Peer> voters) throws StoreException {
         if (voters.contains(self)) {
-            directory.opened();
+            directory.markOpened();
         }
     }
 

@@ -35,12 +35,12 @@ import org.slf4j.LoggerFactory;
 /** The on-disk store, replicated with Raft. A single manager is a Raft group of one. */
 public final class RaftStore implements Store {
     /** The number of heartbeats that a leader sends per election timeout. */
-    public static final int HEARTBEATS_OF_ELECTION = 10;
+    public static final int HEARTBEATS_PER_ELECTION_TIMEOUT = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(RaftStore.class);
     private static final String GROUP = "stackctl";
     /** A snapshot is sent to another manager in chunks of this size, one round trip each. */
-    private static final int SNAPSHOT_PIECE_BYTES = 1 << 20;
+    private static final int SNAPSHOT_CHUNK_BYTES = 1 << 20;
 
     private final Settings settings;
     private final FatalExit fatal;
@@ -93,7 +93,7 @@ public final class RaftStore implements Store {
             RaftDirectory directory,
             Node node,
             ClusterStateMachine stateMachine,
-            SnapshotHeader seal,
+            SnapshotHeader headerCodec,
             StorageFactory storage,
             PeerChannels channels,
             FatalErrors fatalErrors) {
@@ -106,9 +106,9 @@ public final class RaftStore implements Store {
             return new Voters(node, directory, storage.voters());
         }
 
-        RaftService.Served served() {
+        RaftService.Backend backend() {
             var leaders = new KnownLeaders(directory, voters(), stateMachine, fatalErrors);
-            return new RaftService.Served((RaftServerService) node, channels, seal, leaders);
+            return new RaftService.Backend((RaftServerService) node, channels, headerCodec, leaders);
         }
     }
 
@@ -126,20 +126,20 @@ public final class RaftStore implements Store {
     /** Returns the store of the manager that creates, or created, the cluster. */
     public static RaftStore ofFounder(
             Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
-        var settings = new Settings(directory, self, List.of(self), channels, SnapshotRule.NORMAL, Sync.ALL);
+        var settings = new Settings(directory, self, List.of(self), channels, SnapshotRule.DEFAULT, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }
 
     /** Returns the store of a manager that joins, or joined, a cluster. It waits until the leader makes it a voter. */
     public static RaftStore ofJoiner(Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
-        var settings = new Settings(directory, self, List.of(), channels, SnapshotRule.NORMAL, Sync.ALL);
+        var settings = new Settings(directory, self, List.of(), channels, SnapshotRule.DEFAULT, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }
 
     @Override
     public void start(Listener listener) throws StoreException {
-        var found = keys.isPresent() ? keys.get() : DataKeys.in(settings.directory);
-        var directory = RaftDirectory.open(settings.directory, settings.self, found);
+        var dataKeys = keys.isPresent() ? keys.get() : DataKeys.load(settings.directory);
+        var directory = RaftDirectory.open(settings.directory, settings.self, dataKeys);
         try {
             directory.checkComplete();
             start(directory, listener);
@@ -151,11 +151,11 @@ public final class RaftStore implements Store {
 
     private void start(RaftDirectory directory, Listener listener) throws StoreException {
         RocksSettings.register();
-        ProfilerSignal.keep();
+        ProfilerSignal.preserve();
         var fatalErrors = new FatalErrors(fatal);
         var space = new DiskSpace(settings.directory);
         var storage = new StorageFactory(directory.keys(), fatalErrors, space, settings.beforeWrite);
-        var seal = new SnapshotHeader(directory.keys(), SnapshotFile.NAME);
+        var headerCodec = new SnapshotHeader(directory.keys(), SnapshotFile.NAME);
         var peer = settings.self.id();
         // jraft requires a registered address for this peer, although calls arrive through the daemon's server.
         NodeManager.getInstance().addAddress(peer.getEndpoint());
@@ -164,14 +164,14 @@ public final class RaftStore implements Store {
                 directory,
                 node,
                 settings.self,
-                done -> Optional.ofNullable(running).ifPresent(now -> now.node.snapshot(done)));
-        var created =
-                new ClusterStateMachine(listener, fatalErrors, space, new SnapshotFile(seal), settings.snapshots, raft);
-        running = new Running(directory, node, created, seal, storage, settings.channels, fatalErrors);
+                done -> Optional.ofNullable(running).ifPresent(current -> current.node.snapshot(done)));
+        var created = new ClusterStateMachine(
+                listener, fatalErrors, space, new SnapshotFile(headerCodec), settings.snapshots, raft);
+        running = new Running(directory, node, created, headerCodec, storage, settings.channels, fatalErrors);
         stateMachine = created;
         initialize(
                 node,
-                options(directory, seal, created, storage),
+                options(directory, headerCodec, created, storage),
                 storage,
                 fatalErrors,
                 () -> LogDiagnosis.of(directory, space));
@@ -179,9 +179,9 @@ public final class RaftStore implements Store {
             checkVoter(node, directory);
             directory.keys().opened(storage.lastIndex());
             if (!settings.founders.isEmpty()) {
-                directory.opened();
+                directory.markOpened();
             }
-            fatalErrors.started();
+            fatalErrors.markStarted();
             var voters = new Voters(node, directory, storage.voters());
             tuning = Thread.ofVirtual()
                     .name("raft-tuning")
@@ -224,18 +224,21 @@ public final class RaftStore implements Store {
     }
 
     private NodeOptions options(
-            RaftDirectory directory, SnapshotHeader seal, ClusterStateMachine stateMachine, StorageFactory storage) {
-        var options = new TransportOptions(settings.self.toString(), settings.channels, seal);
+            RaftDirectory directory,
+            SnapshotHeader headerCodec,
+            ClusterStateMachine stateMachine,
+            StorageFactory storage) {
+        var options = new TransportOptions(settings.self.toString(), settings.channels, headerCodec);
         var raft = options.getRaftOptions();
         raft.setSync(settings.sync == Sync.ALL);
         raft.setSyncMeta(true);
         raft.setOpenStatistics(false);
-        raft.setDisruptorBufferSize(StoreLimits.RAFT_QUEUE);
-        raft.setElectionHeartbeatFactor(HEARTBEATS_OF_ELECTION);
+        raft.setDisruptorBufferSize(StoreLimits.RAFT_QUEUE_CAPACITY);
+        raft.setElectionHeartbeatFactor(HEARTBEATS_PER_ELECTION_TIMEOUT);
         raft.setMaxElectionDelayMs((int) RaftLimits.ELECTION_TIMEOUT.toMillis());
-        raft.setMaxByteCountPerRpc(SNAPSHOT_PIECE_BYTES);
+        raft.setMaxByteCountPerRpc(SNAPSHOT_CHUNK_BYTES);
         options.setElectionTimeoutMs((int) RaftLimits.ELECTION_TIMEOUT.toMillis());
-        options.setCatchupMargin(StoreLimits.RAFT_CATCH_UP);
+        options.setCatchupMargin(StoreLimits.RAFT_CATCH_UP_MARGIN);
         // Snapshots are triggered by the amount written, never by time.
         options.setSnapshotIntervalSecs(0);
         options.setInitialConf(
@@ -256,29 +259,29 @@ public final class RaftStore implements Store {
 
     @Override
     public ClusterState state() {
-        var known = stateMachine;
-        return known == null ? ClusterState.EMPTY : known.state();
+        var machine = stateMachine;
+        return machine == null ? ClusterState.EMPTY : machine.state();
     }
 
     @Override
     public ProposalOutcome propose(Transaction transaction, long term) throws InterruptedException {
-        var now = running;
-        if (now == null || now.stateMachine.leaderTerm() != term) {
+        var current = running;
+        if (current == null || current.stateMachine.leaderTerm() != term) {
             return new ProposalOutcome.NotLeader();
         }
-        return switch (TransactionDryRun.of(now.stateMachine.state(), transaction)) {
+        return switch (TransactionDryRun.of(current.stateMachine.state(), transaction)) {
             case TransactionDryRun.Failed(var outcome) -> outcome;
-            case TransactionDryRun.Passed passed -> propose(now, passed, term);
+            case TransactionDryRun.Passed passed -> propose(current, passed, term);
         };
     }
 
-    private static ProposalOutcome propose(Running now, TransactionDryRun.Passed passed, long term)
+    private static ProposalOutcome propose(Running current, TransactionDryRun.Passed passed, long term)
             throws InterruptedException {
         var proposal = new Proposal(passed);
         var task = new Task(ByteBuffer.wrap(passed.entry().toArray()), proposal);
         task.setExpectedTerm(term);
-        now.node.apply(task);
-        return proposal.await(StoreLimits.PROPOSAL_WAIT, () -> now.stateMachine.leaderTerm() == term);
+        current.node.apply(task);
+        return proposal.await(StoreLimits.PROPOSAL_CHECK_INTERVAL, () -> current.stateMachine.leaderTerm() == term);
     }
 
     /** Returns the voters and leader; empty before the log is open and after the store is closed. */
@@ -296,8 +299,8 @@ public final class RaftStore implements Store {
         return new RaftService(
                 settings.self.toString(),
                 () -> initialized()
-                        .filter(now -> now.fatalErrors.first().isEmpty())
-                        .map(Running::served));
+                        .filter(current -> current.fatalErrors.first().isEmpty())
+                        .map(Running::backend));
     }
 
     /**
@@ -307,18 +310,18 @@ public final class RaftStore implements Store {
      * @return whether only the newest key remains
      */
     public boolean supersedeOlderKeys() throws IOException, InterruptedException {
-        var now = running;
-        if (now == null) {
+        var current = running;
+        if (current == null) {
             return false;
         }
-        if (!now.directory.keys().hasOlder() || dropOlder(now)) {
+        if (!current.directory.keys().hasOlderKeys() || dropOlderKeys(current)) {
             return true;
         }
-        if (!snapshotTaken(now)) {
+        if (!takeSnapshot(current)) {
             return false;
         }
-        now.directory.resealSnapshots();
-        return dropOlder(now);
+        current.directory.resealSnapshots();
+        return dropOlderKeys(current);
     }
 
     /**
@@ -326,25 +329,28 @@ public final class RaftStore implements Store {
      *
      * @return whether the snapshot is on disk
      */
-    public boolean keepState() throws InterruptedException {
-        var now = running;
-        return now != null && snapshotTaken(now);
+    public boolean saveSnapshot() throws InterruptedException {
+        var current = running;
+        return current != null && takeSnapshot(current);
     }
 
-    private static boolean snapshotTaken(Running now) throws InterruptedException {
-        var taken = new CompletableFuture<Status>();
-        now.node.snapshot(taken::complete);
+    private static boolean takeSnapshot(Running current) throws InterruptedException {
+        var result = new CompletableFuture<Status>();
+        current.node.snapshot(result::complete);
         try {
-            return taken.get(SnapshotLimits.WRITE.toSeconds(), TimeUnit.SECONDS).isOk();
-        } catch (TimeoutException late) {
+            return result.get(SnapshotLimits.WRITE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                    .isOk();
+        } catch (TimeoutException timedOut) {
             return false;
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("a snapshot unexpectedly completed with an exception", impossible);
         }
     }
 
-    private static boolean dropOlder(Running now) throws IOException {
-        boolean dropped = now.directory.keys().dropOlder(now.storage.firstIndex(), now.directory.keysOfSnapshots());
+    private static boolean dropOlderKeys(Running current) throws IOException {
+        boolean dropped = current.directory
+                .keys()
+                .dropOlderKeys(current.storage.firstIndex(), current.directory.snapshotKeyIds());
         if (dropped) {
             LOG.info("the Raft log and snapshots are now encrypted only with the new key");
         }
@@ -353,28 +359,28 @@ public final class RaftStore implements Store {
 
     @Override
     public void close() {
-        var now = running;
-        if (now == null) {
+        var current = running;
+        if (current == null) {
             return;
         }
         Optional.ofNullable(tuning).ifPresent(Thread::interrupt);
-        handOver(now);
+        transferLeadership(current);
         running = null;
-        shutDown(now.node);
-        now.directory.close();
+        shutDown(current.node);
+        current.directory.close();
     }
 
     /** Transfers leadership, so that the other managers need not wait for the election timeout. */
-    private static void handOver(Running now) {
-        if (now.stateMachine.leaderTerm() == ClusterStateMachine.NOT_LEADING
-                || now.voters().voters().size() < 2) {
+    private static void transferLeadership(Running current) {
+        if (current.stateMachine.leaderTerm() == ClusterStateMachine.NOT_LEADING
+                || current.voters().voters().size() < 2) {
             return;
         }
         try {
-            boolean taken = now.voters().handOver(StoreLimits.HAND_OVER);
+            boolean transferred = current.voters().transferLeadership(StoreLimits.LEADERSHIP_TRANSFER_TIMEOUT);
             LOG.info(
                     "{}",
-                    taken
+                    transferred
                             ? "transferred leadership to another manager"
                             : "no other manager took over leadership in time");
         } catch (InterruptedException interrupted) {

@@ -28,10 +28,10 @@ public final class RestoredLog {
      * @param self the only voter from then on
      */
     public static void write(Path directory, Peer self, ClusterState state) throws StoreException {
-        var data = RaftDirectory.open(directory, self, DataKeys.in(directory));
+        var data = RaftDirectory.open(directory, self, DataKeys.load(directory));
         try {
-            vote(data, directory);
-            snapshot(data, self, state);
+            writeVote(data, directory);
+            writeSnapshot(data, self, state);
             DurableFiles.syncDirectory(directory);
         } catch (IOException failed) {
             throw new StoreException(
@@ -42,7 +42,7 @@ public final class RestoredLog {
     }
 
     /** Writes the vote with the snapshot's term, so that the first election uses a later term. */
-    private static void vote(RaftDirectory data, Path directory) throws IOException, StoreException {
+    private static void writeVote(RaftDirectory data, Path directory) throws IOException, StoreException {
         DurableFiles.createPrivateDirectory(data.metaDirectory());
         var fatalErrors = new FatalErrors((_, _) -> {});
         var vote = new VoteFile(data.metaDirectory(), fatalErrors, new DiskSpace(directory));
@@ -51,7 +51,7 @@ public final class RestoredLog {
         }
     }
 
-    private static void snapshot(RaftDirectory data, Peer self, ClusterState state) throws IOException {
+    private static void writeSnapshot(RaftDirectory data, Peer self, ClusterState state) throws IOException {
         DurableFiles.createPrivateDirectory(data.snapshotDirectory());
         var storage = new LocalSnapshotStorage(data.snapshotDirectory().toString(), "", new RaftOptions());
         if (!storage.init(null)) {
@@ -63,8 +63,8 @@ public final class RestoredLog {
                 throw new IOException("Raft cannot create a snapshot in " + data.snapshotDirectory());
             }
             var file = Path.of(writer.getPath(), SnapshotFile.NAME);
-            var seal = new SnapshotHeader(data.keys(), SnapshotFile.NAME);
-            new SnapshotFile(seal).write(file, new SnapshotFile.Snapshot(state, INDEX));
+            var headerCodec = new SnapshotHeader(data.keys(), SnapshotFile.NAME);
+            new SnapshotFile(headerCodec).write(file, new SnapshotFile.Snapshot(state, INDEX));
             var meta = RaftOutter.SnapshotMeta.newBuilder()
                     .setLastIncludedIndex(INDEX)
                     .setLastIncludedTerm(TERM)

@@ -17,7 +17,7 @@ final class RocksLibrary {
     private RocksLibrary() {}
 
     static void load() {
-        var file = besideJar();
+        var file = installedPath();
         if (Files.exists(file)) {
             load(file);
         } else {
@@ -29,7 +29,7 @@ final class RocksLibrary {
     /**
      * Returns the path where {@code packaging/NativeLibraries.java} puts the library. The name includes the version.
      */
-    private static Path besideJar() {
+    private static Path installedPath() {
         try {
             var jar = Path.of(NativeLibraryLoader.class
                     .getProtectionDomain()
@@ -64,10 +64,10 @@ final class RocksLibrary {
             } finally {
                 remove(directory);
             }
-        } catch (IOException noRoom) {
+        } catch (IOException failure) {
             throw new UncheckedIOException(
                     "cannot extract the RocksDB library to the temporary directory; make sure that 13 MB are free there",
-                    noRoom);
+                    failure);
         }
     }
 

@@ -23,17 +23,17 @@ final class SnapshotFile {
     /** A state and the index of the last log entry that it includes. */
     record Snapshot(ClusterState state, long index) {}
 
-    private final SnapshotHeader seal;
+    private final SnapshotHeader headerCodec;
 
-    SnapshotFile(SnapshotHeader seal) {
-        this.seal = seal;
+    SnapshotFile(SnapshotHeader headerCodec) {
+        this.headerCodec = headerCodec;
     }
 
     /** Writes the state, holding one part in memory at a time. Returns once the file is on disk. */
     void write(Path file, Snapshot snapshot) throws IOException {
         try (var stream = new SyncingFileOutput(file);
                 var output = new DataOutputStream(new BufferedOutputStream(stream))) {
-            var sealed = seal.create(snapshot.state().settings().format());
+            var sealed = headerCodec.create(snapshot.state().settings().format());
             output.write(sealed.header().toArray());
             parts(sealed).write(output, snapshot);
             output.flush();
@@ -44,13 +44,13 @@ final class SnapshotFile {
     /** Reads a state, rejecting an incomplete or modified file. */
     Snapshot read(Path file) throws IOException, StoreException {
         try (var input = new DataInputStream(new BufferedInputStream(Files.newInputStream(file)))) {
-            var header = input.readNBytes(SnapshotHeader.HEADER);
-            if (header.length < SnapshotHeader.HEADER) {
+            var header = input.readNBytes(SnapshotHeader.HEADER_BYTES);
+            if (header.length < SnapshotHeader.HEADER_BYTES) {
                 throw new EOFException();
             }
-            return parts(seal.open(header)).read(input);
-        } catch (EOFException cutOff) {
-            throw new StoreException("the snapshot " + file + " is truncated", cutOff);
+            return parts(headerCodec.open(header)).read(input);
+        } catch (EOFException truncated) {
+            throw new StoreException("the snapshot " + file + " is truncated", truncated);
         } catch (DecodeException unreadable) {
             throw new StoreException("cannot read the snapshot " + file + ": " + unreadable.getMessage(), unreadable);
         }
@@ -62,6 +62,6 @@ final class SnapshotFile {
      */
     private static StateParts parts(SnapshotHeader.Sealed sealed) {
         var format = Bytes.of(Arrays.copyOf(sealed.header().toArray(), Short.BYTES));
-        return new StateParts(sealed.rest(), format);
+        return new StateParts(sealed.bodyCipher(), format);
     }
 }

@@ -22,21 +22,21 @@ import java.util.Optional;
  */
 /** Reads and writes a snapshot's header, which holds the snapshot's encrypted key. */
 final class SnapshotHeader implements SnapshotTransit {
-    static final int HEADER = Short.BYTES + DataCipher.ID_BYTES + DataCipher.SEALED_KEY_BYTES;
-    private static final int KEY_AT = Short.BYTES + DataCipher.ID_BYTES;
+    static final int HEADER_BYTES = Short.BYTES + DataCipher.ID_BYTES + DataCipher.SEALED_KEY_BYTES;
+    private static final int KEY_OFFSET = Short.BYTES + DataCipher.ID_BYTES;
     private static final byte[] CONTEXT = "stackctl snapshot key".getBytes(StandardCharsets.US_ASCII);
 
-    private final DataCiphers manager;
+    private final DataCiphers managerKeys;
     private final String file;
 
     /** @param file the name of the snapshot file that starts with this header */
-    SnapshotHeader(DataCiphers manager, String file) {
-        this.manager = manager;
+    SnapshotHeader(DataCiphers managerKeys, String file) {
+        this.managerKeys = managerKeys;
         this.file = file;
     }
 
     /** A header and the cipher for the rest of its file. */
-    record Sealed(Bytes header, DataCipher rest) {}
+    record Sealed(Bytes header, DataCipher bodyCipher) {}
 
     /** Creates the header for a new file whose contents have the given format. */
     Sealed create(int format) {
@@ -47,7 +47,7 @@ final class SnapshotHeader implements SnapshotTransit {
 
     Sealed open(byte[] header) throws DecodeException {
         LogFormat.check(Short.toUnsignedInt(ByteBuffer.wrap(header).getShort()), "the file");
-        if (manager.byId(sealedWith(header)).isEmpty()) {
+        if (managerKeys.byId(keyId(header)).isEmpty()) {
             throw new DecodeException("it was encrypted with a key that is not in the key file");
         }
         var key = key(header).orElseThrow(() -> new DecodeException("its header is damaged"));
@@ -55,65 +55,67 @@ final class SnapshotHeader implements SnapshotTransit {
     }
 
     private Optional<byte[]> key(byte[] header) {
-        return manager.byId(sealedWith(header))
-                .flatMap(by -> by.open(CONTEXT, ByteBuffer.wrap(header, KEY_AT, DataCipher.SEALED_KEY_BYTES)));
+        return managerKeys
+                .byId(keyId(header))
+                .flatMap(cipher ->
+                        cipher.open(CONTEXT, ByteBuffer.wrap(header, KEY_OFFSET, DataCipher.SEALED_KEY_BYTES)));
     }
 
     /**
      * Returns the header re-encrypted with the manager's newest key; empty if it already uses that key or cannot be
      * decrypted.
      */
-    Optional<byte[]> renewed(byte[] header) {
-        boolean newest = Arrays.equals(sealedWith(header), manager.current().id());
+    Optional<byte[]> reseal(byte[] header) {
+        boolean newest = Arrays.equals(keyId(header), managerKeys.current().id());
         return newest
                 ? Optional.empty()
                 : key(header).map(key -> header(ByteBuffer.wrap(header).getShort(), key));
     }
 
     /** Returns the ID of the manager's key in a header. */
-    static byte[] sealedWith(byte[] header) {
-        return Arrays.copyOfRange(header, Short.BYTES, KEY_AT);
+    static byte[] keyId(byte[] header) {
+        return Arrays.copyOfRange(header, Short.BYTES, KEY_OFFSET);
     }
 
     private byte[] header(short format, byte[] key) {
-        var by = manager.current();
-        return ByteBuffer.allocate(HEADER)
+        var cipher = managerKeys.current();
+        return ByteBuffer.allocate(HEADER_BYTES)
                 .putShort(format)
-                .put(by.id())
-                .put(by.seal(CONTEXT, key))
+                .put(cipher.id())
+                .put(cipher.seal(CONTEXT, key))
                 .array();
     }
 
     @Override
-    public Optional<ByteString> leaving(String name, long offset, ByteString piece) {
+    public Optional<ByteString> outgoing(String name, long offset, ByteString chunk) {
         if (!name.equals(file) || offset > 0) {
-            return Optional.of(piece);
+            return Optional.of(chunk);
         }
-        if (piece.size() < HEADER) {
+        if (chunk.size() < HEADER_BYTES) {
             return Optional.empty();
         }
-        var header = piece.substring(0, HEADER).toByteArray();
+        var header = chunk.substring(0, HEADER_BYTES).toByteArray();
         return key(header).map(key -> {
-            var open = ByteBuffer.allocate(HEADER)
+            var plainHeader = ByteBuffer.allocate(HEADER_BYTES)
                     .put(header, 0, Short.BYTES)
-                    .position(KEY_AT)
+                    .position(KEY_OFFSET)
                     .put(key)
                     .array();
-            return ByteString.copyFrom(open).concat(piece.substring(HEADER));
+            return ByteString.copyFrom(plainHeader).concat(chunk.substring(HEADER_BYTES));
         });
     }
 
     @Override
-    public Optional<ByteString> arriving(String name, long offset, ByteString piece) {
+    public Optional<ByteString> incoming(String name, long offset, ByteString chunk) {
         if (!name.equals(file) || offset > 0) {
-            return Optional.of(piece);
+            return Optional.of(chunk);
         }
-        if (piece.size() < HEADER) {
+        if (chunk.size() < HEADER_BYTES) {
             return Optional.empty();
         }
-        var open = piece.substring(0, HEADER).toByteArray();
-        var key = Arrays.copyOfRange(open, KEY_AT, KEY_AT + DataCipher.KEY_BYTES);
-        var sealed = header(ByteBuffer.wrap(open).getShort(), key);
-        return Optional.of(ByteString.copyFrom(sealed).concat(piece.substring(HEADER)));
+        var plainHeader = chunk.substring(0, HEADER_BYTES).toByteArray();
+        var key = Arrays.copyOfRange(plainHeader, KEY_OFFSET, KEY_OFFSET + DataCipher.KEY_BYTES);
+        var sealed = header(ByteBuffer.wrap(plainHeader).getShort(), key);
+        return Optional.of(ByteString.copyFrom(sealed).concat(chunk.substring(HEADER_BYTES)));
     }
 }

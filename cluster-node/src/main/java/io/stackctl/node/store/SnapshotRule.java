@@ -2,7 +2,7 @@ package io.stackctl.node.store;
 
 /** The number of entries or bytes after which a snapshot is taken, which bounds the size of the log. */
 public record SnapshotRule(int entries, long bytes) {
-    public static final SnapshotRule NORMAL =
+    public static final SnapshotRule DEFAULT =
             new SnapshotRule(StoreLimits.SNAPSHOT_AFTER_ENTRIES, StoreLimits.SNAPSHOT_AFTER_BYTES);
 
     public SnapshotRule {
@@ -11,7 +11,7 @@ public record SnapshotRule(int entries, long bytes) {
         }
     }
 
-    boolean due(long entriesSince, long bytesSince) {
+    boolean isDue(long entriesSince, long bytesSince) {
         return entriesSince >= entries || bytesSince >= bytes;
     }
 }

@@ -31,18 +31,18 @@ final class StateParts {
     private static final byte END = 3;
     private static final int HEAD_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
-    private final DataCipher sealing;
+    private final DataCipher cipher;
     private final Bytes binding;
-    private long parts;
+    private long partCount;
 
     /**
      * Each instance writes or reads the parts of one file once.
      *
-     * @param sealing the cipher with the file's own key
+     * @param cipher the cipher with the file's own key
      * @param binding the header data that the parts authenticate
      */
-    StateParts(DataCipher sealing, Bytes binding) {
-        this.sealing = sealing;
+    StateParts(DataCipher cipher, Bytes binding) {
+        this.cipher = cipher;
         this.binding = binding;
     }
 
@@ -56,32 +56,32 @@ final class StateParts {
     private long write(DataOutputStream output, Iterator<Change> changes) throws IOException {
         long count = 0;
         // Two concatenated encoded lists of changes decode as one combined list.
-        var gathered = new ByteArrayOutputStream();
+        var buffer = new ByteArrayOutputStream();
         while (changes.hasNext()) {
-            gathered.write(ChangeCodec.toBytes(List.of(changes.next())));
+            buffer.write(ChangeCodec.toBytes(List.of(changes.next())));
             count++;
-            if (gathered.size() >= StoreLimits.SNAPSHOT_PART_BYTES || !changes.hasNext()) {
-                write(output, CHANGES, gathered.toByteArray());
-                gathered.reset();
+            if (buffer.size() >= StoreLimits.SNAPSHOT_PART_BYTES || !changes.hasNext()) {
+                write(output, CHANGES, buffer.toByteArray());
+                buffer.reset();
             }
         }
         return count;
     }
 
     private void write(DataOutputStream output, byte kind, byte[] plain) throws IOException {
-        var bytes = sealing.seal(context(kind), plain);
+        var bytes = cipher.seal(context(kind), plain);
         output.writeInt(bytes.length);
         output.writeByte(kind);
         output.write(bytes);
     }
 
     private static byte[] head(Snapshot snapshot) {
-        var at = snapshot.state().at();
+        var timestamp = snapshot.state().at();
         return ByteBuffer.allocate(HEAD_BYTES)
                 .putLong(snapshot.index())
                 .putLong(snapshot.state().revision().value())
-                .putLong(at.getEpochSecond())
-                .putInt(at.getNano())
+                .putLong(timestamp.getEpochSecond())
+                .putInt(timestamp.getNano())
                 .array();
     }
 
@@ -99,8 +99,8 @@ final class StateParts {
         var buffer = ByteBuffer.wrap(head.plain.toArray());
         long index = buffer.getLong();
         var revision = new Revision(buffer.getLong());
-        var at = Instant.ofEpochSecond(buffer.getLong(), buffer.getInt());
-        return new Snapshot(content(input).restoredAs(revision, at), index);
+        var timestamp = Instant.ofEpochSecond(buffer.getLong(), buffer.getInt());
+        return new Snapshot(content(input).restoredAs(revision, timestamp), index);
     }
 
     private ClusterState content(DataInputStream input) throws IOException, DecodeException {
@@ -125,22 +125,22 @@ final class StateParts {
     private Part readPart(DataInputStream input) throws IOException, DecodeException {
         int length = input.readInt();
         byte kind = input.readByte();
-        if (length < 0 || length > StoreLimits.SNAPSHOT_PART_MOST_BYTES) {
+        if (length < 0 || length > StoreLimits.MAX_SNAPSHOT_PART_BYTES) {
             throw new DecodeException("it is damaged: a part has an invalid length of " + length + " bytes");
         }
         var bytes = input.readNBytes(length);
         if (bytes.length < length) {
             throw new EOFException();
         }
-        var plain = sealing.open(context(kind), ByteBuffer.wrap(bytes));
+        var plain = cipher.open(context(kind), ByteBuffer.wrap(bytes));
         return new Part(
-                kind, plain.map(Bytes::of).orElseThrow(() -> new DecodeException("part " + parts + " is damaged")));
+                kind, plain.map(Bytes::of).orElseThrow(() -> new DecodeException("part " + partCount + " is damaged")));
     }
 
     private byte[] context(byte kind) {
         return ByteBuffer.allocate(binding.size() + Long.BYTES + 1)
                 .put(binding.toArray())
-                .putLong(parts++)
+                .putLong(partCount++)
                 .put(kind)
                 .array();
     }

@@ -24,9 +24,9 @@ final class StorageFactory implements JRaftServiceFactory {
     private final VoterHistory voters = new VoterHistory();
     private @Nullable LogStorage log;
 
-    StorageFactory(DataCiphers sealing, FatalErrors fatalErrors, DiskSpace space, Runnable beforeWrite) {
+    StorageFactory(DataCiphers keys, FatalErrors fatalErrors, DiskSpace space, Runnable beforeWrite) {
         this.beforeWrite = beforeWrite;
-        encryption = new LogEncryption(sealing, fatalErrors);
+        encryption = new LogEncryption(keys, fatalErrors);
         this.fatalErrors = fatalErrors;
         this.space = space;
     }

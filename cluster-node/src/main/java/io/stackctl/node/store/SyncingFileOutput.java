@@ -10,32 +10,32 @@ import java.nio.file.Path;
  * as Raft log entries, wait behind hundreds of megabytes.
  */
 final class SyncingFileOutput extends OutputStream {
-    private static final long STEP_BYTES = 4 << 20;
+    private static final long SYNC_AFTER_BYTES = 4 << 20;
 
     private final FileOutputStream file;
-    private long waiting;
+    private long unsyncedBytes;
 
     SyncingFileOutput(Path path) throws IOException {
         file = new FileOutputStream(path.toFile());
     }
 
     @Override
-    public void write(int single) throws IOException {
-        file.write(single);
-        written(1);
+    public void write(int value) throws IOException {
+        file.write(value);
+        recordWrite(1);
     }
 
     @Override
     public void write(byte[] bytes, int offset, int length) throws IOException {
         file.write(bytes, offset, length);
-        written(length);
+        recordWrite(length);
     }
 
-    private void written(int length) throws IOException {
-        waiting += length;
-        if (waiting >= STEP_BYTES) {
+    private void recordWrite(int length) throws IOException {
+        unsyncedBytes += length;
+        if (unsyncedBytes >= SYNC_AFTER_BYTES) {
             file.getChannel().force(false);
-            waiting = 0;
+            unsyncedBytes = 0;
         }
     }
 

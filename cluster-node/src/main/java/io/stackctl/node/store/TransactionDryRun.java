@@ -28,18 +28,19 @@ sealed interface TransactionDryRun {
 
     static TransactionDryRun of(ClusterState state, Transaction transaction) {
         int format = format(state, transaction);
-        var newer = format < LogFormat.HIGHEST
-                ? FieldFormats.newer(TransactionCodec.toMessage(transaction), format)
+        var newerField = format < LogFormat.HIGHEST
+                ? FieldFormats.newerField(TransactionCodec.toMessage(transaction), format)
                 : Optional.<String>empty();
-        if (newer.isPresent()) {
-            return refused(newer.get() + " can be stored only when every manager supports a Raft log format newer than "
-                    + format + ": upgrade the daemon on all managers first");
+        if (newerField.isPresent()) {
+            return refused(
+                    newerField.get() + " can be stored only when every manager supports a Raft log format newer than "
+                            + format + ": upgrade the daemon on all managers first");
         }
         try {
             var entry = LogFormat.encode(transaction, format);
-            if (entry.length > StoreLimits.TRANSACTION_BYTES) {
-                return refused(
-                        "the change is " + entry.length + " bytes, and the limit is " + StoreLimits.TRANSACTION_BYTES);
+            if (entry.length > StoreLimits.MAX_TRANSACTION_BYTES) {
+                return refused("the change is " + entry.length + " bytes, and the limit is "
+                        + StoreLimits.MAX_TRANSACTION_BYTES);
             }
             var decoded = LogFormat.decode(entry);
             if (!decoded.equals(transaction)) {
@@ -52,9 +53,9 @@ sealed interface TransactionDryRun {
             };
         } catch (DecodeException unreadable) {
             return refused(String.valueOf(unreadable.getMessage()));
-        } catch (RuntimeException fault) {
+        } catch (RuntimeException bug) {
             // A bug caught here fails one request. In the log, it would stop the whole cluster.
-            return refused("the change cannot be applied: " + fault.getClass().getName());
+            return refused("the change cannot be applied: " + bug.getClass().getName());
         }
     }
 
@@ -64,13 +65,13 @@ sealed interface TransactionDryRun {
                 .filter(_ -> state.settings().id().isEmpty())
                 .filter(Change.PutSettings.class::isInstance)
                 .map(change -> ((Change.PutSettings) change).settings())
-                .filter(founded -> founded.id().isPresent())
+                .filter(settings -> settings.id().isPresent())
                 .findFirst()
                 .orElse(state.settings())
                 .format();
     }
 
-    private static TransactionDryRun refused(String why) {
-        return new Failed(new ProposalOutcome.Refused(why));
+    private static TransactionDryRun refused(String reason) {
+        return new Failed(new ProposalOutcome.Refused(reason));
     }
 }

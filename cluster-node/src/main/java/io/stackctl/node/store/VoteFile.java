@@ -45,7 +45,7 @@ final class VoteFile implements RaftMetaStorage {
 
     private boolean read(byte[] content) {
         var line = LINE.matcher(new String(content, StandardCharsets.US_ASCII));
-        if (!line.matches() || !line.group(3).equals(sum(line.group(1), line.group(2)))) {
+        if (!line.matches() || !line.group(3).equals(checksum(line.group(1), line.group(2)))) {
             fatalErrors.report(new StoreException("the Raft vote file " + file
                     + " is damaged: restore the data directory from a copy, or empty it and rejoin the cluster"));
             return false;
@@ -55,10 +55,10 @@ final class VoteFile implements RaftMetaStorage {
         return line.group(2).equals("nobody") || vote.parse(line.group(2));
     }
 
-    private static String sum(String term, String vote) {
-        var sum = new CRC32C();
-        sum.update((term + " " + vote).getBytes(StandardCharsets.US_ASCII));
-        return Long.toHexString(sum.getValue());
+    private static String checksum(String term, String vote) {
+        var crc = new CRC32C();
+        crc.update((term + " " + vote).getBytes(StandardCharsets.US_ASCII));
+        return Long.toHexString(crc.getValue());
     }
 
     @Override
@@ -66,13 +66,14 @@ final class VoteFile implements RaftMetaStorage {
         term = newTerm;
         vote = peer.copy();
         var name = vote.isEmpty() ? "nobody" : vote.toString();
-        var line = "term " + term + " vote " + name + " sum " + sum(Long.toString(term), name) + "\n";
+        var line = "term " + term + " vote " + name + " sum " + checksum(Long.toString(term), name) + "\n";
         try {
             DurableFiles.replace(file, line.getBytes(StandardCharsets.US_ASCII));
             return true;
         } catch (IOException failed) {
             // jraft ignores the result in some places, and would continue with a vote that a restart forgets.
-            throw fatalErrors.failing(space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
+            throw fatalErrors.reportAndWrap(
+                    space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
         }
     }
 

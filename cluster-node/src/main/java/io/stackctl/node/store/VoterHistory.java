@@ -15,10 +15,10 @@ import java.util.Set;
  */
 /** Tracks the voters in this manager's log, including voters whose removal is not committed yet. */
 final class VoterHistory {
-    private Optional<Listed> newest = Optional.empty();
+    private Optional<VoterConfig> newest = Optional.empty();
 
-    /** {@code last} is whether this entry completes the change. {@code before} holds the possible voters before it. */
-    private record Listed(long index, boolean last, Set<PeerId> peers, Set<PeerId> before) {}
+    /** {@code completesChange} is whether this entry completes the change. {@code before} holds the possible voters before it. */
+    private record VoterConfig(long index, boolean completesChange, Set<PeerId> peers, Set<PeerId> before) {}
 
     synchronized void written(List<LogEntry> entries) {
         for (var entry : entries) {
@@ -33,25 +33,25 @@ final class VoterHistory {
         var before = new HashSet<>(old);
         newest.ifPresent(earlier -> before.addAll(all(earlier)));
         var peers = Set.copyOf(entry.getPeers());
-        newest = Optional.of(new Listed(entry.getId().getIndex(), old.isEmpty(), peers, before));
+        newest = Optional.of(new VoterConfig(entry.getId().getIndex(), old.isEmpty(), peers, before));
     }
 
-    private static Set<PeerId> all(Listed listed) {
-        var all = new HashSet<>(listed.peers);
-        all.addAll(listed.before);
+    private static Set<PeerId> all(VoterConfig config) {
+        var all = new HashSet<>(config.peers);
+        all.addAll(config.before);
         return all;
     }
 
     /** Called when the log is truncated after this index. */
-    synchronized void cut(long lastIndex) {
-        newest = newest.filter(listed -> listed.index <= lastIndex);
+    synchronized void truncateAfter(long lastIndex) {
+        newest = newest.filter(config -> config.index <= lastIndex);
     }
 
     /** Returns empty if no configuration entry has been written since startup. */
-    synchronized Optional<Set<PeerId>> counting(long committed) {
-        newest = newest.map(listed -> listed.last && listed.index <= committed
-                ? new Listed(listed.index, true, listed.peers, Set.of())
-                : listed);
+    synchronized Optional<Set<PeerId>> possibleVoters(long committed) {
+        newest = newest.map(config -> config.completesChange && config.index <= committed
+                ? new VoterConfig(config.index, true, config.peers, Set.of())
+                : config);
         return newest.map(VoterHistory::all);
     }
 }

@@ -46,14 +46,14 @@ final class Voters implements Quorum {
     }
 
     @Override
-    public List<Peer> counting() {
-        return history.counting(committed())
+    public List<Peer> possibleVoters() {
+        return history.possibleVoters(committedIndex())
                 .map(ids -> ids.stream().map(Peer::of).toList())
                 .orElseGet(this::voters);
     }
 
     /** A node that has failed or is shutting down reports no index. No pending change then counts as committed. */
-    private long committed() {
+    private long committedIndex() {
         try {
             return ((NodeImpl) node).getLastCommittedIndex();
         } catch (IllegalStateException inactive) {
@@ -63,12 +63,12 @@ final class Voters implements Quorum {
 
     /** If the other manager is still a voter, the recovery did not complete. */
     @Override
-    public boolean abandoned(Peer other) {
-        return directory.abandoned(other) && !voters().contains(other);
+    public boolean hasAbandoned(Peer other) {
+        return directory.hasAbandoned(other) && !voters().contains(other);
     }
 
     /** Whether this manager is the only voter. */
-    boolean alone() {
+    boolean isOnlyVoter() {
         return voters().equals(List.of(Peer.of(node.getNodeId().getPeerId())));
     }
 
@@ -76,67 +76,67 @@ final class Voters implements Quorum {
     public List<Peer> responsiveVoters() {
         try {
             return node.listAlivePeers().stream().map(Peer::of).toList();
-        } catch (IllegalStateException doesNotLead) {
+        } catch (IllegalStateException notLeader) {
             return List.of();
         }
     }
 
     @Override
-    public Voted add(Peer voter, Duration limit) throws InterruptedException {
-        if (abandoned(voter)) {
-            return new Voted.Failed(
+    public ChangeResult add(Peer voter, Duration timeout) throws InterruptedException {
+        if (hasAbandoned(voter)) {
+            return new ChangeResult.Failed(
                     "that manager was abandoned when this manager recovered the cluster; run \"stackctl cluster "
                             + "recover\" again to remove it from the cluster");
         }
-        return change(done -> node.addPeer(voter.id(), done), limit);
+        return change(done -> node.addPeer(voter.id(), done), timeout);
     }
 
     @Override
-    public Voted remove(Peer voter, Duration limit) throws InterruptedException {
-        return change(done -> node.removePeer(voter.id(), done), limit);
+    public ChangeResult remove(Peer voter, Duration timeout) throws InterruptedException {
+        return change(done -> node.removePeer(voter.id(), done), timeout);
     }
 
-    private static Voted change(Consumer<Closure> change, Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    private static ChangeResult change(Consumer<Closure> change, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             var outcome = new CompletableFuture<Status>();
             change.accept(outcome::complete);
-            var status = await(outcome, Math.max(0, end - System.nanoTime()));
+            var status = await(outcome, Math.max(0, deadline - System.nanoTime()));
             if (status.isEmpty()) {
-                return new Voted.Failed("no response within " + limit.toSeconds() + " s");
+                return new ChangeResult.Failed("no response within " + timeout.toSeconds() + " s");
             }
             if (status.get().isOk()) {
-                return new Voted.Done();
+                return new ChangeResult.Done();
             }
             var error = status.get().getRaftError();
             if (error == RaftError.EPERM) {
-                return new Voted.NotLeader();
+                return new ChangeResult.NotLeader();
             }
-            boolean passes = error == RaftError.EBUSY || error == RaftError.ECATCHUP;
-            if (!passes || System.nanoTime() > end) {
-                return new Voted.Failed(error + ": " + status.get().getErrorMsg());
+            boolean retryable = error == RaftError.EBUSY || error == RaftError.ECATCHUP;
+            if (!retryable || System.nanoTime() > deadline) {
+                return new ChangeResult.Failed(error + ": " + status.get().getErrorMsg());
             }
-            TimeUnit.NANOSECONDS.sleep(StoreLimits.RAFT_CHANGE_PAUSE.toNanos());
+            TimeUnit.NANOSECONDS.sleep(StoreLimits.RAFT_RETRY_INTERVAL.toNanos());
         }
     }
 
     @Override
-    public boolean handOver(Duration limit) throws InterruptedException {
-        return transfer(PeerId.ANY_PEER, limit);
+    public boolean transferLeadership(Duration timeout) throws InterruptedException {
+        return transfer(PeerId.ANY_PEER, timeout);
     }
 
     @Override
-    public boolean handOver(Peer successor, Duration limit) throws InterruptedException {
-        return transfer(successor.id(), limit);
+    public boolean transferLeadership(Peer successor, Duration timeout) throws InterruptedException {
+        return transfer(successor.id(), timeout);
     }
 
-    private boolean transfer(PeerId successor, Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    private boolean transfer(PeerId successor, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         if (!node.transferLeadershipTo(successor).isOk()) {
             return false;
         }
         var self = node.getNodeId().getPeerId();
-        while (System.nanoTime() < end) {
+        while (System.nanoTime() < deadline) {
             var leader = node.getLeaderId();
             if (leader != null && !leader.isEmpty() && !leader.equals(self)) {
                 return true;
@@ -147,24 +147,26 @@ final class Voters implements Quorum {
     }
 
     @Override
-    public Voted standAlone() {
+    public ChangeResult forceSingleVoter() {
         var self = node.getNodeId().getPeerId();
         if (!voters().contains(Peer.of(self))) {
-            return new Voted.Failed(
+            return new ChangeResult.Failed(
                     "this manager has never been a voter, so it may be missing changes that the other managers committed");
         }
         try {
-            directory.giveUp(
+            directory.abandon(
                     voters().stream().filter(voter -> !voter.id().equals(self)).toList());
         } catch (StoreException unwritable) {
-            return new Voted.Failed(String.valueOf(unwritable.getMessage()));
+            return new ChangeResult.Failed(String.valueOf(unwritable.getMessage()));
         }
         var status = node.resetPeers(new Configuration(List.of(self)));
-        return status.isOk() ? new Voted.Done() : new Voted.Failed(status.getRaftError() + ": " + status.getErrorMsg());
+        return status.isOk()
+                ? new ChangeResult.Done()
+                : new ChangeResult.Failed(status.getRaftError() + ": " + status.getErrorMsg());
     }
 
     @Override
-    public boolean awaitFresh(Duration limit) throws InterruptedException {
+    public boolean awaitFresh(Duration timeout) throws InterruptedException {
         var outcome = new CompletableFuture<Status>();
         // The timeout is enforced here, because jraft's own timer would wake up a thousand times a second from then
         // on.
@@ -179,19 +181,19 @@ final class Voters implements Quorum {
         } catch (IllegalStateException closing) {
             return false;
         }
-        return await(outcome, limit.toNanos()).filter(Status::isOk).isPresent();
+        return await(outcome, timeout.toNanos()).filter(Status::isOk).isPresent();
     }
 
     /** A follower's read-index request succeeds too, through the leader, so check leadership both before and after. */
     @Override
-    public boolean confirmLead(Duration limit) throws InterruptedException {
-        return node.isLeader(false) && awaitFresh(limit) && node.isLeader(false);
+    public boolean confirmLeadership(Duration timeout) throws InterruptedException {
+        return node.isLeader(false) && awaitFresh(timeout) && node.isLeader(false);
     }
 
     private static Optional<Status> await(CompletableFuture<Status> outcome, long nanos) throws InterruptedException {
         try {
             return Optional.of(outcome.get(nanos, TimeUnit.NANOSECONDS));
-        } catch (TimeoutException late) {
+        } catch (TimeoutException timedOut) {
             return Optional.empty();
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("a Raft call unexpectedly completed with an exception", impossible);

@@ -19,12 +19,12 @@ public record DaemonMetricsSource(EventLoops loops, CurrentMembership current) i
 
     @Override
     public Optional<NodeMetricsSnapshot> node() {
-        return current.get().map(Membership::measures);
+        return current.get().map(Membership::metrics);
     }
 
     @Override
     public Optional<ManagerMetricsSnapshot> manager() {
-        return current.get().flatMap(Membership::manager).map(ControlPlane::measures);
+        return current.get().flatMap(Membership::manager).map(ControlPlane::metrics);
     }
 
     @Override
@@ -38,11 +38,11 @@ public record DaemonMetricsSource(EventLoops loops, CurrentMembership current) i
         }
         var problems = new ArrayList<String>();
         member.get().problem().ifPresent(problems::add);
-        var node = member.get().measures();
+        var node = member.get().metrics();
         if (!node.connected()) {
             problems.add("the node has no session with a manager");
         }
-        if (!node.engine()) {
+        if (!node.engineUp()) {
             problems.add("the Docker Engine is not responding");
         }
         return List.copyOf(problems);
@@ -51,7 +51,7 @@ public record DaemonMetricsSource(EventLoops loops, CurrentMembership current) i
     @Override
     public boolean alive() {
         try {
-            return loops.getOn(RESPONSE_TIMEOUT);
+            return loops.isResponsive(RESPONSE_TIMEOUT);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;

@@ -30,11 +30,11 @@ public final class DaemonMonitoring implements AutoCloseable {
      *
      * @param environment the process environment, which names the supervisor's socket
      */
-    public void up(Map<String, String> environment) {
+    public void notifyReady(Map<String, String> environment) {
         supervisor = SystemdNotifier.start(environment, loops, daemon::alive);
     }
 
-    public MetricsSource measured() {
+    public MetricsSource metricsSource() {
         return daemon;
     }
 

@@ -14,7 +14,7 @@ public final class HeapKeeper {
 
     private final Runtime runtime = Runtime.getRuntime();
     /** The heap size after the last collection, including free space. */
-    private long settled;
+    private long baselineBytes;
 
     public void start() {
         Thread.ofVirtual().name("heap-keeper").start(this::run);
@@ -24,9 +24,9 @@ public final class HeapKeeper {
         try {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
-                if (runtime.totalMemory() - settled > Math.max(SMALL_HEAP_BYTES, settled)) {
+                if (runtime.totalMemory() - baselineBytes > Math.max(SMALL_HEAP_BYTES, baselineBytes)) {
                     System.gc();
-                    settled = runtime.totalMemory();
+                    baselineBytes = runtime.totalMemory();
                 }
             }
         } catch (InterruptedException _) {

@@ -25,7 +25,7 @@ public record LogFile(Path path, long maxBytes) {
     private static final String NAME = "stackd.log";
 
     private static final long MAX_BYTES = 10 << 20;
-    private static final int OLDER_FILES = 3;
+    private static final int MAX_ROTATED_FILES = 3;
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
     private static final Pattern FLAGS = Pattern.compile("(?m)^flags:\\s+([0-7]+)$");
     private static final int OCTAL = 8;
@@ -83,18 +83,18 @@ public record LogFile(Path path, long maxBytes) {
         }
         // Copied first, so that a full disk does not cost the older files. The copy gets the permissions of the
         // original.
-        Files.copy(path, older(0), StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(path, rotatedFile(0), StandardCopyOption.REPLACE_EXISTING);
         try (var file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             file.truncate(0);
         }
-        for (int age = OLDER_FILES - 1; age >= 0; age--) {
-            if (Files.exists(older(age))) {
-                Files.move(older(age), older(age + 1), StandardCopyOption.REPLACE_EXISTING);
+        for (int age = MAX_ROTATED_FILES - 1; age >= 0; age--) {
+            if (Files.exists(rotatedFile(age))) {
+                Files.move(rotatedFile(age), rotatedFile(age + 1), StandardCopyOption.REPLACE_EXISTING);
             }
         }
     }
 
-    private Path older(int age) {
+    private Path rotatedFile(int age) {
         return path.resolveSibling(path.getFileName() + "." + age);
     }
 }

@@ -24,18 +24,19 @@ import org.slf4j.LoggerFactory;
  */
 final class SystemdNotifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SystemdNotifier.class);
-    private static final Duration FINAL_MESSAGE_WAIT = Duration.ofSeconds(1);
+    private static final Duration FINAL_MESSAGE_TIMEOUT = Duration.ofSeconds(1);
     private static final String SOCKET = "NOTIFY_SOCKET";
     private static final String WATCHDOG_MICROSECONDS = "WATCHDOG_USEC";
     private static final String WATCHDOG_PROCESS = "WATCHDOG_PID";
 
     private final Channel channel;
-    private final Thread signs;
+    private final Thread watchdogThread;
 
     private SystemdNotifier(Channel channel, Optional<Duration> timeout, BooleanSupplier alive) {
         this.channel = channel;
-        this.signs =
-                Thread.ofVirtual().name("signs-of-life").unstarted(() -> timeout.ifPresent(time -> sign(time, alive)));
+        this.watchdogThread = Thread.ofVirtual()
+                .name("signs-of-life")
+                .unstarted(() -> timeout.ifPresent(time -> pingWatchdog(time, alive)));
     }
 
     /**
@@ -62,7 +63,7 @@ final class SystemdNotifier implements AutoCloseable {
         }
         var supervisor = new SystemdNotifier(connected.channel(), watchdogTimeout(environment), alive);
         var _ = supervisor.send("READY=1");
-        supervisor.signs.start();
+        supervisor.watchdogThread.start();
         return Optional.of(supervisor);
     }
 
@@ -74,14 +75,14 @@ final class SystemdNotifier implements AutoCloseable {
     /** Returns the watchdog timeout, or empty if the watchdog is not enabled for this process. */
     private static Optional<Duration> watchdogTimeout(Map<String, String> environment) {
         var process = environment.getOrDefault(WATCHDOG_PROCESS, "");
-        long own = ProcessHandle.current().pid();
+        long ownPid = ProcessHandle.current().pid();
         return Optional.ofNullable(environment.get(WATCHDOG_MICROSECONDS))
-                .filter(_ -> process.isEmpty() || process.equals(Long.toString(own)))
+                .filter(_ -> process.isEmpty() || process.equals(Long.toString(ownPid)))
                 .filter(text -> text.matches("[1-9][0-9]{0,17}"))
                 .map(text -> Duration.of(Long.parseLong(text), ChronoUnit.MICROS));
     }
 
-    private void sign(Duration timeout, BooleanSupplier alive) {
+    private void pingWatchdog(Duration timeout, BooleanSupplier alive) {
         try {
             while (true) {
                 if (alive.getAsBoolean()) {
@@ -103,8 +104,8 @@ final class SystemdNotifier implements AutoCloseable {
     /** Reports that the daemon is stopping, and waits briefly in case the supervisor is slow to read. */
     @Override
     public void close() {
-        signs.interrupt();
-        boolean _ = send("STOPPING=1").awaitUninterruptibly(FINAL_MESSAGE_WAIT.toMillis());
+        watchdogThread.interrupt();
+        boolean _ = send("STOPPING=1").awaitUninterruptibly(FINAL_MESSAGE_TIMEOUT.toMillis());
         var _ = channel.close();
     }
 }

@@ -35,8 +35,8 @@ final class Admission {
     /** Returns the peer's certificate; empty if it presented none. */
     static Optional<X509Certificate> certificate(SSLSession session) {
         try {
-            return session.getPeerCertificates()[0] instanceof X509Certificate own
-                    ? Optional.of(own)
+            return session.getPeerCertificates()[0] instanceof X509Certificate leaf
+                    ? Optional.of(leaf)
                     : Optional.empty();
         } catch (SSLPeerUnverifiedException withoutCertificate) {
             return Optional.empty();
@@ -47,7 +47,7 @@ final class Admission {
      * Returns the authorized caller. {@code address} is the remote address, used to close the connection if the caller
      * loses access.
      */
-    Caller admitted(Optional<X509Certificate> certificate, Optional<SocketAddress> address) throws StatusException {
+    Caller admit(Optional<X509Certificate> certificate, Optional<SocketAddress> address) throws StatusException {
         if (access == Access.ANYONE) {
             return new Caller.Anonymous(host(address));
         }
@@ -57,18 +57,18 @@ final class Admission {
         var holder = holder(certificate.get());
         var expires = certificate.get().getNotAfter().toInstant();
         if (!clock.instant().isBefore(expires)) {
-            throw refused(Status.UNAUTHENTICATED, "the certificate of " + described(holder) + " expired at " + expires);
+            throw refused(Status.UNAUTHENTICATED, "the certificate of " + describe(holder) + " expired at " + expires);
         }
         // Register first, so that a node that is removed concurrently is either rejected here or has its connection
         // closed.
-        address.ifPresent(from -> connections.belongs(from, holder, expires));
+        address.ifPresent(from -> connections.recordOwner(from, holder, expires));
         var caller = caller(holder, certificate.get(), address);
         if (caller instanceof Caller.Client client) {
-            address.ifPresent(from -> connections.granted(from, client.grant()));
+            address.ifPresent(from -> connections.recordGrant(from, client.grant()));
         }
-        boolean manages = caller instanceof Caller.Member member && member.role() == Node.Role.MANAGER;
+        boolean isManager = caller instanceof Caller.Member member && member.role() == Node.Role.MANAGER;
         // Check again after registering, so that a concurrent demotion is either seen here or closes the connection.
-        return manages && address.map(connections::manages).orElse(false)
+        return isManager && address.map(connections::recordManager).orElse(false)
                 ? caller(holder, certificate.get(), address)
                 : caller;
     }
@@ -86,18 +86,18 @@ final class Admission {
             }
             throw refused(
                     Status.PERMISSION_DENIED,
-                    "Permission denied: the certificate of " + described(holder) + " is not a node certificate");
+                    "Permission denied: the certificate of " + describe(holder) + " is not a node certificate");
         }
         if (current.settings().id().isEmpty()) {
             throw refused(Status.UNAVAILABLE, "this manager has not received the cluster state yet");
         }
         return switch (holder) {
             case Subject subject -> node(subject, current, host(address));
-            case Operator operator -> operator(operator, issued(certificate), current, host(address));
+            case Operator operator -> operator(operator, issuedAt(certificate), current, host(address));
             case DockerApiServerSubject server ->
                 throw refused(
                         Status.PERMISSION_DENIED,
-                        "Permission denied: the certificate of " + described(server)
+                        "Permission denied: the certificate of " + describe(server)
                                 + " cannot be used as a client certificate");
         };
     }
@@ -116,7 +116,7 @@ final class Admission {
         return new Caller.Member(subject.node(), manager ? Node.Role.MANAGER : Node.Role.WORKER, host);
     }
 
-    private Caller operator(Operator operator, Instant issued, ClusterState current, String host)
+    private Caller operator(Operator operator, Instant issuedAt, ClusterState current, String host)
             throws StatusException {
         if (access != Access.OPERATOR) {
             throw refused(
@@ -126,10 +126,10 @@ final class Admission {
         var now = clock.instant();
         var known = current.trust().flatMap(trust -> trust.client(operator.id()));
         if (known.isPresent()) {
-            newClients.recordKnown(operator.id(), issued, now);
+            newClients.recordKnown(operator.id(), issuedAt, now);
         }
         var client = known.orElseThrow(
-                () -> newClients.mayBeUnreplicated(operator.id(), issued, now)
+                () -> newClients.mayBeUnreplicated(operator.id(), issuedAt, now)
                         ? refused(
                                 Status.UNAVAILABLE, "this manager does not know the client certificate yet; try again")
                         : refused(
@@ -139,14 +139,14 @@ final class Admission {
         if (!now.isBefore(client.expires())) {
             throw refused(
                     Status.UNAUTHENTICATED,
-                    "the certificate of " + described(operator) + " expired at " + client.expires());
+                    "the certificate of " + describe(operator) + " expired at " + client.expires());
         }
         return new Caller.Client(client.id(), client.name(), host, client.grant());
     }
 
     /** Returns the issue time according to the issuing manager's clock. */
-    private static Instant issued(X509Certificate certificate) {
-        return certificate.getNotBefore().toInstant().plus(Authority.BACK_DATED);
+    private static Instant issuedAt(X509Certificate certificate) {
+        return certificate.getNotBefore().toInstant().plus(Authority.BACKDATE);
     }
 
     private static Caller peer(Subject subject, ClusterState current, String host) throws StatusException {
@@ -157,20 +157,20 @@ final class Admission {
     }
 
     /** Logs a refused client. Nodes are left out, because they retry continuously and log the reason themselves. */
-    static void logRefusal(Optional<X509Certificate> certificate, String what, StatusException refusal) {
+    static void logRefusal(Optional<X509Certificate> certificate, String action, StatusException refusal) {
         try {
             if (certificate.isPresent() && CertificateHolder.of(certificate.get()) instanceof Operator operator) {
                 AuditLog.refused(
-                        described(operator),
-                        what,
+                        describe(operator),
+                        action,
                         String.valueOf(refusal.getStatus().getDescription()));
             }
         } catch (TrustException unnamed) {
-            AuditLog.refused("an unknown certificate", what, String.valueOf(unnamed.getMessage()));
+            AuditLog.refused("an unknown certificate", action, String.valueOf(unnamed.getMessage()));
         }
     }
 
-    private static String described(CertificateHolder holder) {
+    private static String describe(CertificateHolder holder) {
         return switch (holder) {
             case Subject subject -> "node " + subject.node();
             case Operator operator -> "client " + operator.id();
@@ -192,7 +192,7 @@ final class Admission {
                 .orElse("");
     }
 
-    private static StatusException refused(Status status, String sentence) {
-        return status.withDescription(sentence).asException();
+    private static StatusException refused(Status status, String message) {
+        return status.withDescription(message).asException();
     }
 }

@@ -8,25 +8,25 @@ import org.slf4j.LoggerFactory;
 public final class AuditLog {
     private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
-    private static final int LENGTH = 1000;
+    private static final int MAX_LENGTH = 1000;
 
     private AuditLog() {}
 
-    public static void called(String caller, String what) {
-        LOG.info("{} called {}", line(caller), line(what));
+    public static void called(String caller, String action) {
+        LOG.info("{} called {}", sanitize(caller), sanitize(action));
     }
 
-    public static void changed(String caller, String what, long revision) {
-        LOG.info("{} changed the cluster at revision {}: {}", line(caller), revision, line(what));
+    public static void changed(String caller, String action, long revision) {
+        LOG.info("{} changed the cluster at revision {}: {}", sanitize(caller), revision, sanitize(action));
     }
 
-    public static void refused(String caller, String what, String why) {
-        LOG.info("{} was refused: {}: {}", line(caller), line(what), line(why));
+    public static void refused(String caller, String action, String reason) {
+        LOG.info("{} was refused: {}: {}", sanitize(caller), sanitize(action), sanitize(reason));
     }
 
     /** The text contains names that a client chose, which must not be able to forge an entry. */
-    private static String line(String text) {
-        return CONTROL.matcher(text.length() > LENGTH ? text.substring(0, LENGTH) + "..." : text)
+    private static String sanitize(String text) {
+        return CONTROL.matcher(text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text)
                 .replaceAll(" ");
     }
 }

@@ -47,21 +47,21 @@ public final class Authority implements Issuer {
     /** The server name by which joining hosts without a certificate identify a manager, as in Docker. */
     static final String JOIN_NAME = "swarm-ca";
 
-    private static final Duration ROOT_LIFE = Duration.ofDays(7300);
+    private static final Duration ROOT_VALIDITY = Duration.ofDays(7300);
     /** Allows for clock skew, as Docker does. */
-    static final Duration BACK_DATED = Duration.ofHours(1);
+    static final Duration BACKDATE = Duration.ofHours(1);
 
     private static final int SERIAL_BITS = 159;
 
     private final X509Certificate certificate;
     private final PrivateKey key;
     /** The chain from this CA to a root that nodes trust; empty for the root itself. */
-    private final List<X509Certificate> above;
+    private final List<X509Certificate> chain;
 
-    private Authority(X509Certificate certificate, PrivateKey key, List<X509Certificate> above) {
+    private Authority(X509Certificate certificate, PrivateKey key, List<X509Certificate> chain) {
         this.certificate = certificate;
         this.key = key;
-        this.above = List.copyOf(above);
+        this.chain = List.copyOf(chain);
     }
 
     /** Generates a new root CA. */
@@ -71,12 +71,11 @@ public final class Authority implements Issuer {
         var builder = new JcaX509v3CertificateBuilder(
                 name,
                 newSerial(),
-                Date.from(now.minus(BACK_DATED)),
-                Date.from(now.plus(ROOT_LIFE)),
+                Date.from(now.minus(BACKDATE)),
+                Date.from(now.plus(ROOT_VALIDITY)),
                 name,
                 keys.getPublic());
-        return new Authority(
-                signedAuthority(builder, keys.getPublic(), keys.getPrivate()), keys.getPrivate(), List.of());
+        return new Authority(signAuthority(builder, keys.getPublic(), keys.getPrivate()), keys.getPrivate(), List.of());
     }
 
     /**
@@ -90,7 +89,9 @@ public final class Authority implements Issuer {
 
     private static Authority of(String certificate, PrivateKey key, Instant now) throws TrustException {
         return new Authority(
-                Roots.checked(certificate, key.getAlgorithm(), now, own -> Signing.fits(key, own)), key, List.of());
+                Roots.validate(certificate, key.getAlgorithm(), now, candidate -> Signing.isKeyPair(key, candidate)),
+                key,
+                List.of());
     }
 
     /** Returns the CA that currently signs for a cluster; empty if an external CA signs. */
@@ -120,11 +121,11 @@ public final class Authority implements Issuer {
     }
 
     /** Returns the trust settings of a new cluster with this root, including new secrets for both join tokens. */
-    public Trust trust(Duration certificateLife) {
+    public Trust trust(Duration validity) {
         return new Trust(
                 root(),
                 Optional.of(keyBytes()),
-                certificateLife,
+                validity,
                 JoinToken.newSecret(),
                 JoinToken.newSecret(),
                 Optional.empty(),
@@ -134,8 +135,8 @@ public final class Authority implements Issuer {
     }
 
     /** Returns the trust settings of a new cluster, with external CAs that also sign for this root. */
-    public Trust trust(Duration certificateLife, List<String> urls) throws TrustException {
-        return trust(certificateLife).withExternals(externals(urls, root()));
+    public Trust trust(Duration validity, List<String> urls) throws TrustException {
+        return trust(validity).withExternals(externals(urls, root()));
     }
 
     /**
@@ -143,16 +144,16 @@ public final class Authority implements Issuer {
      *
      * @throws TrustException if the root is not usable or no external CA is given
      */
-    public static Trust trustOutside(String root, List<String> urls, Duration certificateLife, Instant now)
+    public static Trust externalTrust(String root, List<String> urls, Duration validity, Instant now)
             throws TrustException {
-        var pem = Pem.certificates(List.of(Roots.checked(root, now)));
+        var pem = Pem.certificates(List.of(Roots.validate(root, now)));
         if (urls.isEmpty()) {
             throw new TrustException("a root certificate without its private key requires an external CA");
         }
         return new Trust(
                 pem,
                 Optional.empty(),
-                certificateLife,
+                validity,
                 JoinToken.newSecret(),
                 JoinToken.newSecret(),
                 Optional.empty(),
@@ -181,32 +182,33 @@ public final class Authority implements Issuer {
     }
 
     @Override
-    public String issue(byte[] request, CertificateHolder holder, Duration life, Instant now) throws TrustException {
+    public String issue(byte[] request, CertificateHolder holder, Duration validity, Instant now)
+            throws TrustException {
         var subject = new X500NameBuilder(BCStyle.INSTANCE)
                 .addRDN(BCStyle.O, holder.cluster().value())
                 .addRDN(BCStyle.OU, holder.unit())
                 .addRDN(BCStyle.CN, holder.name())
                 .build();
-        var requested = proven(request);
-        var end = now.plus(life);
-        var last = certificate.getNotAfter().toInstant();
+        var publicKey = verifiedPublicKey(request);
+        var expiry = now.plus(validity);
+        var caExpiry = certificate.getNotAfter().toInstant();
         try {
             var builder = new JcaX509v3CertificateBuilder(
                     certificate,
                     newSerial(),
-                    Date.from(now.minus(BACK_DATED)),
-                    Date.from(end.isBefore(last) ? end : last),
+                    Date.from(now.minus(BACKDATE)),
+                    Date.from(expiry.isBefore(caExpiry) ? expiry : caExpiry),
                     new X500Principal(subject.getEncoded()),
-                    requested);
+                    publicKey);
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(false));
             builder.addExtension(
                     Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature | KeyUsage.keyEncipherment));
             builder.addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes(holder)));
             builder.addExtension(Extension.subjectAlternativeName, false, names(holder));
-            identify(builder, requested);
-            var signed = signed(builder, key);
+            addKeyIdentifiers(builder, publicKey);
+            var signed = sign(builder, key);
             return Pem.certificates(
-                    Stream.concat(Stream.of(signed), above.stream()).toList());
+                    Stream.concat(Stream.of(signed), chain.stream()).toList());
         } catch (IOException e) {
             throw new IllegalStateException("cannot build the certificate", e);
         }
@@ -217,11 +219,11 @@ public final class Authority implements Issuer {
         var builder = new JcaX509v3CertificateBuilder(
                 certificate,
                 newSerial(),
-                Date.from(now.minus(BACK_DATED)),
+                Date.from(now.minus(BACKDATE)),
                 certificate.getNotAfter(),
                 next.getSubjectX500Principal(),
                 next.getPublicKey());
-        return Pem.certificates(List.of(signedAuthority(builder, next.getPublicKey(), key)));
+        return Pem.certificates(List.of(signAuthority(builder, next.getPublicKey(), key)));
     }
 
     /** Returns a PKCS #10 signing request for this CA's key. */
@@ -230,7 +232,7 @@ public final class Authority implements Issuer {
     }
 
     /** Verifies the request's signature and returns its public key. */
-    static PublicKey proven(byte[] request) throws TrustException {
+    static PublicKey verifiedPublicKey(byte[] request) throws TrustException {
         try {
             var signingRequest = new JcaPKCS10CertificationRequest(request);
             if (!signingRequest.isSignatureValid(
@@ -267,12 +269,14 @@ public final class Authority implements Issuer {
      * Identifies the issuer by key only. With its serial number, the cross-signed certificate of the same CA would not
      * match.
      */
-    private void identify(X509v3CertificateBuilder builder, PublicKey subject) throws IOException {
+    private void addKeyIdentifiers(X509v3CertificateBuilder builder, PublicKey subject) throws IOException {
         try {
             var extensions = new JcaX509ExtensionUtils();
-            var own = Optional.ofNullable(certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId()));
-            if (own.isPresent()) {
-                var identifier = SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(own.get()));
+            var issuerKeyId =
+                    Optional.ofNullable(certificate.getExtensionValue(Extension.subjectKeyIdentifier.getId()));
+            if (issuerKeyId.isPresent()) {
+                var identifier =
+                        SubjectKeyIdentifier.getInstance(JcaX509ExtensionUtils.parseExtensionValue(issuerKeyId.get()));
                 builder.addExtension(
                         Extension.authorityKeyIdentifier,
                         false,
@@ -284,7 +288,7 @@ public final class Authority implements Issuer {
         }
     }
 
-    private static X509Certificate signedAuthority(
+    private static X509Certificate signAuthority(
             X509v3CertificateBuilder builder, PublicKey subject, PrivateKey signer) {
         try {
             builder.addExtension(Extension.basicConstraints, true, new BasicConstraints(true));
@@ -293,13 +297,13 @@ public final class Authority implements Issuer {
                     Extension.subjectKeyIdentifier,
                     false,
                     new JcaX509ExtensionUtils().createSubjectKeyIdentifier(subject));
-            return signed(builder, signer);
+            return sign(builder, signer);
         } catch (GeneralSecurityException | CertIOException e) {
             throw new IllegalStateException("cannot create the root certificate", e);
         }
     }
 
-    private static X509Certificate signed(X509v3CertificateBuilder builder, PrivateKey signer) {
+    private static X509Certificate sign(X509v3CertificateBuilder builder, PrivateKey signer) {
         try {
             return new JcaX509CertificateConverter()
                     .getCertificate(

@@ -24,7 +24,7 @@ final class AuthorizationInterceptor implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
-            var caller = admission.admitted(certificate(call), address(call));
+            var caller = admission.admit(certificate(call), address(call));
             return Contexts.interceptCall(Context.current().withValue(Caller.KEY, caller), call, headers, next);
         } catch (StatusException e) {
             Admission.logRefusal(certificate(call), call.getMethodDescriptor().getFullMethodName(), e);

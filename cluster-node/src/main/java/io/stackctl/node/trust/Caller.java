@@ -57,12 +57,12 @@ public sealed interface Caller {
      * @throws StatusException if it is any other caller
      */
     static void requireNode(Caller caller, NodeId node) throws StatusException {
-        boolean itself = switch (caller) {
+        boolean allowed = switch (caller) {
             case Local() -> true;
-            case Member(var own, var _, var _) -> own.equals(node);
+            case Member(var callerNode, var _, var _) -> callerNode.equals(node);
             case Client _, Anonymous _ -> false;
         };
-        if (!itself) {
+        if (!allowed) {
             throw Status.PERMISSION_DENIED
                     .withDescription("Permission denied: the caller is not node " + node)
                     .asException();

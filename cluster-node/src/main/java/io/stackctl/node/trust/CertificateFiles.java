@@ -90,8 +90,8 @@ public final class CertificateFiles {
         var text = Files.readString(node);
         var sealed = Pem.sealedKey(text);
         var certificate = NodeCertificate.of(key(text), text);
-        boolean wanted = sealed(certificate).isPresent();
-        if (sealed.isPresent() != wanted || (wanted && !seal.isCurrent(sealed.get()))) {
+        boolean shouldSeal = sealed(certificate).isPresent();
+        if (sealed.isPresent() != shouldSeal || (shouldSeal && !seal.isCurrent(sealed.get()))) {
             write(certificate);
         }
     }
@@ -120,18 +120,18 @@ public final class CertificateFiles {
     private void replace(Path file, String text) throws IOException {
         Files.createDirectories(
                 directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-        var fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(fresh);
+        var temporary = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(temporary);
         var options = Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-        var owner = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try (var channel = FileChannel.open(fresh, options, owner)) {
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        try (var channel = FileChannel.open(temporary, options, ownerOnly)) {
             var bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
             while (bytes.hasRemaining()) {
                 channel.write(bytes);
             }
             channel.force(true);
         }
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         try (var channel = FileChannel.open(directory, StandardOpenOption.READ)) {
             channel.force(true);
         }

@@ -32,16 +32,25 @@ public sealed interface CertificateHolder permits Subject, Operator, DockerApiSe
         try {
             var parts = new LdapName(name);
             var cluster = new ClusterId(part(parts, "O"));
-            var own = part(parts, "CN");
+            var commonName = part(parts, "CN");
             var unit = part(parts, "OU");
             return switch (unit) {
                 case Subject.MANAGER ->
-                    new Subject(new NodeId(own), Node.Role.MANAGER, Subject.incarnation(own, certificate), cluster);
+                    new Subject(
+                            new NodeId(commonName),
+                            Node.Role.MANAGER,
+                            Subject.incarnation(commonName, certificate),
+                            cluster);
                 case Subject.WORKER ->
-                    new Subject(new NodeId(own), Node.Role.WORKER, Subject.incarnation(own, certificate), cluster);
-                case Operator.UNIT -> new Operator(new ClientId(own), cluster);
+                    new Subject(
+                            new NodeId(commonName),
+                            Node.Role.WORKER,
+                            Subject.incarnation(commonName, certificate),
+                            cluster);
+                case Operator.UNIT -> new Operator(new ClientId(commonName), cluster);
                 case DockerApiServerSubject.UNIT ->
-                    new DockerApiServerSubject(new NodeId(own), DockerApiServerSubject.names(certificate), cluster);
+                    new DockerApiServerSubject(
+                            new NodeId(commonName), DockerApiServerSubject.names(certificate), cluster);
                 default -> throw new TrustException("not a node or client certificate: " + name);
             };
         } catch (InvalidNameException | CertificateParsingException | IllegalArgumentException e) {

@@ -23,7 +23,7 @@ public final class CertificateKeeper implements AutoCloseable {
     private static final String EXPIRED = "Swarm certificates have expired. ";
 
     /** Returns the message and remedy for a node whose certificate has expired. */
-    public static String expired(Node.Role role) {
+    public static String expiredMessage(Node.Role role) {
         return EXPIRED
                 + switch (role) {
                     case WORKER ->
@@ -54,14 +54,14 @@ public final class CertificateKeeper implements AutoCloseable {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
     private final Thread thread;
-    private Optional<Wanted> wanted = Optional.empty();
+    private Optional<DesiredRole> desiredRole = Optional.empty();
     /** The root that the certificate must chain to, as PEM. */
     private Optional<String> issuer = Optional.empty();
 
-    private boolean atOnce;
+    private boolean renewalRequested;
 
     /** The role that the cluster wants the node to have. An {@code incarnation} of 0 matches any. */
-    public record Wanted(Node.Role role, int incarnation) {
+    public record DesiredRole(Node.Role role, int incarnation) {
         boolean matches(NodeCertificate certificate) {
             return role == certificate.role()
                     && (incarnation == 0 || incarnation == certificate.subject().incarnation());
@@ -98,10 +98,10 @@ public final class CertificateKeeper implements AutoCloseable {
     }
 
     /** Sets the role that the cluster wants this node to have. */
-    public void wanted(Wanted next) {
+    public void setDesiredRole(DesiredRole next) {
         lock.lock();
         try {
-            wanted = Optional.of(next);
+            desiredRole = Optional.of(next);
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -109,7 +109,7 @@ public final class CertificateKeeper implements AutoCloseable {
     }
 
     /** Sets the root, as PEM, that the certificate must chain to. Call after {@link #trust}. */
-    public void issuedBy(String root) {
+    public void setIssuer(String root) {
         lock.lock();
         try {
             issuer = Optional.of(root);
@@ -124,7 +124,7 @@ public final class CertificateKeeper implements AutoCloseable {
     public void renewNow() {
         lock.lock();
         try {
-            atOnce = true;
+            renewalRequested = true;
             changed.signalAll();
         } finally {
             lock.unlock();
@@ -150,7 +150,7 @@ public final class CertificateKeeper implements AutoCloseable {
             return;
         }
         try {
-            ClusterRoots.paths(roots);
+            ClusterRoots.validatorFor(roots);
             files.writeRoots(roots);
             credentials.trust(roots);
             LOG.info("the cluster's root certificate is now {}", JoinToken.digestInHex(roots));
@@ -160,11 +160,11 @@ public final class CertificateKeeper implements AutoCloseable {
     }
 
     private void run() {
-        var backoff = new Backoff(TrustLimits.RENEW_RETRY_FIRST, TrustLimits.RENEW_RETRY_LONGEST);
+        var backoff = new Backoff(TrustLimits.MIN_RENEW_RETRY_DELAY, TrustLimits.MAX_RENEW_RETRY_DELAY);
         try {
             while (true) {
-                awaitTime();
-                spread();
+                awaitRenewalTime();
+                sleepForJitter();
                 if (renew()) {
                     backoff.reset();
                 } else {
@@ -176,41 +176,41 @@ public final class CertificateKeeper implements AutoCloseable {
         }
     }
 
-    private void awaitTime() throws InterruptedException {
-        var at = credentials.certificate().renewAt(random);
+    private void awaitRenewalTime() throws InterruptedException {
+        var renewAt = credentials.certificate().renewAt(random);
         lock.lockInterruptibly();
         try {
-            while (!otherwise() && clock.instant().isBefore(at)) {
-                var left = Duration.between(clock.instant(), at);
+            while (!needsRenewalLocked() && clock.instant().isBefore(renewAt)) {
+                var remaining = Duration.between(clock.instant(), renewAt);
                 // Wake up every minute to notice clock changes.
-                var _ = changed.awaitNanos(Math.min(left.toNanos(), TimeUnit.MINUTES.toNanos(1)));
+                var _ = changed.awaitNanos(Math.min(remaining.toNanos(), TimeUnit.MINUTES.toNanos(1)));
             }
         } finally {
             lock.unlock();
         }
     }
 
-    private boolean isOtherwise() {
+    private boolean needsRenewal() {
         lock.lock();
         try {
-            return otherwise();
+            return needsRenewalLocked();
         } finally {
             lock.unlock();
         }
     }
 
     /** Returns whether the certificate must be renewed now, regardless of its age. */
-    private boolean otherwise() {
-        var own = credentials.certificate();
-        return atOnce
-                || wanted.map(what -> !what.matches(own)).orElse(false)
-                || issuer.map(root -> !own.chainsTo(root)).orElse(false);
+    private boolean needsRenewalLocked() {
+        var current = credentials.certificate();
+        return renewalRequested
+                || desiredRole.map(desired -> !desired.matches(current)).orElse(false)
+                || issuer.map(root -> !current.chainsTo(root)).orElse(false);
     }
 
     /** Adds a random delay during a root rotation, so that nodes do not all renew at once. */
-    private void spread() throws InterruptedException {
+    private void sleepForJitter() throws InterruptedException {
         if (isRootRotating()) {
-            TimeUnit.NANOSECONDS.sleep(random.nextLong(TrustLimits.ROTATION_SPREAD.toNanos()));
+            TimeUnit.NANOSECONDS.sleep(random.nextLong(TrustLimits.ROTATION_JITTER.toNanos()));
         }
     }
 
@@ -226,28 +226,28 @@ public final class CertificateKeeper implements AutoCloseable {
     private boolean renew() throws InterruptedException {
         var request = SigningRequest.create();
         try {
-            var fresh = request.certified(renewal.renew(request.encoded()));
-            if (!fresh.node().equals(credentials.certificate().node())) {
-                throw new TrustException("the new certificate was issued for another node: " + fresh.node());
+            var renewed = request.withCertificate(renewal.renew(request.encoded()));
+            if (!renewed.node().equals(credentials.certificate().node())) {
+                throw new TrustException("the new certificate was issued for another node: " + renewed.node());
             }
-            files.write(fresh);
-            credentials.renew(fresh);
-            LOG.info("renewed this node's certificate: role {}, valid until {}", fresh.role(), fresh.expires());
+            files.write(renewed);
+            credentials.renew(renewed);
+            LOG.info("renewed this node's certificate: role {}, valid until {}", renewed.role(), renewed.expires());
             lock.lock();
             try {
-                atOnce = false;
+                renewalRequested = false;
             } finally {
                 lock.unlock();
             }
-            listener.renewed(fresh);
+            listener.renewed(renewed);
             reportCertified();
-            return !isOtherwise();
+            return !needsRenewal();
         } catch (TrustException | IOException failure) {
-            var own = credentials.certificate();
+            var current = credentials.certificate();
             LOG.warn(
                     "cannot renew this node's certificate: {}{}",
                     failure.getMessage(),
-                    own.holdsAt(clock.instant()) ? "" : ". " + expired(own.role()));
+                    current.isValidAt(clock.instant()) ? "" : ". " + expiredMessage(current.role()));
             return false;
         }
     }

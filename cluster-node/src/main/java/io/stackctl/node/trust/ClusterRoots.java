@@ -18,7 +18,7 @@ final class ClusterRoots extends X509ExtendedTrustManager {
     private final ClusterId cluster;
     private volatile Trusted trusted;
 
-    private record Trusted(String pem, X509ExtendedTrustManager paths) {}
+    private record Trusted(String pem, X509ExtendedTrustManager validator) {}
 
     ClusterRoots(ClusterId cluster, String pem) throws TrustException {
         this.cluster = cluster;
@@ -34,15 +34,15 @@ final class ClusterRoots extends X509ExtendedTrustManager {
     }
 
     private static Trusted read(String pem) throws TrustException {
-        return new Trusted(pem, paths(pem));
+        return new Trusted(pem, validatorFor(pem));
     }
 
     /** Returns the JDK's standard path validation for these roots. */
-    static X509ExtendedTrustManager paths(String pem) throws TrustException {
-        return CertificatePaths.to(Pem.certificates(pem));
+    static X509ExtendedTrustManager validatorFor(String pem) throws TrustException {
+        return CertificatePaths.trusting(Pem.certificates(pem));
     }
 
-    private CertificateHolder ofCluster(X509Certificate[] chain) throws CertificateException {
+    private CertificateHolder requireSameCluster(X509Certificate[] chain) throws CertificateException {
         try {
             var subject = CertificateHolder.of(chain[0]);
             if (!subject.cluster().equals(cluster)) {
@@ -55,8 +55,8 @@ final class ClusterRoots extends X509ExtendedTrustManager {
         }
     }
 
-    private void manager(X509Certificate[] chain) throws CertificateException {
-        if (!(ofCluster(chain) instanceof Subject subject)) {
+    private void requireManager(X509Certificate[] chain) throws CertificateException {
+        if (!(requireSameCluster(chain) instanceof Subject subject)) {
             throw new CertificateException("the server did not present a node certificate");
         }
         if (subject.role() != Node.Role.MANAGER) {
@@ -67,45 +67,45 @@ final class ClusterRoots extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
             throws CertificateException {
-        trusted.paths.checkClientTrusted(chain, authType, engine);
-        ofCluster(chain);
+        trusted.validator.checkClientTrusted(chain, authType, engine);
+        requireSameCluster(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, @Nullable SSLEngine engine)
             throws CertificateException {
-        trusted.paths.checkServerTrusted(chain, authType, engine);
-        manager(chain);
+        trusted.validator.checkServerTrusted(chain, authType, engine);
+        requireManager(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
             throws CertificateException {
-        trusted.paths.checkClientTrusted(chain, authType, socket);
-        ofCluster(chain);
+        trusted.validator.checkClientTrusted(chain, authType, socket);
+        requireSameCluster(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType, @Nullable Socket socket)
             throws CertificateException {
-        trusted.paths.checkServerTrusted(chain, authType, socket);
-        manager(chain);
+        trusted.validator.checkServerTrusted(chain, authType, socket);
+        requireManager(chain);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        trusted.paths.checkClientTrusted(chain, authType);
-        ofCluster(chain);
+        trusted.validator.checkClientTrusted(chain, authType);
+        requireSameCluster(chain);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
-        trusted.paths.checkServerTrusted(chain, authType);
-        manager(chain);
+        trusted.validator.checkServerTrusted(chain, authType);
+        requireManager(chain);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return trusted.paths.getAcceptedIssuers();
+        return trusted.validator.getAcceptedIssuers();
     }
 }

@@ -27,17 +27,17 @@ public final class Dialer {
      * Creates a channel to any manager at this address. It connects on the first call, and the caller must close it.
      */
     public ManagedChannel dial(PeerAddress address) {
-        return open(address, Subject.MANAGER, loops, credentials.client());
+        return open(address, Subject.MANAGER, loops, credentials.clientContext());
     }
 
     /** Returns a dialer whose channels run on other event loops. */
-    public Dialer on(EventLoops others) {
-        return new Dialer(others, credentials);
+    public Dialer withLoops(EventLoops otherLoops) {
+        return new Dialer(otherLoops, credentials);
     }
 
     /** Creates a channel to a specific manager. Any other manager at this address is rejected. */
     public ManagedChannel dial(PeerAddress address, NodeId node) {
-        return open(address, node.value(), loops, credentials.client());
+        return open(address, node.value(), loops, credentials.clientContext());
     }
 
     /** {@code name} must appear in the server's certificate. */
@@ -45,11 +45,11 @@ public final class Dialer {
         return NettyChannelBuilder.forAddress(address.host(), address.port())
                 .channelType(loops.socketType())
                 .eventLoopGroup(loops.group())
-                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TrustLimits.DIAL.toMillis())
-                .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                .maxInboundMetadataSize(MetadataLimit.BYTES)
+                .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TrustLimits.DIAL_TIMEOUT.toMillis())
+                .maxInboundMessageSize(Limits.MAX_MESSAGE_BYTES)
+                .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
                 .intercept(MetadataLimit.announcer())
-                .keepAliveTime(TrustLimits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveTime(TrustLimits.KEEP_ALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                 .keepAliveTimeout(TrustLimits.KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 // Nodes connect directly, even if the host is configured with a proxy.
                 .proxyDetector(_ -> null)

@@ -29,7 +29,7 @@ public final class DockerApiGate {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
     private static final char[] NO_PASSWORD = {};
 
-    private final NodeCredentials own;
+    private final NodeCredentials credentials;
     private final InstantSource clock;
     private final PeerConnections connections = new PeerConnections();
     private final Admission admission;
@@ -38,28 +38,28 @@ public final class DockerApiGate {
     /**
      * Creates the gate without opening a port.
      *
-     * @param own supplies the trusted roots
+     * @param credentials supplies the trusted roots
      * @param request holds the key for {@code chain}, a {@link DockerApiServerSubject} certificate as PEM
      */
     public DockerApiGate(
-            NodeCredentials own,
+            NodeCredentials credentials,
             SigningRequest request,
             String chain,
             Supplier<ClusterState> state,
             InstantSource clock)
             throws TrustException {
-        this.own = own;
+        this.credentials = credentials;
         this.clock = clock;
         this.admission = new Admission(Access.OPERATOR, state, clock, connections);
-        this.context = context(own, request, chain);
+        this.context = context(credentials, request, chain);
     }
 
     /** Replaces the server certificate for new connections. */
-    public void show(SigningRequest request, String chain) throws TrustException {
-        context = context(own, request, chain);
+    public void setCertificate(SigningRequest request, String chain) throws TrustException {
+        context = context(credentials, request, chain);
     }
 
-    private static JdkSslContext context(NodeCredentials own, SigningRequest request, String chain)
+    private static JdkSslContext context(NodeCredentials credentials, SigningRequest request, String chain)
             throws TrustException {
         try {
             var store = KeyStore.getInstance("PKCS12");
@@ -72,7 +72,7 @@ public final class DockerApiGate {
             var keys = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
             keys.init(store, NO_PASSWORD);
             var tls = SSLContext.getInstance(PROTOCOLS[0]);
-            tls.init(keys.getKeyManagers(), new TrustManager[] {own.trustManager()}, null);
+            tls.init(keys.getKeyManagers(), new TrustManager[] {credentials.trustManager()}, null);
             return new JdkSslContext(
                     tls, false, null, IdentityCipherSuiteFilter.INSTANCE, null, ClientAuth.REQUIRE, PROTOCOLS, false);
         } catch (GeneralSecurityException | IOException e) {
@@ -86,9 +86,9 @@ public final class DockerApiGate {
     }
 
     /** Returns the TLS handler for the start of a connection's pipeline. */
-    public SslHandler encryption(ByteBufAllocator allocator) {
+    public SslHandler tlsHandler(ByteBufAllocator allocator) {
         var handler = context.newHandler(allocator);
-        handler.setHandshakeTimeoutMillis(TrustLimits.HANDSHAKE.toMillis());
+        handler.setHandshakeTimeoutMillis(TrustLimits.HANDSHAKE_TIMEOUT.toMillis());
         return handler;
     }
 
@@ -102,7 +102,7 @@ public final class DockerApiGate {
         var certificate = Admission.certificate(
                 connection.pipeline().get(SslHandler.class).engine().getSession());
         try {
-            var principal = Principal.of(admission.admitted(certificate, Optional.of(connection.remoteAddress())));
+            var principal = Principal.of(admission.admit(certificate, Optional.of(connection.remoteAddress())));
             if (!principal.grant().isAdmin()) {
                 throw Status.PERMISSION_DENIED
                         .withDescription(principal.denied("but the Docker API needs role admin"))
@@ -116,7 +116,7 @@ public final class DockerApiGate {
     }
 
     /** Closes the connections of clients that the state no longer authorizes. */
-    public void expel(ClusterState newest) {
-        connections.check(newest, clock.instant());
+    public void closeUnauthorized(ClusterState newest) {
+        connections.closeUnauthorized(newest, clock.instant());
     }
 }

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ExternalAuthority implements Issuer {
     private static final JsonMapper JSON = JsonMapper.shared();
     /** The signing profile for CA certificates, by Docker's convention. */
-    private static final String PROFILE_OF_AUTHORITIES = "CA";
+    private static final String CA_PROFILE = "CA";
 
     private final List<Trust.External> urls;
     private final String root;
@@ -40,18 +40,22 @@ public final class ExternalAuthority implements Issuer {
     private final SSLSocketFactory sockets;
 
     private ExternalAuthority(
-            List<Trust.External> urls, String root, String crossSigned, Optional<NodeCredentials> own, String trusted)
+            List<Trust.External> urls,
+            String root,
+            String crossSigned,
+            Optional<NodeCredentials> credentials,
+            String trusted)
             throws TrustException {
         this.urls = urls;
         this.root = root;
         this.crossSigned = crossSigned;
-        this.sockets = sockets(own, ClusterRoots.paths(trusted));
+        this.sockets = sockets(credentials, ClusterRoots.validatorFor(trusted));
     }
 
     /**
-     * Returns the external CAs that currently sign for a cluster, if any. {@code own} holds the manager's credentials.
+     * Returns the external CAs that currently sign for a cluster, if any. {@code credentials} holds the manager's credentials.
      */
-    public static Optional<ExternalAuthority> of(Trust trust, Optional<NodeCredentials> own) {
+    public static Optional<ExternalAuthority> of(Trust trust, Optional<NodeCredentials> credentials) {
         var root = trust.issuingRoot();
         var urls = trust.externals().stream()
                 .filter(external -> external.root().equals(root))
@@ -60,7 +64,7 @@ public final class ExternalAuthority implements Issuer {
             var crossSigned = trust.rotation().map(Trust.Rotation::crossSigned).orElse("");
             return urls.isEmpty()
                     ? Optional.empty()
-                    : Optional.of(new ExternalAuthority(urls, root, crossSigned, own, trust.believed()));
+                    : Optional.of(new ExternalAuthority(urls, root, crossSigned, credentials, trust.believed()));
         } catch (TrustException e) {
             throw new IllegalStateException(
                     "the cluster's root certificate is invalid, although it was validated before it was stored", e);
@@ -88,11 +92,12 @@ public final class ExternalAuthority implements Issuer {
         }
     }
 
-    private static SSLSocketFactory sockets(Optional<NodeCredentials> own, X509ExtendedTrustManager roots) {
+    private static SSLSocketFactory sockets(Optional<NodeCredentials> credentials, X509ExtendedTrustManager roots) {
         try {
             var context = SSLContext.getInstance("TLS");
             context.init(
-                    own.map(NodeCredentials::shown)
+                    credentials
+                            .map(NodeCredentials::keyManager)
                             .map(keys -> new KeyManager[] {keys})
                             .orElse(new KeyManager[0]),
                     new TrustManager[] {new ExternalServerTrust(roots)},
@@ -105,7 +110,7 @@ public final class ExternalAuthority implements Issuer {
 
     @Override
     public String issue(byte[] request, CertificateHolder holder, Duration life, Instant now) throws TrustException {
-        Authority.proven(request);
+        Authority.verifiedPublicKey(request);
         var body = JSON.createObjectNode();
         holder.hosts().forEach(body.putArray("hosts")::add);
         body.put("certificate_request", Pem.request(request));
@@ -126,24 +131,24 @@ public final class ExternalAuthority implements Issuer {
         var body = JSON.createObjectNode();
         body.putArray("hosts");
         body.put("certificate_request", Pem.request(request));
-        body.put("profile", PROFILE_OF_AUTHORITIES);
+        body.put("profile", CA_PROFILE);
         var issued = Pem.certificates(requestCertificate(body)).getFirst();
         if (!issued.getPublicKey().equals(next.getPublicKey()) || issued.getBasicConstraints() < 0) {
             throw new TrustException("the external CA did not sign the new root as a CA certificate; its \""
-                    + PROFILE_OF_AUTHORITIES + "\" profile must issue CA certificates");
+                    + CA_PROFILE + "\" profile must issue CA certificates");
         }
         return Pem.certificates(List.of(issued));
     }
 
     private void check(String chain, byte[] request, CertificateHolder expected) throws TrustException {
         var certificates = Pem.certificates(chain);
-        var own = certificates.getFirst();
-        if (!own.getPublicKey().equals(Authority.proven(request))
-                || !CertificateHolder.of(own).equals(expected)) {
+        var leaf = certificates.getFirst();
+        if (!leaf.getPublicKey().equals(Authority.verifiedPublicKey(request))
+                || !CertificateHolder.of(leaf).equals(expected)) {
             throw new TrustException("the external CA issued a certificate that does not match the request");
         }
         try {
-            ClusterRoots.paths(root).checkClientTrusted(certificates.toArray(X509Certificate[]::new), "UNKNOWN");
+            ClusterRoots.validatorFor(root).checkClientTrusted(certificates.toArray(X509Certificate[]::new), "UNKNOWN");
         } catch (CertificateException e) {
             throw new TrustException(
                     "the external CA issued a certificate that does not chain to the swarm's root certificate: "
@@ -169,8 +174,8 @@ public final class ExternalAuthority implements Issuer {
         var connection = (HttpsURLConnection) URI.create(url).toURL().openConnection();
         try {
             connection.setSSLSocketFactory(sockets);
-            connection.setConnectTimeout((int) TrustLimits.EXTERNAL_CALL.toMillis());
-            connection.setReadTimeout((int) TrustLimits.EXTERNAL_CALL.toMillis());
+            connection.setConnectTimeout((int) TrustLimits.EXTERNAL_CA_TIMEOUT.toMillis());
+            connection.setReadTimeout((int) TrustLimits.EXTERNAL_CA_TIMEOUT.toMillis());
             connection.setRequestMethod("POST");
             connection.setRequestProperty("Content-Type", "application/json");
             connection.setDoOutput(true);
@@ -179,7 +184,7 @@ public final class ExternalAuthority implements Issuer {
             }
             try (var in =
                     connection.getResponseCode() < 400 ? connection.getInputStream() : connection.getErrorStream()) {
-                var bytes = in == null ? new byte[0] : in.readNBytes(TrustLimits.EXTERNAL_RESPONSE_BYTES);
+                var bytes = in == null ? new byte[0] : in.readNBytes(TrustLimits.MAX_EXTERNAL_RESPONSE_BYTES);
                 return certificate(JSON.readTree(bytes), connection.getResponseCode());
             }
         } finally {

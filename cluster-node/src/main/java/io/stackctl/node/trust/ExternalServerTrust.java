@@ -16,7 +16,7 @@ final class ExternalServerTrust extends X509ExtendedTrustManager {
 
     ExternalServerTrust(X509ExtendedTrustManager roots) throws GeneralSecurityException {
         this.roots = roots;
-        this.platform = CertificatePaths.toPlatformRoots();
+        this.platform = CertificatePaths.trustingPlatformRoots();
     }
 
     @Override
@@ -24,7 +24,7 @@ final class ExternalServerTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         try {
             roots.checkServerTrusted(chain, authType, socket);
-        } catch (CertificateException notOfTheCluster) {
+        } catch (CertificateException notClusterIssued) {
             platform.checkServerTrusted(chain, authType, socket);
         }
     }
@@ -34,7 +34,7 @@ final class ExternalServerTrust extends X509ExtendedTrustManager {
             throws CertificateException {
         try {
             roots.checkServerTrusted(chain, authType, engine);
-        } catch (CertificateException notOfTheCluster) {
+        } catch (CertificateException notClusterIssued) {
             platform.checkServerTrusted(chain, authType, engine);
         }
     }
@@ -43,7 +43,7 @@ final class ExternalServerTrust extends X509ExtendedTrustManager {
     public void checkServerTrusted(X509Certificate[] chain, String authType) throws CertificateException {
         try {
             roots.checkServerTrusted(chain, authType);
-        } catch (CertificateException notOfTheCluster) {
+        } catch (CertificateException notClusterIssued) {
             platform.checkServerTrusted(chain, authType);
         }
     }

@@ -32,10 +32,10 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     /** Used only on the listening socket's event loop. */
     private final Deque<Waiting> waiting = new ArrayDeque<>();
 
-    private int taken;
+    private int usedSlots;
 
-    /** {@code since} is a {@link System#nanoTime} value. */
-    private record Waiting(Channel connection, long since) {
+    /** {@code queuedAt} is a {@link System#nanoTime} value. */
+    private record Waiting(Channel connection, long queuedAt) {
         /** The connection has no event loop yet, which an ordinary close requires. */
         void drop() {
             connection.unsafe().closeForcibly();
@@ -78,21 +78,22 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     }
 
     private void admit(ChannelHandlerContext context) {
-        while (waiting.size() > TrustLimits.HANDSHAKES_WAITING || oldestHasExpired()) {
+        while (waiting.size() > TrustLimits.MAX_QUEUED_HANDSHAKES || oldestHasExpired()) {
             waiting.removeFirst().drop();
         }
-        while (taken < slots && !waiting.isEmpty()) {
+        while (usedSlots < slots && !waiting.isEmpty()) {
             start(context, waiting.removeLast().connection());
         }
     }
 
     /** An agent has given up by then. */
     private boolean oldestHasExpired() {
-        return !waiting.isEmpty() && System.nanoTime() - waiting.getFirst().since() > TrustLimits.DIAL.toNanos();
+        return !waiting.isEmpty()
+                && System.nanoTime() - waiting.getFirst().queuedAt() > TrustLimits.DIAL_TIMEOUT.toNanos();
     }
 
     private void start(ChannelHandlerContext context, Channel connection) {
-        taken++;
+        usedSlots++;
         var done = new CompletableFuture<Void>();
         var address = Optional.ofNullable(connection.remoteAddress());
         address.ifPresent(from -> running.put(from, done));
@@ -101,7 +102,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
                 () -> {
                     timeout.cancel(false);
                     address.ifPresent(from -> running.remove(from, done));
-                    taken--;
+                    usedSlots--;
                     admit(context);
                 },
                 context.executor());

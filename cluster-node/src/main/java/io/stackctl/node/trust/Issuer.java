@@ -12,15 +12,15 @@ public interface Issuer {
      * Issues a certificate for the request's key, with the subject that the caller specifies.
      *
      * @param request a PKCS #10 request, whose subject is ignored
-     * @param life the validity from {@code now}, capped at the CA's own expiry
+     * @param validity the validity from {@code now}, capped at the CA's own expiry
      * @return the certificate and its chain, as PEM
      * @throws TrustException if the request cannot be signed
      */
-    String issue(byte[] request, CertificateHolder holder, Duration life, Instant now) throws TrustException;
+    String issue(byte[] request, CertificateHolder holder, Duration validity, Instant now) throws TrustException;
 
     /** Issues a node certificate. */
-    default String issue(byte[] request, NodeId node, Node.Role role, ClusterId cluster, Duration life, Instant now)
+    default String issue(byte[] request, NodeId node, Node.Role role, ClusterId cluster, Duration validity, Instant now)
             throws TrustException {
-        return issue(request, new Subject(node, role, cluster), life, now);
+        return issue(request, new Subject(node, role, cluster), validity, now);
     }
 }

@@ -39,7 +39,7 @@ public final class JoinClient {
      * A request to join.
      *
      * @param address the advertise address; without a host, the manager uses the connection's source address
-     * @param ended the expired certificate of a node that rejoins with its old identity
+     * @param expiredCertificate the expired certificate of a node that rejoins with its old identity
      */
     public record JoinParameters(
             String requestId,
@@ -47,7 +47,7 @@ public final class JoinClient {
             NodeAvailabilityMessage availability,
             String hostname,
             String address,
-            Optional<NodeCertificate> ended) {
+            Optional<NodeCertificate> expiredCertificate) {
         /** Creates the request of a host that is not a node yet. */
         public JoinParameters(
                 String requestId,
@@ -74,33 +74,33 @@ public final class JoinClient {
      * @throws TrustException if no manager responds or the request is rejected
      */
     public Joined join(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
-        long end = System.nanoTime() + TrustLimits.JOIN_WAIT.toNanos();
+        long deadline = System.nanoTime() + TrustLimits.JOIN_TIMEOUT.toNanos();
         int resets = 0;
         while (true) {
-            switch (round(parameters, managers)) {
+            switch (tryManagers(parameters, managers)) {
                 case JoinResponse.Done(var joined) -> {
                     return joined;
                 }
-                case JoinResponse.Elsewhere(var leader) ->
+                case JoinResponse.Redirect(var leader) ->
                     throw new TrustException("too many redirects between managers, the last to " + leader);
-                case JoinResponse.Unreachable(var why) -> throw why;
-                case JoinResponse.Later(var why) -> {
-                    resets += why.getCause() instanceof StatusRuntimeException failure && wasReset(failure) ? 1 : 0;
-                    if (System.nanoTime() - end >= 0 || resets == TrustLimits.JOIN_RESETS) {
-                        throw why;
+                case JoinResponse.Unreachable(var error) -> throw error;
+                case JoinResponse.RetryLater(var error) -> {
+                    resets += error.getCause() instanceof StatusRuntimeException failure && wasReset(failure) ? 1 : 0;
+                    if (System.nanoTime() - deadline >= 0 || resets == TrustLimits.MAX_JOIN_RESETS) {
+                        throw error;
                     }
-                    pause(why);
+                    pause(error);
                 }
             }
         }
     }
 
-    private static void pause(TrustException why) throws TrustException {
+    private static void pause(TrustException error) throws TrustException {
         try {
-            TimeUnit.NANOSECONDS.sleep(TrustLimits.JOIN_PAUSE.toNanos());
+            TimeUnit.NANOSECONDS.sleep(TrustLimits.JOIN_RETRY_DELAY.toNanos());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw why;
+            throw error;
         }
     }
 
@@ -108,46 +108,46 @@ public final class JoinClient {
      * Tries each manager and follows redirects to the leader. A temporary failure at one manager does not skip the
      * others.
      */
-    private JoinResponse round(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
+    private JoinResponse tryManagers(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
         var next = managers.getFirst();
-        int others = 1;
-        boolean sent = false;
+        int nextIndex = 1;
+        boolean redirected = false;
         JoinResponse last = new JoinResponse.Unreachable(new TrustException("no manager address was specified"));
-        Optional<JoinResponse> later = Optional.empty();
-        for (int attempt = 0; attempt < TrustLimits.REDIRECTS + managers.size(); attempt++) {
+        Optional<JoinResponse> retryable = Optional.empty();
+        for (int attempt = 0; attempt < TrustLimits.MAX_REDIRECTS + managers.size(); attempt++) {
             last = attempt(parameters, next);
             switch (last) {
                 case JoinResponse.Done _ -> {
                     return last;
                 }
-                case JoinResponse.Elsewhere(var leader) -> {
+                case JoinResponse.Redirect(var leader) -> {
                     next = leader;
-                    sent = true;
+                    redirected = true;
                     continue;
                 }
-                case JoinResponse.Later _ -> later = Optional.of(last);
-                case JoinResponse.Unreachable(var why) -> {
+                case JoinResponse.RetryLater _ -> retryable = Optional.of(last);
+                case JoinResponse.Unreachable(var error) -> {
                     // An unreachable leader will soon be replaced.
-                    later = sent ? Optional.of(new JoinResponse.Later(why)) : later;
+                    retryable = redirected ? Optional.of(new JoinResponse.RetryLater(error)) : retryable;
                 }
             }
-            if (others >= managers.size()) {
+            if (nextIndex >= managers.size()) {
                 break;
             }
-            next = managers.get(others++);
+            next = managers.get(nextIndex++);
         }
-        return later.orElse(last);
+        return retryable.orElse(last);
     }
 
     private sealed interface JoinResponse {
         record Done(Joined joined) implements JoinResponse {}
 
-        record Elsewhere(PeerAddress leader) implements JoinResponse {}
+        record Redirect(PeerAddress leader) implements JoinResponse {}
 
-        record Unreachable(TrustException why) implements JoinResponse {}
+        record Unreachable(TrustException error) implements JoinResponse {}
 
         /** The manager is busy, or an election is in progress, as happens briefly after another manager joins. */
-        record Later(TrustException why) implements JoinResponse {}
+        record RetryLater(TrustException error) implements JoinResponse {}
     }
 
     private JoinResponse attempt(JoinParameters parameters, PeerAddress manager) throws TrustException {
@@ -155,29 +155,29 @@ public final class JoinClient {
         try {
             root = root(manager);
         } catch (StatusRuntimeException failure) {
-            var why = unreachable(manager, failure);
-            return wasReset(failure) ? new JoinResponse.Later(why) : new JoinResponse.Unreachable(why);
+            var error = unreachable(manager, failure);
+            return wasReset(failure) ? new JoinResponse.RetryLater(error) : new JoinResponse.Unreachable(error);
         }
         parameters.token().checkRoot(root.pem);
         if (root.skew.breaksTrust()) {
-            throw new TrustException(root.skew.sentence()
+            throw new TrustException(root.skew.message()
                     + ": certificates would be invalid on one of the hosts; synchronize their clocks");
         }
         var request = SigningRequest.create();
         try {
             var issued = issue(parameters, manager, root, request);
-            var credentials = NodeCredentials.of(request.certified(issued.getCertificates()), issued.getRoot());
+            var credentials = NodeCredentials.of(request.withCertificate(issued.getCertificates()), issued.getRoot());
             return new JoinResponse.Done(
                     new Joined(credentials, addresses(issued.getManagersList()), root.skew.warning()));
         } catch (StatusRuntimeException failure) {
             var leader = leader(failure);
             if (leader.isPresent()) {
-                return new JoinResponse.Elsewhere(leader.get());
+                return new JoinResponse.Redirect(leader.get());
             }
             return switch (failure.getStatus().getCode()) {
                 case UNAVAILABLE, ABORTED, DEADLINE_EXCEEDED ->
-                    new JoinResponse.Later(new TrustException(sentence(failure.getStatus()), failure));
-                default -> throw new TrustException(sentence(failure.getStatus()), failure);
+                    new JoinResponse.RetryLater(new TrustException(describe(failure.getStatus()), failure));
+                default -> throw new TrustException(describe(failure.getStatus()), failure);
             };
         }
     }
@@ -198,13 +198,13 @@ public final class JoinClient {
                 manager,
                 NodeCredentials.anonymousClient(new TrustAnyCertificate()),
                 stub -> stub.getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
-        var there = Instant.EPOCH.plusNanos(reply.getNow());
-        return new Root(reply.getRoot(), ClockSkew.between(requestedAt, there, clock.instant()));
+        var remoteTime = Instant.EPOCH.plusNanos(reply.getNow());
+        return new Root(reply.getRoot(), ClockSkew.between(requestedAt, remoteTime, clock.instant()));
     }
 
     private IssuedCertificate issue(JoinParameters parameters, PeerAddress manager, Root root, SigningRequest request)
             throws TrustException {
-        var context = NodeCredentials.anonymousClient(ClusterRoots.paths(root.pem));
+        var context = NodeCredentials.anonymousClient(ClusterRoots.validatorFor(root.pem));
         var message = IssueCertificateRequest.newBuilder()
                 .setRequestId(parameters.requestId)
                 .setToken(parameters.token.text())
@@ -214,10 +214,10 @@ public final class JoinClient {
                 .setAddress(parameters.address)
                 .setHeapBytes(Runtime.getRuntime().maxMemory());
         parameters
-                .ended
-                .map(ended -> Readmission.of(ended, request.encoded()))
-                .ifPresent(back -> message.setEnded(back.chain())
-                        .setProof(ByteString.copyFrom(back.proof().toArray())));
+                .expiredCertificate
+                .map(expiredCertificate -> Readmission.of(expiredCertificate, request.encoded()))
+                .ifPresent(readmission -> message.setEnded(readmission.chain())
+                        .setProof(ByteString.copyFrom(readmission.proof().toArray())));
         return call(manager, context, stub -> stub.issueCertificate(message.build()));
     }
 
@@ -228,7 +228,7 @@ public final class JoinClient {
         ManagedChannel channel = Dialer.open(manager, Subject.MANAGER, loops, context);
         try {
             return request.apply(CertificateAuthorityGrpc.newBlockingStub((io.grpc.Channel) channel)
-                    .withDeadlineAfter(TrustLimits.TRUST_CALL.toMillis(), TimeUnit.MILLISECONDS));
+                    .withDeadlineAfter(TrustLimits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS));
         } finally {
             channel.shutdownNow();
         }
@@ -251,10 +251,10 @@ public final class JoinClient {
     }
 
     private static TrustException unreachable(PeerAddress manager, StatusRuntimeException failure) {
-        return new TrustException("cannot reach manager " + manager + ": " + sentence(failure.getStatus()), failure);
+        return new TrustException("cannot reach manager " + manager + ": " + describe(failure.getStatus()), failure);
     }
 
-    private static String sentence(Status status) {
+    private static String describe(Status status) {
         var description = status.getDescription();
         var cause = status.getCause();
         return (description == null ? status.getCode().toString() : description)

@@ -25,12 +25,12 @@ public record JoinToken(String digest, String secret) {
     private static final int SECRET_LENGTH = 25;
     private static final int SECRET_BYTES = 16;
     private static final int RADIX = 36;
-    private static final Pattern SHAPE =
+    private static final Pattern SYNTAX =
             Pattern.compile(PREFIX + "([0-9a-z]{" + DIGEST_LENGTH + "})-([0-9a-z]{" + SECRET_LENGTH + "})");
 
     /** Returns empty if the text is not a join token. */
     public static Optional<JoinToken> parse(String text) {
-        var matcher = SHAPE.matcher(text.strip());
+        var matcher = SYNTAX.matcher(text.strip());
         return matcher.matches() ? Optional.of(new JoinToken(matcher.group(1), matcher.group(2))) : Optional.empty();
     }
 
@@ -49,9 +49,9 @@ public record JoinToken(String digest, String secret) {
 
     /** Returns the role that this token grants, if any. Compares in constant time. */
     public Optional<Node.Role> roleIn(Trust trust) {
-        var brought = secret.getBytes(StandardCharsets.US_ASCII);
-        boolean manager = MessageDigest.isEqual(brought, trust.managerSecret().toArray());
-        boolean worker = MessageDigest.isEqual(brought, trust.workerSecret().toArray());
+        var presented = secret.getBytes(StandardCharsets.US_ASCII);
+        boolean manager = MessageDigest.isEqual(presented, trust.managerSecret().toArray());
+        boolean worker = MessageDigest.isEqual(presented, trust.workerSecret().toArray());
         boolean sameRoot = MessageDigest.isEqual(
                 digest.getBytes(StandardCharsets.US_ASCII),
                 base36(sha256(trust.root()), DIGEST_LENGTH).getBytes(StandardCharsets.US_ASCII));

@@ -26,6 +26,6 @@ final class NewClients {
     }
 
     private static boolean isNew(Instant issued, Instant now) {
-        return issued.plus(ClientLimits.CERTIFICATE_REPLICATION).isAfter(now);
+        return issued.plus(ClientLimits.REPLICATION_TIMEOUT).isAfter(now);
     }
 }

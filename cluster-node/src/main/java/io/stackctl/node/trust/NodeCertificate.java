@@ -31,11 +31,11 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
      */
     public static NodeCertificate of(PrivateKey key, String chain) throws TrustException {
         var certificates = Pem.certificates(chain);
-        var own = certificates.getFirst();
-        if (!Signing.fits(key, own.getPublicKey())) {
+        var leaf = certificates.getFirst();
+        if (!Signing.isKeyPair(key, leaf.getPublicKey())) {
             throw new TrustException("the certificate does not match this node's key");
         }
-        return new NodeCertificate(key, certificates, Subject.of(own));
+        return new NodeCertificate(key, certificates, Subject.of(leaf));
     }
 
     public NodeId node() {
@@ -57,9 +57,9 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
     /** Returns whether the certificate chains to this root. */
     boolean chainsTo(String root) {
         try {
-            ClusterRoots.paths(root).checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
+            ClusterRoots.validatorFor(root).checkClientTrusted(chain.toArray(X509Certificate[]::new), "UNKNOWN");
             return true;
-        } catch (CertificateException | TrustException other) {
+        } catch (CertificateException | TrustException untrusted) {
             return false;
         }
     }
@@ -69,7 +69,7 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
         return Pem.certificates(chain).getFirst().getNotAfter().toInstant();
     }
 
-    public boolean holdsAt(Instant time) {
+    public boolean isValidAt(Instant time) {
         return time.isBefore(expires());
     }
 
@@ -78,11 +78,11 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
      * once.
      */
     Instant renewAt(RandomGenerator random) {
-        var issued = chain.getFirst().getNotBefore().toInstant().plus(Authority.BACK_DATED);
+        var issued = chain.getFirst().getNotBefore().toInstant().plus(Authority.BACKDATE);
         var from = issued.isBefore(expires()) ? issued : expires();
-        var life = Duration.between(from, expires());
-        double part = random.nextDouble(RENEW_FROM, RENEW_UNTIL);
-        return from.plusMillis((long) (life.toMillis() * part));
+        var validity = Duration.between(from, expires());
+        double fraction = random.nextDouble(RENEW_FROM, RENEW_UNTIL);
+        return from.plusMillis((long) (validity.toMillis() * fraction));
     }
 
     String chainAsPem() {

@@ -62,7 +62,7 @@ public final class NodeCredentials {
     }
 
     /** The key manager, for connections to servers that are not nodes. */
-    NodeKeys shown() {
+    NodeKeys keyManager() {
         return keys;
     }
 
@@ -90,7 +90,7 @@ public final class NodeCredentials {
      * <p>Avoids Netty's builder, which loads all of Bouncy Castle for a check that matters only to clients and would
      * delay opening the port by half a second.
      */
-    public SslContext server() {
+    public SslContext serverContext() {
         try {
             var context = SSLContext.getInstance("TLSv1.3");
             context.init(new KeyManager[] {keys}, new TrustManager[] {roots}, null);
@@ -110,7 +110,7 @@ public final class NodeCredentials {
     }
 
     /** Returns a client context for connecting to this cluster's managers. */
-    public SslContext client() {
+    public SslContext clientContext() {
         try {
             return GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                     .protocols(PROTOCOLS)

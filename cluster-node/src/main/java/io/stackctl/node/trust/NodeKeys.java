@@ -16,35 +16,35 @@ import org.jspecify.annotations.Nullable;
  * pair.
  */
 final class NodeKeys extends X509ExtendedKeyManager {
-    private volatile Held held;
+    private volatile Certificates certificates;
 
-    private record Held(NodeCertificate current, Optional<NodeCertificate> before) {}
+    private record Certificates(NodeCertificate current, Optional<NodeCertificate> previous) {}
 
     NodeKeys(NodeCertificate certificate) {
-        this.held = new Held(certificate, Optional.empty());
+        this.certificates = new Certificates(certificate, Optional.empty());
     }
 
     NodeCertificate current() {
-        return held.current;
+        return certificates.current;
     }
 
     synchronized void replace(NodeCertificate certificate) {
-        held = new Held(certificate, Optional.of(held.current));
+        certificates = new Certificates(certificate, Optional.of(certificates.current));
     }
 
-    private static String name(NodeCertificate certificate) {
+    private static String alias(NodeCertificate certificate) {
         return certificate.chain().getFirst().getSerialNumber().toString();
     }
 
-    private Optional<NodeCertificate> find(@Nullable String name) {
-        var now = held;
-        return Stream.concat(Stream.of(now.current), now.before.stream())
-                .filter(certificate -> name(certificate).equals(name))
+    private Optional<NodeCertificate> find(@Nullable String alias) {
+        var snapshot = certificates;
+        return Stream.concat(Stream.of(snapshot.current), snapshot.previous.stream())
+                .filter(certificate -> alias(certificate).equals(alias))
                 .findFirst();
     }
 
-    private String[] names() {
-        return new String[] {name(current())};
+    private String[] aliases() {
+        return new String[] {alias(current())};
     }
 
     @Override
@@ -62,33 +62,33 @@ final class NodeKeys extends X509ExtendedKeyManager {
     @Override
     public String chooseEngineClientAlias(
             String @Nullable [] keyTypes, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return name(current());
+        return alias(current());
     }
 
     @Override
     public String chooseEngineServerAlias(
             @Nullable String keyType, Principal @Nullable [] issuers, @Nullable SSLEngine engine) {
-        return name(current());
+        return alias(current());
     }
 
     @Override
     public String[] getClientAliases(@Nullable String keyType, Principal @Nullable [] issuers) {
-        return names();
+        return aliases();
     }
 
     @Override
     public String chooseClientAlias(
             String @Nullable [] keyTypes, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return name(current());
+        return alias(current());
     }
 
     @Override
     public String[] getServerAliases(@Nullable String keyType, Principal @Nullable [] issuers) {
-        return names();
+        return aliases();
     }
 
     @Override
     public String chooseServerAlias(@Nullable String keyType, Principal @Nullable [] issuers, @Nullable Socket socket) {
-        return name(current());
+        return alias(current());
     }
 }

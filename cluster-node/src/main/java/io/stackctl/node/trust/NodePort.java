@@ -37,7 +37,7 @@ public final class NodePort implements AutoCloseable {
     private final PeerConnections connections = new PeerConnections();
     private final PortServices services = new PortServices();
     private final Server server;
-    private final ExecutorService calls;
+    private final ExecutorService executor;
 
     private NodePort(
             InetSocketAddress address,
@@ -48,8 +48,8 @@ public final class NodePort implements AutoCloseable {
             throws IOException {
         this.state = state;
         this.clock = clock;
-        this.calls = Executors.newVirtualThreadPerTaskExecutor();
-        var handshakes = new HandshakeQueue(TrustLimits.HANDSHAKES, TrustLimits.HANDSHAKE_SLOT);
+        this.executor = Executors.newVirtualThreadPerTaskExecutor();
+        var handshakes = new HandshakeQueue(TrustLimits.MAX_HANDSHAKES, TrustLimits.HANDSHAKE_SLOT_TIMEOUT);
         try {
             this.server = NettyServerBuilder.forAddress(address)
                     .channelFactory(() -> {
@@ -61,23 +61,23 @@ public final class NodePort implements AutoCloseable {
                     .bossEventLoopGroup(loops.group())
                     .workerEventLoopGroup(loops.group())
                     .withOption(ChannelOption.SO_REUSEADDR, true)
-                    .sslContext(credentials.server())
-                    .maxInboundMessageSize(Limits.MESSAGE_BYTES)
-                    .maxInboundMetadataSize(MetadataLimit.BYTES)
+                    .sslContext(credentials.serverContext())
+                    .maxInboundMessageSize(Limits.MAX_MESSAGE_BYTES)
+                    .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
                     .intercept(new StatusTruncator())
                     .intercept(new ResponseFieldFilter())
-                    .maxConcurrentCallsPerConnection(TrustLimits.CALLS_PER_CONNECTION)
-                    .handshakeTimeout(TrustLimits.HANDSHAKE.toMillis(), TimeUnit.MILLISECONDS)
-                    .keepAliveTime(Limits.CLIENT_SILENCE.toSeconds(), TimeUnit.SECONDS)
+                    .maxConcurrentCallsPerConnection(TrustLimits.MAX_CALLS_PER_CONNECTION)
+                    .handshakeTimeout(TrustLimits.HANDSHAKE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .keepAliveTime(Limits.CLIENT_PING_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                     .keepAliveTimeout(Limits.CLIENT_PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
-                    .permitKeepAliveTime(TrustLimits.KEEP_ALIVE_LEAST.toSeconds(), TimeUnit.SECONDS)
+                    .permitKeepAliveTime(TrustLimits.MIN_KEEP_ALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                     .permitKeepAliveWithoutCalls(true)
-                    .executor(calls)
+                    .executor(executor)
                     .fallbackHandlerRegistry(services)
                     .build()
                     .start();
         } catch (IOException | RuntimeException e) {
-            calls.shutdownNow();
+            executor.shutdownNow();
             throw e;
         }
     }
@@ -115,13 +115,13 @@ public final class NodePort implements AutoCloseable {
     }
 
     /** Removes all services and keeps the port open. */
-    public void serveNothing() {
+    public void removeAllServices() {
         services.clear();
     }
 
     /** Closes the connections of callers whose certificates are no longer authorized by the state. */
-    public void expel(ClusterState newest) {
-        connections.check(newest, clock.instant());
+    public void closeUnauthorized(ClusterState newest) {
+        connections.closeUnauthorized(newest, clock.instant());
     }
 
     @Override
@@ -130,12 +130,12 @@ public final class NodePort implements AutoCloseable {
         try {
             if (!server.awaitTermination(1, TimeUnit.SECONDS)) {
                 server.shutdownNow();
-                server.awaitTermination(Limits.CLOSE_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+                server.awaitTermination(Limits.CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            calls.shutdownNow();
+            executor.shutdownNow();
         }
     }
 

@@ -13,18 +13,18 @@ public record PeerAddress(String host, int port) {
     /** The same as Docker's. */
     public static final int DEFAULT_PORT = 2377;
 
-    private static final int LAST_PORT = 65_535;
-    private static final Pattern SHAPE = Pattern.compile("(?:\\[([^\\]]+)]|([^:\\[\\]]*))(?::(\\d{1,5}))?");
+    private static final int MAX_PORT = 65_535;
+    private static final Pattern SYNTAX = Pattern.compile("(?:\\[([^\\]]+)]|([^:\\[\\]]*))(?::(\\d{1,5}))?");
 
     /** Parses {@code HOST}, {@code HOST:PORT} or {@code [IPV6]:PORT}. The host may be empty. */
     public static Optional<PeerAddress> parse(String text) {
-        var matcher = SHAPE.matcher(text.strip());
+        var matcher = SYNTAX.matcher(text.strip());
         if (!matcher.matches()) {
             return Optional.empty();
         }
         var host = matcher.group(1) != null ? matcher.group(1) : matcher.group(2);
         int port = matcher.group(3) == null ? DEFAULT_PORT : Integer.parseInt(matcher.group(3));
-        return port == 0 || port > LAST_PORT || host.length() > NodeLimits.HOSTNAME_LENGTH
+        return port == 0 || port > MAX_PORT || host.length() > NodeLimits.MAX_HOSTNAME_LENGTH
                 ? Optional.empty()
                 : Optional.of(new PeerAddress(host, port));
     }

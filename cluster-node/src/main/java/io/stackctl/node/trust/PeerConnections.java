@@ -25,18 +25,18 @@ final class PeerConnections {
     private final ConcurrentMap<SocketAddress, Owner> owners = new ConcurrentHashMap<>();
 
     /** Connections on which a caller was authorized as a manager and may still be served as a manager. */
-    private final Set<SocketAddress> managing = ConcurrentHashMap.newKeySet();
+    private final Set<SocketAddress> managerConnections = ConcurrentHashMap.newKeySet();
 
     /** The grant under which each client connection's first call was authorized. */
     private final ConcurrentMap<SocketAddress, Grant> grants = new ConcurrentHashMap<>();
 
     private record Owner(CertificateHolder holder, Instant expires) {
-        boolean standsIn(ClusterState state, Instant now, boolean managing, Optional<Grant> granted) {
+        boolean isAuthorized(ClusterState state, Instant now, boolean usedAsManager, Optional<Grant> granted) {
             return now.isBefore(expires)
                     && switch (holder) {
                         case Subject subject ->
                             (subject.role() == Node.Role.MANAGER && subject.mayManage(state))
-                                    || (!managing && state.nodes().contains(subject.node()));
+                                    || (!usedAsManager && state.nodes().contains(subject.node()));
                         case Operator operator ->
                             state.trust()
                                     .flatMap(trust -> trust.client(operator.id()))
@@ -71,34 +71,34 @@ final class PeerConnections {
         var _ = connection.closeFuture().addListener(_ -> {
             open.remove(address, connection);
             owners.remove(address);
-            managing.remove(address);
+            managerConnections.remove(address);
             grants.remove(address);
         });
     }
 
-    void belongs(SocketAddress address, CertificateHolder owner, Instant expires) {
+    void recordOwner(SocketAddress address, CertificateHolder owner, Instant expires) {
         if (open.containsKey(address)) {
             owners.put(address, new Owner(owner, expires));
         }
     }
 
     /** Records a client's grant. If it changes, the connection is closed, so that no stream outlives its authorization. */
-    void granted(SocketAddress address, Grant grant) {
+    void recordGrant(SocketAddress address, Grant grant) {
         if (open.containsKey(address)) {
             grants.putIfAbsent(address, grant);
         }
     }
 
     /** Records that the connection is used by a manager. Returns false if that was already known. */
-    boolean manages(SocketAddress address) {
-        return open.containsKey(address) && managing.add(address);
+    boolean recordManager(SocketAddress address) {
+        return open.containsKey(address) && managerConnections.add(address);
     }
 
     /**
      * Closes the connections of callers that were removed or demoted, or whose certificates expired. A former manager
      * that has called only since its demotion keeps its connection, because it needs a worker certificate.
      */
-    void check(ClusterState state, Instant now) {
+    void closeUnauthorized(ClusterState state, Instant now) {
         if (state.settings().id().isEmpty()) {
             // There is no state yet. It will arrive over one of these connections.
             return;
@@ -107,18 +107,18 @@ final class PeerConnections {
             var connection = open.get(entry.getKey());
             if (connection != null
                     && !entry.getValue()
-                            .standsIn(
+                            .isAuthorized(
                                     state,
                                     now,
-                                    managing.contains(entry.getKey()),
+                                    managerConnections.contains(entry.getKey()),
                                     Optional.ofNullable(grants.get(entry.getKey())))) {
-                end(connection);
+                closeNow(connection);
             }
         }
     }
 
     /** Closes below the HTTP/2 handler, which would otherwise wait for calls in flight. */
-    private static void end(Channel connection) {
+    private static void closeNow(Channel connection) {
         var lowest = connection.pipeline().firstContext();
         var _ = lowest == null ? connection.close() : lowest.close();
     }

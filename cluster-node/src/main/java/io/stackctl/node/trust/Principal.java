@@ -36,17 +36,17 @@ public record Principal(String name, Grant grant) {
     }
 
     /** Returns the context for work on behalf of an admin whose name has been verified. */
-    public static Context named(Context context, String name) {
+    public static Context withName(Context context, String name) {
         return context.withValue(NAME, name);
     }
 
     /** Adds the current principal's name to a call that is made on its behalf. */
-    public static void passOn(Metadata headers) {
+    public static void forwardName(Metadata headers) {
         headers.put(HEADER, current().name().getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Returns the name that {@link #passOn} added. Trust it only from this process or from a manager. */
-    public static Optional<String> passedOn(Metadata headers) {
+    /** Returns the name that {@link #forwardName} added. Trust it only from this process or from a manager. */
+    public static Optional<String> forwardedName(Metadata headers) {
         return Optional.ofNullable(headers.get(HEADER)).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
 
@@ -61,9 +61,9 @@ public record Principal(String name, Grant grant) {
                 stack.isEmpty() ? "which excludes objects that belong to no stack" : "which excludes stack " + stack);
     }
 
-    /** Returns an error message that states the grant, followed by {@code why} it is not enough. */
-    public String denied(String why) {
-        return "Permission denied: " + name + " has " + grant.text() + ", " + why
+    /** Returns an error message that states the grant, followed by {@code reason} it is not enough. */
+    public String denied(String reason) {
+        return "Permission denied: " + name + " has " + grant.text() + ", " + reason
                 + "; an admin can change this with: stackctl swarm client update";
     }
 }

@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 public record Readmission(String chain, Bytes proof) {
     private static final byte[] PURPOSE = "stackctl: another certificate for ".getBytes(StandardCharsets.US_ASCII);
 
-    static Readmission of(NodeCertificate ended, byte[] signingRequest) {
-        return new Readmission(ended.chainAsPem(), Bytes.of(signed(ended.key(), signingRequest)));
+    static Readmission of(NodeCertificate expired, byte[] signingRequest) {
+        return new Readmission(expired.chainAsPem(), Bytes.of(sign(expired.key(), signingRequest)));
     }
 
     /**
@@ -38,14 +38,14 @@ public record Readmission(String chain, Bytes proof) {
      *
      * @throws TrustException if this cluster did not issue the certificate, or its owner did not sign the request
      */
-    public Subject proven(byte[] signingRequest, Trust trust, ClusterId cluster) throws TrustException {
+    public Subject verify(byte[] signingRequest, Trust trust, ClusterId cluster) throws TrustException {
         var certificates = Pem.certificates(chain);
-        var own = certificates.getFirst();
-        var subject = Subject.of(own);
+        var leaf = certificates.getFirst();
+        var subject = Subject.of(leaf);
         if (!subject.cluster().equals(cluster) || !chainedTo(trust.believed(), certificates)) {
             throw new TrustException("the expired certificate was not issued by this swarm");
         }
-        if (!isSigned(own.getPublicKey(), signingRequest)) {
+        if (!isSigned(leaf.getPublicKey(), signingRequest)) {
             throw new TrustException("the request does not come from node " + subject.node());
         }
         return subject;
@@ -53,9 +53,9 @@ public record Readmission(String chain, Bytes proof) {
 
     /** Returns whether the certificate chained to one of the roots at the moment it expired. */
     private static boolean chainedTo(String roots, List<X509Certificate> chain) throws TrustException {
-        var own = chain.getFirst();
+        var leaf = chain.getFirst();
         var target = new X509CertSelector();
-        target.setCertificate(own);
+        target.setCertificate(leaf);
         var anchors = Pem.certificates(roots).stream()
                 .map(root -> new TrustAnchor(root, null))
                 .collect(Collectors.toSet());
@@ -63,7 +63,7 @@ public record Readmission(String chain, Bytes proof) {
             var path = new PKIXBuilderParameters(anchors, target);
             path.addCertStore(CertStore.getInstance("Collection", new CollectionCertStoreParameters(chain)));
             path.setRevocationEnabled(false);
-            path.setDate(Date.from(own.getNotAfter().toInstant()));
+            path.setDate(Date.from(leaf.getNotAfter().toInstant()));
             CertPathBuilder.getInstance("PKIX").build(path);
             return true;
         } catch (GeneralSecurityException noPath) {
@@ -71,7 +71,7 @@ public record Readmission(String chain, Bytes proof) {
         }
     }
 
-    private static byte[] signed(PrivateKey key, byte[] signingRequest) {
+    private static byte[] sign(PrivateKey key, byte[] signingRequest) {
         try {
             var signer = Signature.getInstance(Signing.algorithm(key));
             signer.initSign(key);

@@ -12,13 +12,13 @@ import java.util.Optional;
  */
 public final class RootRotationStart {
     private final Trust trust;
-    private final Optional<NodeCredentials> own;
+    private final Optional<NodeCredentials> credentials;
     private final Instant now;
 
-    /** {@code own} holds the credentials that this manager presents to an external CA. */
-    public RootRotationStart(Trust trust, Optional<NodeCredentials> own, Instant now) {
+    /** {@code credentials} holds the credentials that this manager presents to an external CA. */
+    public RootRotationStart(Trust trust, Optional<NodeCredentials> credentials, Instant now) {
         this.trust = trust;
-        this.own = own;
+        this.credentials = credentials;
         this.now = now;
     }
 
@@ -45,52 +45,53 @@ public final class RootRotationStart {
      */
     public Trust begin(RotationTarget target) throws TrustException {
         if (target.rootKey().isEmpty() && !target.root().isEmpty()) {
-            return beginOutside(target);
+            return beginExternal(target);
         }
         var next = target.root().isEmpty() ? Authority.create(now) : Authority.of(target.root(), target.rootKey(), now);
         if (next.root().equals(trust.root()) && trust.rootKey().isPresent()) {
             return trust.with(Optional.empty());
         }
-        checkOther(next.certificate());
+        requireDifferentKey(next.certificate());
         var crossSigned = oldAuthority().isPresent()
                 ? oldAuthority().get().crossSign(next.certificate(), now)
-                : oldOutside().crossSign(next.certificate(), next.request());
-        return with(next.root(), Optional.of(next), crossSigned)
-                .withExternals(more(Authority.externals(target.urls(), next.root())));
+                : oldExternalAuthority().crossSign(next.certificate(), next.request());
+        return withRotation(next.root(), Optional.of(next), crossSigned)
+                .withExternals(withCurrentExternals(Authority.externals(target.urls(), next.root())));
     }
 
-    private Trust beginOutside(RotationTarget target) throws TrustException {
-        var certificate = Roots.checked(target.root(), now);
+    private Trust beginExternal(RotationTarget target) throws TrustException {
+        var certificate = Roots.validate(target.root(), now);
         var root = Pem.certificates(List.of(certificate));
         if (target.urls().isEmpty()) {
             throw new TrustException("a root certificate without its private key requires an external CA");
         }
-        var externals = more(Authority.externals(target.urls(), root));
+        var externals = withCurrentExternals(Authority.externals(target.urls(), root));
         if (root.equals(trust.root())) {
             return trust.with(Optional.empty()).withExternals(externals);
         }
-        checkOther(certificate);
+        requireDifferentKey(certificate);
         var old = oldAuthority()
                 .orElseThrow(() -> new TrustException(
                         "rotating from one external CA to a different external CA is not supported"));
-        return with(root, Optional.empty(), old.crossSign(certificate, now)).withExternals(externals);
+        return withRotation(root, Optional.empty(), old.crossSign(certificate, now))
+                .withExternals(externals);
     }
 
-    private void checkOther(X509Certificate next) throws TrustException {
-        var present = Pem.certificates(trust.root()).getFirst();
-        if (present.getPublicKey().equals(next.getPublicKey())) {
+    private void requireDifferentKey(X509Certificate next) throws TrustException {
+        var current = Pem.certificates(trust.root()).getFirst();
+        if (current.getPublicKey().equals(next.getPublicKey())) {
             throw new TrustException("Cannot update to a cert with an identical key");
         }
     }
 
     /** Keeps the current root's external CAs, which sign again if the rotation is canceled. */
-    private List<Trust.External> more(List<Trust.External> added) {
+    private List<Trust.External> withCurrentExternals(List<Trust.External> added) {
         var kept = trust.externals().stream()
                 .filter(external -> external.root().equals(trust.root()) && !added.contains(external));
         return java.util.stream.Stream.concat(kept, added.stream()).toList();
     }
 
-    private Trust with(String root, Optional<Authority> next, String crossSigned) {
+    private Trust withRotation(String root, Optional<Authority> next, String crossSigned) {
         return trust.with(
                 Optional.of(new Trust.Rotation(root, next.map(Authority::keyBytes), crossSigned, now, List.of())));
     }
@@ -99,8 +100,8 @@ public final class RootRotationStart {
         return Authority.of(trust.with(Optional.empty()));
     }
 
-    private ExternalAuthority oldOutside() throws TrustException {
-        return ExternalAuthority.of(trust.with(Optional.empty()), own)
+    private ExternalAuthority oldExternalAuthority() throws TrustException {
+        return ExternalAuthority.of(trust.with(Optional.empty()), credentials)
                 .orElseThrow(() -> new TrustException(
                         "cannot cross-sign the new root certificate: the swarm has neither the current root's key nor "
                                 + "an external CA for it; see swarm update --external-ca"));

@@ -8,13 +8,13 @@ import java.util.function.Predicate;
 
 /** Validates a root certificate for a cluster, following Docker's rules. */
 final class Roots {
-    private static final Duration LEAST_LIFE = Duration.ofDays(365);
+    private static final Duration MIN_VALIDITY = Duration.ofDays(365);
 
     private Roots() {}
 
-    static X509Certificate checked(String pem, String keyAlgorithm, Instant now, Predicate<PublicKey> hasKey)
+    static X509Certificate validate(String pem, String keyAlgorithm, Instant now, Predicate<PublicKey> hasKey)
             throws TrustException {
-        var root = checked(pem, now);
+        var root = validate(pem, now);
         if (!root.getPublicKey().getAlgorithm().equals(keyAlgorithm) || !hasKey.test(root.getPublicKey())) {
             throw new TrustException("the certificate does not match the key");
         }
@@ -22,7 +22,7 @@ final class Roots {
     }
 
     /** Validates a root certificate without its key. */
-    static X509Certificate checked(String pem, Instant now) throws TrustException {
+    static X509Certificate validate(String pem, Instant now) throws TrustException {
         var certificates = Pem.certificates(pem);
         if (certificates.size() != 1) {
             throw new TrustException("expected exactly one root certificate, found " + certificates.size());
@@ -31,7 +31,7 @@ final class Roots {
         if (root.getBasicConstraints() < 0) {
             throw new TrustException("the certificate is not a CA certificate (CA:TRUE is missing)");
         }
-        if (root.getNotAfter().toInstant().isBefore(now.plus(LEAST_LIFE))) {
+        if (root.getNotAfter().toInstant().isBefore(now.plus(MIN_VALIDITY))) {
             throw new TrustException("the root certificate must be valid for at least one more year, but expires at "
                     + root.getNotAfter().toInstant());
         }

@@ -12,7 +12,7 @@ import java.security.spec.ECGenParameterSpec;
 
 /** Key generation and signature algorithms. Generated keys use P-256; a user-supplied root may use RSA. */
 final class Signing {
-    private static final int PROBE = 32;
+    private static final int PROBE_BYTES = 32;
 
     private Signing() {}
 
@@ -31,21 +31,21 @@ final class Signing {
     }
 
     /** Returns whether the two keys form a pair. */
-    static boolean fits(PrivateKey key, PublicKey other) {
-        if (!key.getAlgorithm().equals(other.getAlgorithm())) {
+    static boolean isKeyPair(PrivateKey key, PublicKey publicKey) {
+        if (!key.getAlgorithm().equals(publicKey.getAlgorithm())) {
             return false;
         }
-        var probe = new byte[PROBE];
+        var probe = new byte[PROBE_BYTES];
         new SecureRandom().nextBytes(probe);
         try {
             var signer = Signature.getInstance(algorithm(key));
             signer.initSign(key);
             signer.update(probe);
-            var signed = signer.sign();
+            var signature = signer.sign();
             var verifier = Signature.getInstance(algorithm(key));
-            verifier.initVerify(other);
+            verifier.initVerify(publicKey);
             verifier.update(probe);
-            return verifier.verify(signed);
+            return verifier.verify(signature);
         } catch (GeneralSecurityException e) {
             return false;
         }

@@ -26,9 +26,9 @@ public final class SigningRequest {
         return new SigningRequest(keys, encoded(PLACEHOLDER_SUBJECT, keys.getPublic(), keys.getPrivate()));
     }
 
-    static byte[] encoded(X500Principal name, PublicKey key, PrivateKey signs) {
+    static byte[] encoded(X500Principal name, PublicKey key, PrivateKey privateKey) {
         try {
-            var signer = new JcaContentSignerBuilder(Signing.algorithm(signs)).build(signs);
+            var signer = new JcaContentSignerBuilder(Signing.algorithm(privateKey)).build(privateKey);
             return new JcaPKCS10CertificationRequestBuilder(name, key)
                     .build(signer)
                     .getEncoded();
@@ -43,7 +43,7 @@ public final class SigningRequest {
     }
 
     /** Pairs the certificate issued for this request with its key. */
-    public NodeCertificate certified(String chain) throws TrustException {
+    public NodeCertificate withCertificate(String chain) throws TrustException {
         return NodeCertificate.of(keys.getPrivate(), chain);
     }
 

@@ -30,12 +30,12 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
      * new, and a worker may have been promoted since. A promotion raises the certificate's incarnation, so a demoted
      * node's old certificate does not pass.
      */
-    boolean mayManage(ClusterState known) {
+    boolean mayManage(ClusterState state) {
         return role == Node.Role.MANAGER
-                && known.nodes()
+                && state.nodes()
                         .get(node)
-                        .map(there -> there.role() == Node.Role.MANAGER || incarnation > there.incarnation())
-                        .orElse(!known.settings().removedNodes().containsKey(node));
+                        .map(stored -> stored.role() == Node.Role.MANAGER || incarnation > stored.incarnation())
+                        .orElse(!state.settings().removedNodes().containsKey(node));
     }
 
     static String unit(Node.Role role) {

@@ -132,7 +132,7 @@ final class FakeManager implements ManagerLink {
             }
 
             @Override
-            public void outdated() {
+            public void markOutdated() {
                 outdated.incrementAndGet();
             }
 

@@ -14,19 +14,19 @@ import java.util.function.Supplier;
 record FakeProcesses(FakeRuntime engine, Supplier<Optional<OpenPorts>> ports, List<String> hungUp)
         implements Processes {
     @Override
-    public Optional<Seen> of(ContainerState container) {
-        return container.label(Labels.TASK).map(task -> new Seen(1, task));
+    public Optional<ProcessIdentity> mainProcess(ContainerState container) {
+        return container.label(Labels.TASK).map(task -> new ProcessIdentity(1, task));
     }
 
     @Override
-    public boolean lives(Seen process) {
-        return engine.of(process.start())
+    public boolean isAlive(ProcessIdentity process) {
+        return engine.of(process.startTime())
                 .filter(state -> state.condition() == Condition.RUNNING)
                 .isPresent();
     }
 
     @Override
-    public boolean none(String container) {
+    public boolean hasNoProcess(String container) {
         return false;
     }
 

@@ -208,7 +208,7 @@ class LeaseTest {
         agent.close();
         bench.worker.close();
         var leases = bench.context().leases();
-        return LockedLeases.keep(WorkerFixture.OWNER, bench.engine, disk(), leases, () -> Instant.EPOCH)
+        return LockedLeases.start(WorkerFixture.OWNER, bench.engine, disk(), leases, () -> Instant.EPOCH)
                 .orElseThrow();
     }
 
@@ -256,7 +256,7 @@ class LeaseTest {
         try (var locked = lock()) {
             assertThat(locked.tasks()).hasSize(1);
             assertThat(running("leased")).isTrue();
-            locked.giveUp();
+            locked.stopAll();
             assertThat(running("leased")).isFalse();
             assertThat(running("plain")).isTrue();
         }

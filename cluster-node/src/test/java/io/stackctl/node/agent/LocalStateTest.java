@@ -180,7 +180,7 @@ class LocalStateTest {
     void aJournalDoesNotGrowWithoutEnd() throws IOException {
         var states = history(SMALL, 1);
         write(states.subList(0, 1));
-        for (int change = 1; change <= AgentLimits.JOURNAL_ENTRIES; change++) {
+        for (int change = 1; change <= AgentLimits.MAX_JOURNAL_ENTRIES; change++) {
             write(List.of(states.get(change % 2)));
         }
         assertThat(journal).exists();

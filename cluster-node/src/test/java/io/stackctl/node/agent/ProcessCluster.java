@@ -69,7 +69,7 @@ public final class ProcessCluster implements AutoCloseable {
         manager.services().forEach(builder::addService);
         server = builder.build().start();
         manager.start();
-        manager.found(
+        manager.initializeCluster(
                 new InitializeCluster(
                         new RequestId("found"),
                         WorkerFixture.OWNER.cluster(),
@@ -172,7 +172,7 @@ public final class ProcessCluster implements AutoCloseable {
         agent.close();
         bench.close();
         link.shutdownNow();
-        var bugs = manager.measures().bugs();
+        var bugs = manager.metrics().bugs();
         server.shutdownNow();
         manager.close();
         ContainedBugs.assertNone(bugs);

@@ -9,7 +9,7 @@ public final class TestBootClock implements BootClock {
     private Duration uptime = Duration.ofMinutes(10);
 
     @Override
-    public synchronized String boot() {
+    public synchronized String bootId() {
         return boot;
     }
 

@@ -76,7 +76,7 @@ public final class WorkerFixture implements AutoCloseable {
     public Worker worker;
 
     /** Applies from the next {@link #restartWorker}. */
-    public PullLimits pullLimits = PullLimits.USUAL;
+    public PullLimits pullLimits = PullLimits.DEFAULT;
 
     /** Commands that were sent a hangup, as container ID and process ID. */
     final List<String> hungUp = new CopyOnWriteArrayList<>();
@@ -103,7 +103,7 @@ public final class WorkerFixture implements AutoCloseable {
         this.timeout = timeout;
         this.engine = new FakeRuntime(owner);
         try {
-            files = SecretFiles.at(directory, new FakeMemoryMount());
+            files = SecretFiles.open(directory, new FakeMemoryMount());
             leaseFile = Files.createTempDirectory("lease").resolve("lease");
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
@@ -136,7 +136,7 @@ public final class WorkerFixture implements AutoCloseable {
                 new FakeProcesses(engine, this::openPorts, hungUp),
                 () -> Instant.EPOCH,
                 new TaskRunnerContext.Retry(ENGINE_TRIES, Duration.ofMillis(1), Duration.ofMillis(5)),
-                new FairLimit(AgentLimits.STARTS_IN_FLIGHT),
+                new FairLimit(AgentLimits.MAX_STARTS_IN_FLIGHT),
                 path -> !missingPaths.contains(path),
                 TaskSockets.UNCHANGED,
                 UsedVolumes.NONE,

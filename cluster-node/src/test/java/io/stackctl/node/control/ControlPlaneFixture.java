@@ -115,9 +115,9 @@ public final class ControlPlaneFixture implements AutoCloseable {
         var peers = Peers.none(NODE);
         var commandBroker = new CommandBroker();
         var agents = new AgentService(publisher, loop, broker, commandBroker, leader, peers);
-        var logs = new TaskLogs(publisher, agents, broker, ids, loop::leadership);
+        var logs = new TaskLogs(publisher, agents, broker, ids, loop::leaderTerm);
         var digests = new ImageDigests((_, _) -> Optional.empty());
-        var locks = new StackLocks(loop::leadership, InstantSource.system());
+        var locks = new StackLocks(loop::leaderTerm, InstantSource.system());
         var certificates = new Certificates(
                 publisher::state,
                 _ -> java.util.Optional.empty(),
@@ -135,7 +135,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 certificates,
                 diagnosis,
                 new ReachableManagers(peers.quorum()),
-                new PortCheck(publisher::state, agents.hosts()),
+                new PortCheck(publisher::state, agents.hostSurvey()),
                 new VolumeDiscovery(publisher, agents, commandBroker),
                 _ -> {});
         server = served(control);
@@ -173,7 +173,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
 
     private void join() throws InterruptedException {
         var description = NodeBuilder.node("host", 8L << 30, Instant.EPOCH).description();
-        loop.post(new Message.Joined(NODE, 1, description, "192.0.2.1"));
+        loop.post(new Message.SessionStarted(NODE, 1, description, "192.0.2.1"));
         // Tests compare states, so the node's own updates must not arrive in between.
         until(
                 "the node accepts tasks",
@@ -249,7 +249,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
             while (!publisher.closed()) {
                 var state = state();
                 send(state);
-                publisher.after(state.revision(), Duration.ofSeconds(1));
+                publisher.awaitAfter(state.revision(), Duration.ofSeconds(1));
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -58,7 +58,7 @@ public final class Gate implements Request<String>, AutoCloseable {
     }
 
     @Override
-    public String again(Answered responded) {
+    public String replyToRetry(Answered responded) {
         return "";
     }
 

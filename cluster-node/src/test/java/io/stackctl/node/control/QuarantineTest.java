@@ -242,7 +242,7 @@ final class QuarantineTest {
                     }
 
                     @Override
-                    public String again(Answered responded) {
+                    public String replyToRetry(Answered responded) {
                         return "";
                     }
                 })

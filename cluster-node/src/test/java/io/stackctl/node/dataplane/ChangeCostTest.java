@@ -44,9 +44,9 @@ class ChangeCostTest {
     private static void follow(NodePicture nodeState, NodeClients clients) {
         assertThat(new NodeDnsDirectory(nodeState, clients.next(nodeState)).client(Inet.of(LargeCluster.underlay(0))))
                 .isEmpty();
-        var served = new ServedPorts(LocalPortFilter.of(nodeState)).rules(Set.of(), true, Forwarding.ALL);
+        var served = new ServedPorts(LocalPortFilter.apply(nodeState)).rules(Set.of(), true, Forwarding.ALL);
         assertThat(new FirewallRuleBuilder(nodeState, clients.next(nodeState).hosts())
-                        .with(Immutable.sorted(List.<GuestNetwork>of()), 0, served, Forwarding.ALL)
+                        .ipv4(Immutable.sorted(List.<GuestNetwork>of()), 0, served, Forwarding.ALL)
                         .bridges())
                 .hasSize(1);
     }

@@ -29,12 +29,12 @@ class MacOverridesTest {
 
     @Test
     void framesGoToAnOldTaskOnlyWhileTheAddressIsItsOwn() {
-        hardware.seen(List.of(), OLD);
+        hardware.setInterfaces(List.of(), OLD);
         hardware.update(with("old"));
         assertThat(reported).containsExactly(Map.of(ADDRESS, MAC));
         hardware.update(with("new"));
         assertThat(reported.getLast()).isEmpty();
-        hardware.seen(List.of(), OLD);
+        hardware.setInterfaces(List.of(), OLD);
         assertThat(reported.getLast()).as("after a late report from the engine").isEmpty();
     }
 

@@ -88,7 +88,7 @@ final class NodeNetworkTest {
 
     @Test
     void aPortThatRoutesToOtherNodesTooGoesToTheTaskHereAlone() {
-        var own = LocalPortFilter.of(
+        var own = LocalPortFilter.apply(
                 nodeState().with(HERE).serving(80, HERE, ELSEWHERE).build());
         assertThat(own.frontends())
                 .singleElement()

@@ -60,7 +60,7 @@ class ServedPortsTest {
         assertThat(rules(nodeState, false, true).destinations()).isEmpty();
         // Traffic that other nodes forward arrives at a different address, so it does not conflict with the local
         // program.
-        assertThat(rules(nodeState, false, true).passed()).hasSize(1);
+        assertThat(rules(nodeState, false, true).transitTargets()).hasSize(1);
     }
 
     /** The forwarding node may learn much later that the last local task is gone. */
@@ -72,9 +72,9 @@ class ServedPortsTest {
         var elsewhere = new Frontend.Backend(
                 web.build().key(), web.build().addresses().getFirst().address(), 80, Optional.of(node));
         var frontends = List.of(without.frontends().getFirst().with(List.of(elsewhere)));
-        assertThat(rules(without.with(without.zones(), frontends), true, true).passed())
+        assertThat(rules(without.with(without.zones(), frontends), true, true).transitTargets())
                 .containsExactly(new Target(node, 80));
-        assertThat(rules(without, true, true).passed()).isEmpty();
+        assertThat(rules(without, true, true).transitTargets()).isEmpty();
     }
 
     @Test
@@ -93,9 +93,10 @@ class ServedPortsTest {
                 nodeState().with(web).serving(80, web).joined("198.19.0.1").build();
         var rules = rules(nodeState, true, true, Forwarding.NONE);
         assertThat(rules.destinations()).isEmpty();
-        assertThat(rules.passed()).hasToString("[198.19.0.1 . 80]");
+        assertThat(rules.transitTargets()).hasToString("[198.19.0.1 . 80]");
         // Another program owns the port, so cluster traffic must not be sent to it.
-        assertThat(rules(nodeState, false, true, Forwarding.NONE).passed()).isEmpty();
+        assertThat(rules(nodeState, false, true, Forwarding.NONE).transitTargets())
+                .isEmpty();
     }
 
     @Test
@@ -118,7 +119,8 @@ class ServedPortsTest {
                 .serving(80, db)
                 .build();
         assertThat(rules(inside, true, true, Forwarding.MARKED).destinations()).isEmpty();
-        assertThat(rules(inside, true, true, Forwarding.MARKED).passed()).hasToString("[198.19.0.1 . 80]");
+        assertThat(rules(inside, true, true, Forwarding.MARKED).transitTargets())
+                .hasToString("[198.19.0.1 . 80]");
     }
 
     /** A forwarding node has already sent the client's address, so its connection can go to the task unchanged. */
@@ -141,8 +143,8 @@ class ServedPortsTest {
                 port.alsoHeld());
         var reported = nodeState.with(nodeState.zones(), List.of(telling));
         assertThat(rules(reported, true, true).destinations()).isEmpty();
-        assertThat(rules(reported, true, true).passed())
-                .isEqualTo(rules(nodeState, true, true).passed())
+        assertThat(rules(reported, true, true).transitTargets())
+                .isEqualTo(rules(nodeState, true, true).transitTargets())
                 .isNotEmpty();
         assertThat(new ServedPorts(reported).frontends().getFirst().proxyProtocol())
                 .isTrue();
@@ -174,7 +176,7 @@ class ServedPortsTest {
         return new ServedPorts(nodeState.with(nodeState.zones(), List.of(reported)))
                 .frontends()
                 .getFirst()
-                .hold();
+                .holdTimeout();
     }
 
     @Test
@@ -196,8 +198,8 @@ class ServedPortsTest {
                 false,
                 Optional.of(new Frontend.ServicePort(List.of(service), 80)));
         var holding = nodeState.with(nodeState.zones(), List.of(reported));
-        assertThat(rules(holding, true, true).waiting()).containsExactly(new Target(service, 80));
-        assertThat(rules(holding, false, true).waiting())
+        assertThat(rules(holding, true, true).waitingVips()).containsExactly(new Target(service, 80));
+        assertThat(rules(holding, false, true).waitingVips())
                 .as("another program owns the socket")
                 .isEmpty();
     }
@@ -226,6 +228,9 @@ class ServedPortsTest {
                 .build();
         var ports = new ServedPorts(
                 nodeState, id -> Optional.of(ofFirst).filter(_ -> id.value().equals("a1")));
-        return ports.rules(Set.of(), true, Forwarding.ALL).getFirst().passed().toString();
+        return ports.rules(Set.of(), true, Forwarding.ALL)
+                .getFirst()
+                .transitTargets()
+                .toString();
     }
 }

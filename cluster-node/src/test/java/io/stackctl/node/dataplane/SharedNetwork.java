@@ -182,7 +182,7 @@ final class SharedNetwork {
 
     List<StartingTasks<Ipv4Address>> startingRoutes() {
         return new StartingRoutes(nodeState, clients.hosts())
-                .on(NETWORK)
+                .routesOn(NETWORK)
                 .values()
                 .toList();
     }

@@ -22,7 +22,7 @@ class FileOwnersTest {
     void aContainersUserIsAnotherOnTheNode() throws Exception {
         var owners = read(REMAPPED.formatted("/var/lib/docker/231072.331072"));
 
-        var file = owners.of(List.of(file("999", "20"))).getFirst().reference();
+        var file = owners.remap(List.of(file("999", "20"))).getFirst().reference();
         assertThat(file.uid()).isEqualTo("232071");
         assertThat(file.gid()).isEqualTo("331092");
     }
@@ -31,12 +31,12 @@ class FileOwnersTest {
     void aUserThatTheNamespaceDoesNotHaveIsRefused() throws Exception {
         var owners = read(REMAPPED.formatted("/var/lib/docker/231072.331072"));
 
-        assertThatThrownBy(() -> owners.of(List.of(file("1000", "0"))))
+        assertThatThrownBy(() -> owners.remap(List.of(file("1000", "0"))))
                 .hasMessage(
                         "user 1000 of password is out of range on this node: its engine runs containers in a user namespace"
                                 + " (--userns-remap) with only 1000 IDs");
         var named = List.of(file("www-data", "0"));
-        assertThat(owners.of(named).getFirst().reference().uid())
+        assertThat(owners.remap(named).getFirst().reference().uid())
                 .as("rejected with a specific error when the file is created")
                 .isEqualTo("www-data");
     }
@@ -50,9 +50,9 @@ class FileOwnersTest {
     void otherEnginesShareTheUsersOfTheNode() throws Exception {
         var owners = read("{\"SecurityOptions\": [\"name=selinux\"], \"DockerRootDir\": \"/data/1.2\"}");
 
-        assertThat(owners).isEqualTo(FileOwners.SAME);
+        assertThat(owners).isEqualTo(FileOwners.IDENTITY);
         var files = List.of(file("70000", "0"));
-        assertThat(owners.of(files)).isEqualTo(files);
+        assertThat(owners.remap(files)).isEqualTo(files);
     }
 
     private static FileOwners read(String info) throws Exception {

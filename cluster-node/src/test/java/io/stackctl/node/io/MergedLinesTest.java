@@ -18,7 +18,7 @@ class MergedLinesTest {
 
     private static List<Long> all(MergedLines merged) throws InterruptedException {
         var times = new ArrayList<Long>();
-        while (!merged.over()) {
+        while (!merged.isExhausted()) {
             merged.next(LIMIT).ifPresent(line -> times.add(line.getNanos()));
         }
         return times;
@@ -56,7 +56,7 @@ class MergedLinesTest {
         merged.open();
         merged.put(one, line(2));
         assertThat(merged.next(LIMIT)).contains(line(2));
-        assertThat(merged.over()).isFalse();
+        assertThat(merged.isExhausted()).isFalse();
     }
 
     @Test
@@ -91,6 +91,6 @@ class MergedLinesTest {
         });
         merged.close();
         assertThat(writer.join(LIMIT)).isTrue();
-        assertThat(merged.over()).isTrue();
+        assertThat(merged.isExhausted()).isTrue();
     }
 }

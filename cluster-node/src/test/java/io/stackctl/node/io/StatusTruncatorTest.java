@@ -29,7 +29,7 @@ class StatusTruncatorTest {
     void whatFitsIsLeftAlone() {
         var trailers = problem(List.of("n1: is full"));
         var status = Status.FAILED_PRECONDITION.withDescription("nothing fits:\n  n1: is full");
-        assertThat(StatusTruncator.fitted(status, trailers, ROOM)).isSameAs(status);
+        assertThat(StatusTruncator.truncate(status, trailers, ROOM)).isSameAs(status);
         assertThat(trailers.get(ProblemTrailer.KEY))
                 .extracting(Problem::getDetailsList)
                 .isEqualTo(List.of("n1: is full"));
@@ -41,7 +41,7 @@ class StatusTruncatorTest {
         var trailers = problem(lines);
         var status = Status.FAILED_PRECONDITION.withDescription(String.join("\n", lines));
 
-        var fitted = StatusTruncator.fitted(status, trailers, ROOM);
+        var fitted = StatusTruncator.truncate(status, trailers, ROOM);
 
         assertThat(fitted.getDescription())
                 .hasSizeBetween(ROOM / 2, ROOM)
@@ -54,7 +54,7 @@ class StatusTruncatorTest {
 
     @Test
     void oneEndlessLineIsCutBetweenCharacters() {
-        var fitted = StatusTruncator.fitted(Status.INTERNAL.withDescription("😀".repeat(5000)), new Metadata(), ROOM);
+        var fitted = StatusTruncator.truncate(Status.INTERNAL.withDescription("😀".repeat(5000)), new Metadata(), ROOM);
         assertThat(fitted.getDescription()).matches("(😀)+\n\\.\\.\\. \\(shortened\\)");
     }
 }

@@ -13,7 +13,7 @@ class DurationHistogramTest {
         durations.add(1_000_001);
         durations.add(60_000_000_000L);
 
-        var counted = durations.counted();
+        var counted = durations.snapshot();
         assertThat(counted.counts()).hasSameSizeAs(counted.bounds());
         assertThat(counted.counts().getFirst()).isEqualTo(2);
         assertThat(counted.counts().get(1)).isEqualTo(1);

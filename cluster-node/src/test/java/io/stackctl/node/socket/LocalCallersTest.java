@@ -53,10 +53,10 @@ class LocalCallersTest {
                 .build()
                 .start();
         var channel = InProcessChannelBuilder.forName(name)
-                .intercept(LocalCallers.onBehalf())
+                .intercept(LocalCallers.principalForwarder())
                 .build();
         try {
-            return Principal.named(Context.ROOT, "cert:claimed")
+            return Principal.withName(Context.ROOT, "cert:claimed")
                     .call(() -> DaemonGrpc.newBlockingStub(channel)
                             .status(DaemonStatusRequest.getDefaultInstance())
                             .getHostname());

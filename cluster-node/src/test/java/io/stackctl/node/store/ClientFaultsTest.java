@@ -99,7 +99,7 @@ class ClientFaultsTest {
 
     private static void handOver(RaftGroup.Member member) throws InterruptedException {
         if (member.leads().isPresent()) {
-            var _ = member.quorum().handOver(StoreLimits.HAND_OVER);
+            var _ = member.quorum().transferLeadership(StoreLimits.LEADERSHIP_TRANSFER_TIMEOUT);
         }
     }
 

@@ -58,7 +58,7 @@ class DamageTest {
     /** Starts the store, and returns whether its state is complete or why it failed to start. */
     private String open(Path raft, ClusterState left) throws Exception {
         var recorder = new Recorder();
-        try (var store = store(raft, recorder, SnapshotRule.NORMAL)) {
+        try (var store = store(raft, recorder, SnapshotRule.DEFAULT)) {
             store.start(recorder);
             recorder.awaitEnd();
             if (!recorder.fatal.isEmpty()) {
@@ -94,7 +94,7 @@ class DamageTest {
     @Test
     void aDamagedLogIsReportedOrHarmless() throws Exception {
         var raft = directory.resolve("raft");
-        flipEverywhere(raft, write(raft, 60, SnapshotRule.NORMAL));
+        flipEverywhere(raft, write(raft, 60, SnapshotRule.DEFAULT));
     }
 
     @Test

@@ -20,7 +20,7 @@ class DeposedLeaderTest {
 
     @Test
     void aLeaderThatDoesNotKnowThatItWasDeposedRenewsNoLeases() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             var leader = group.awaitLeader();
             try (var worker = new StaleLeaderSession(leader)) {
                 worker.beat(1);
@@ -38,7 +38,7 @@ class DeposedLeaderTest {
                                         !other.equals(leader) && other.leads().isPresent()));
                 worker.beat(2);
 
-                assertThat(leader.quorum().confirmLead(LeaderLimits.READ_INDEX_TIMEOUT))
+                assertThat(leader.quorum().confirmLeadership(LeaderLimits.READ_INDEX_TIMEOUT))
                         .isFalse();
                 // Once two more heartbeats arrive, any earlier message has arrived too.
                 int seen = worker.signsOfLife();

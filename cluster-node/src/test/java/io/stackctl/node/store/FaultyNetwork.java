@@ -80,8 +80,9 @@ final class FaultyNetwork implements AutoCloseable {
     }
 
     void serve(NodeId node, List<BindableService> services) throws IOException {
-        var server =
-                InProcessServerBuilder.forName(name + node).executor(calls).maxInboundMessageSize(Limits.MESSAGE_BYTES);
+        var server = InProcessServerBuilder.forName(name + node)
+                .executor(calls)
+                .maxInboundMessageSize(Limits.MAX_MESSAGE_BYTES);
         services.forEach(server::addService);
         servers.put(node, server.build().start());
     }
@@ -96,12 +97,12 @@ final class FaultyNetwork implements AutoCloseable {
         var urgent = new ConcurrentHashMap<NodeId, ManagedChannel>();
         return new PeerChannels() {
             @Override
-            public Optional<ManagedChannel> to(NodeId peer) {
+            public Optional<ManagedChannel> channelTo(NodeId peer) {
                 return Optional.of(open.computeIfAbsent(peer, _ -> channel(new Link(node, peer))));
             }
 
             @Override
-            public Optional<ManagedChannel> urgentlyTo(NodeId peer) {
+            public Optional<ManagedChannel> urgentChannelTo(NodeId peer) {
                 return Optional.of(urgent.computeIfAbsent(peer, _ -> channel(new Link(node, peer))));
             }
         };
@@ -111,7 +112,7 @@ final class FaultyNetwork implements AutoCloseable {
         var channel = InProcessChannelBuilder.forName(name + link.to)
                 .executor(calls)
                 .intercept(new Loss(link))
-                .maxInboundMessageSize(Limits.MESSAGE_BYTES)
+                .maxInboundMessageSize(Limits.MAX_MESSAGE_BYTES)
                 .build();
         channels.add(channel);
         return channel;

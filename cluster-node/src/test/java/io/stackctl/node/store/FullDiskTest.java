@@ -27,7 +27,7 @@ class FullDiskTest {
                         self,
                         List.of(self),
                         PeerChannels.NONE,
-                        SnapshotRule.NORMAL,
+                        SnapshotRule.DEFAULT,
                         RaftStore.Sync.ALL),
                 recorder);
     }

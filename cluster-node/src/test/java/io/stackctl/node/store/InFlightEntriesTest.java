@@ -21,7 +21,7 @@ class InFlightEntriesTest {
 
     @Test
     void theLeaderSendsItNoMoreThanItTakes() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             var leader = group.awaitLeader();
             var slow = group.members().stream()
                     .filter(member -> !member.equals(leader))
@@ -32,7 +32,7 @@ class InFlightEntriesTest {
             assertThat(Writes.last(group.awaitAgreement())).isEqualTo(ENTRIES);
             // The limit is checked before sending, and a peer may always have a few messages in flight.
             assertThat(group.network.mostUnanswered())
-                    .isBetween(2L * ENTRY_BYTES, RaftLimits.BYTES_IN_FLIGHT + 4L * ENTRY_BYTES);
+                    .isBetween(2L * ENTRY_BYTES, RaftLimits.MAX_BYTES_IN_FLIGHT + 4L * ENTRY_BYTES);
         }
     }
 
@@ -43,7 +43,7 @@ class InFlightEntriesTest {
     @Test
     @Timeout(120)
     void aLargeEntryOnASlowLinkArrivesAndCausesNoLeaderChange() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(5);
             var leader = group.awaitLeader();
             long term = leader.leads().orElseThrow();
@@ -56,7 +56,7 @@ class InFlightEntriesTest {
 
     @Test
     void entriesThatFindNoMemoryAreSentAgain() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(5);
             group.network.runOutOfMemory(4);
             group.write(5);

@@ -37,7 +37,7 @@ class KeyRotationTest {
 
     private RaftStore store(Path raft, DataKeys keys, Recorder recorder) {
         var settings = new RaftStore.Settings(
-                raft, self, List.of(self), PeerChannels.NONE, SnapshotRule.NORMAL, RaftStore.Sync.ALL);
+                raft, self, List.of(self), PeerChannels.NONE, SnapshotRule.DEFAULT, RaftStore.Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), recorder);
     }
 
@@ -49,7 +49,7 @@ class KeyRotationTest {
 
     /** Opens the data that a kill left, with the required unlock key, and checks that the state is complete. */
     private void assertStartsAgain(Path killed, Optional<UnlockKey> key, ClusterState left) throws Exception {
-        var keys = DataKeys.in(killed);
+        var keys = DataKeys.load(killed);
         assertThat(keys.locked()).isEqualTo(key.isPresent());
         if (key.isPresent()) {
             assertThat(keys.unlock(UnlockKey.create())).isFalse();
@@ -61,7 +61,7 @@ class KeyRotationTest {
             recorder.awaitTerm();
             assertThat(store.state()).isEqualTo(left);
             Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
-            assertThat(keys.hasOlder()).isFalse();
+            assertThat(keys.hasOlderKeys()).isFalse();
         }
         assertThat(recorder.fatal).isEmpty();
     }
@@ -93,8 +93,8 @@ class KeyRotationTest {
     @Test
     void theLogIsReadWhileAnEntryIsSealed() throws Exception {
         var raft = Files.createDirectory(directory.resolve("raft"));
-        var keys = DataKeys.in(raft);
-        keys.ensure(false);
+        var keys = DataKeys.load(raft);
+        keys.ensureKey(false);
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var sealed = keys.seal(1, sealing -> {
                 var read = threads.submit(() -> keys.byId(sealing.id()).orElseThrow());
@@ -107,15 +107,15 @@ class KeyRotationTest {
 
     @Test
     void olderKeysGoWhereNothingIsWrittenAnyMore() throws Exception {
-        var keys = DataKeys.in(directory.resolve("raft"));
+        var keys = DataKeys.load(directory.resolve("raft"));
         var recorder = new Recorder();
         var key = Optional.of(UnlockKey.create());
         ClusterState left;
         try (var store = store(directory.resolve("raft"), keys, recorder)) {
             store.start(recorder);
             write(store, recorder.awaitTerm(), 5);
-            assertThat(store.keepState()).isTrue();
-            keys.relock(key);
+            assertThat(store.saveSnapshot()).isTrue();
+            keys.setUnlockKey(key);
             Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             left = store.state();
         }
@@ -125,7 +125,7 @@ class KeyRotationTest {
     @Test
     void aStoreThatIsLockedWhileItRunsStartsAgainFromEachStepOfThat() throws Exception {
         var raft = directory.resolve("raft");
-        var keys = DataKeys.in(raft);
+        var keys = DataKeys.load(raft);
         var recorder = new Recorder();
         var first = UnlockKey.create();
         var second = UnlockKey.create();
@@ -136,7 +136,7 @@ class KeyRotationTest {
             write(store, term, 5);
             kills.add(killed(store, "open", Optional.empty()));
 
-            keys.relock(Optional.of(first));
+            keys.setUnlockKey(Optional.of(first));
             kills.add(killed(store, "locked", Optional.of(first)));
             write(store, term, 5);
             kills.add(killed(store, "locked-and-written", Optional.of(first)));
@@ -145,11 +145,11 @@ class KeyRotationTest {
             Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             kills.add(killed(store, "superseded", Optional.of(first)));
 
-            keys.relock(Optional.of(second));
-            keys.relock(Optional.of(first));
+            keys.setUnlockKey(Optional.of(second));
+            keys.setUnlockKey(Optional.of(first));
             kills.add(killed(store, "twice", Optional.of(first)));
             write(store, term, 5);
-            keys.relock(Optional.empty());
+            keys.setUnlockKey(Optional.empty());
             kills.add(killed(store, "open-again", Optional.empty()));
             Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             write(store, term, 5);
@@ -181,12 +181,12 @@ class KeyRotationTest {
     }
 
     private ClusterState superseded(Path raft, UnlockKey key) throws Exception {
-        var keys = DataKeys.in(raft);
+        var keys = DataKeys.load(raft);
         var recorder = new Recorder();
         try (var store = store(raft, keys, recorder)) {
             store.start(recorder);
             write(store, recorder.awaitTerm(), 1);
-            keys.relock(Optional.of(key));
+            keys.setUnlockKey(Optional.of(key));
             Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             return store.state();
         }
@@ -210,7 +210,7 @@ class KeyRotationTest {
         var key = UnlockKey.create();
         superseded(raft, key);
         leave(raft, 1_000);
-        var keys = DataKeys.in(raft);
+        var keys = DataKeys.load(raft);
         assertThat(keys.unlock(key)).isTrue();
         var recorder = new Recorder();
         try (var store = store(raft, keys, recorder)) {
@@ -225,13 +225,13 @@ class KeyRotationTest {
     void aKeyFileThatWasNotMovedInTimeCountsForNothing() throws Exception {
         Killed killed;
         var raft = directory.resolve("raft");
-        var keys = DataKeys.in(raft);
+        var keys = DataKeys.load(raft);
         var recorder = new Recorder();
         try (var store = store(raft, keys, recorder)) {
             store.start(recorder);
             write(store, recorder.awaitTerm(), 3);
             killed = killed(store, "killed", Optional.empty());
-            keys.relock(Optional.of(UnlockKey.create()));
+            keys.setUnlockKey(Optional.of(UnlockKey.create()));
             Files.copy(raft.resolve("key"), killed.raft.resolve("key.new"), StandardCopyOption.REPLACE_EXISTING);
         }
         assertStartAgain(List.of(killed));
@@ -240,7 +240,7 @@ class KeyRotationTest {
     @Test
     void aLockedKeyFileHoldsNoKeyInClear() throws Exception {
         var raft = directory.resolve("raft");
-        var keys = DataKeys.in(raft);
+        var keys = DataKeys.load(raft);
         var recorder = new Recorder();
         try (var store = store(raft, keys, recorder)) {
             store.start(recorder);
@@ -251,7 +251,7 @@ class KeyRotationTest {
                     .getLast()
                     .split(" ", -1)[2];
             assertThat(HexFormat.of().parseHex(clear)).hasSize(DataCipher.KEY_BYTES);
-            keys.relock(Optional.of(UnlockKey.create()));
+            keys.setUnlockKey(Optional.of(UnlockKey.create()));
             assertThat(Files.readString(raft.resolve("key")))
                     .startsWith("format 2\nlocked yes\n")
                     .doesNotContain(clear);
@@ -262,13 +262,13 @@ class KeyRotationTest {
     void aStoreWhoseKeysAreLockedDoesNotStartWithoutTheKey() throws Exception {
         var raft = directory.resolve("raft");
         var recorder = new Recorder();
-        var keys = DataKeys.in(raft);
+        var keys = DataKeys.load(raft);
         try (var store = store(raft, keys, recorder)) {
             store.start(recorder);
             recorder.awaitTerm();
-            keys.relock(Optional.of(UnlockKey.create()));
+            keys.setUnlockKey(Optional.of(UnlockKey.create()));
         }
-        try (var store = store(raft, DataKeys.in(raft), recorder)) {
+        try (var store = store(raft, DataKeys.load(raft), recorder)) {
             assertThatThrownBy(() -> store.start(recorder))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("unlock key");
@@ -280,7 +280,7 @@ class KeyRotationTest {
         Killed older;
         var raft = directory.resolve("raft");
         var recorder = new Recorder();
-        try (var store = store(raft, DataKeys.in(raft), recorder)) {
+        try (var store = store(raft, DataKeys.load(raft), recorder)) {
             store.start(recorder);
             write(store, recorder.awaitTerm(), 3);
             var key = Files.readString(raft.resolve("key"))
@@ -307,14 +307,14 @@ class KeyRotationTest {
                 "format 2\nlocked no\nkey 00 zz\n",
                 "format 2\nlocked yes\nkey 00\n")) {
             Files.writeString(file, damaged);
-            assertThatThrownBy(() -> DataKeys.in(directory))
+            assertThatThrownBy(() -> DataKeys.load(directory))
                     .as(damaged)
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining("is damaged")
                     .hasMessageNotContaining("abab");
         }
         Files.writeString(file, "format 3\n");
-        assertThatThrownBy(() -> DataKeys.in(directory)).hasMessageContaining("upgrade this node");
+        assertThatThrownBy(() -> DataKeys.load(directory)).hasMessageContaining("upgrade this node");
     }
 
     @Test

@@ -34,8 +34,8 @@ class NewVotersTest {
     @TempDir
     private Path directory;
 
-    private static CompletableFuture<Quorum.Voted> add(RaftGroup.Member leader, Peer voter) {
-        var outcome = new CompletableFuture<Quorum.Voted>();
+    private static CompletableFuture<Quorum.ChangeResult> add(RaftGroup.Member leader, Peer voter) {
+        var outcome = new CompletableFuture<Quorum.ChangeResult>();
         Thread.ofVirtual().start(() -> {
             try {
                 outcome.complete(leader.quorum().add(voter, LIMIT));
@@ -49,7 +49,7 @@ class NewVotersTest {
     /** Raft allows one membership change at a time and rejects the second. */
     @Test
     void twoAtOnceBothBecomeVoters() throws Exception {
-        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(10);
             var leader = group.awaitLeader();
             var second = group.join(group.peer(1, 1));
@@ -58,7 +58,7 @@ class NewVotersTest {
             var outcomes = List.of(add(leader, second.peer()), add(leader, third.peer()));
 
             for (var outcome : outcomes) {
-                assertThat(outcome.get()).isEqualTo(new Quorum.Voted.Done());
+                assertThat(outcome.get()).isEqualTo(new Quorum.ChangeResult.Done());
             }
             assertThat(leader.quorum().voters()).hasSize(3);
         }
@@ -67,14 +67,14 @@ class NewVotersTest {
     /** Raft gives up on a new voter that does not catch up. */
     @Test
     void oneThatStartsLaterThanItIsWantedBecomesAVoter() throws Exception {
-        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(10);
             var leader = group.awaitLeader();
 
             var outcome = add(leader, group.peer(1, 1));
             group.join(group.peer(1, 1));
 
-            assertThat(outcome.get()).isEqualTo(new Quorum.Voted.Done());
+            assertThat(outcome.get()).isEqualTo(new Quorum.ChangeResult.Done());
         }
     }
 
@@ -83,7 +83,7 @@ class NewVotersTest {
      */
     @Test
     void oneVotesOnlyOnceItHasCaughtUp() throws Exception {
-        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(100);
             var leader = group.awaitLeader();
             var newcomer = group.join(group.peer(1, 1));
@@ -103,7 +103,7 @@ class NewVotersTest {
             } finally {
                 diskIsBack.countDown();
             }
-            assertThat(outcome.get()).isEqualTo(new Quorum.Voted.Done());
+            assertThat(outcome.get()).isEqualTo(new Quorum.ChangeResult.Done());
             assertThat(Writes.last(group.awaitAgreement())).isEqualTo(300);
         }
     }

@@ -19,7 +19,7 @@ class OldDiskTest {
 
     @Test
     void oneOfThreeCatchesUp() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(20);
             group.awaitAgreement();
             var old = group.members().stream()
@@ -46,13 +46,13 @@ class OldDiskTest {
      */
     @Test
     void theFounderWithADiskFromTheTimeBeforeTheOthersGivesUpWhatItDecidedAlone() throws Exception {
-        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(10);
             var founder = group.awaitLeader();
             var copy = founder.disk().copied(directory.resolve("copy"));
             for (int number = 1; number <= 2; number++) {
                 var joined = group.join(group.peer(number, 1));
-                assertThat(founder.quorum().add(joined.peer(), LIMIT)).isEqualTo(new Quorum.Voted.Done());
+                assertThat(founder.quorum().add(joined.peer(), LIMIT)).isEqualTo(new Quorum.ChangeResult.Done());
             }
             group.write(10);
             group.awaitAgreement();

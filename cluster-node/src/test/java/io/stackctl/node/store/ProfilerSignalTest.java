@@ -7,9 +7,9 @@ import org.junit.jupiter.api.Test;
 class ProfilerSignalTest {
     @Test
     void jraftDoesNotTakeTheSignalOfTheFlightRecorder() throws Exception {
-        ProfilerSignal.keep();
-        var handler = ProfilerSignal.handle(ProfilerSignal.ignoreHandler());
-        ProfilerSignal.handle(handler);
+        ProfilerSignal.preserve();
+        var handler = ProfilerSignal.install(ProfilerSignal.ignoreHandler());
+        ProfilerSignal.install(handler);
         assertThat(handler.getClass().getName()).doesNotContain("jraft");
     }
 }

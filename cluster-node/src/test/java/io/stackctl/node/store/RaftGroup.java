@@ -190,7 +190,7 @@ final class RaftGroup implements AutoCloseable {
     /** Replaces a voter with a new manager. A step that times out is not retried. */
     void exchange(Member gone, Peer newcomer, Duration limit) throws Exception {
         var next = join(newcomer);
-        if (awaitLeader().quorum().add(next.peer, limit) instanceof Quorum.Voted.Done) {
+        if (awaitLeader().quorum().add(next.peer, limit) instanceof Quorum.ChangeResult.Done) {
             awaitLeader().quorum().remove(gone.peer, limit);
         }
         stopThoseWithoutVote();
@@ -209,7 +209,7 @@ final class RaftGroup implements AutoCloseable {
         for (int snapshots = 0; snapshots < 2; snapshots++) {
             write(1);
             for (var member : members()) {
-                while (!member.store().keepState()) {
+                while (!member.store().saveSnapshot()) {
                     Thread.onSpinWait();
                 }
             }
@@ -218,13 +218,13 @@ final class RaftGroup implements AutoCloseable {
 
     /** A change of the voters, as an operator requests it. */
     interface VoterChange {
-        Quorum.Voted of(Quorum quorum) throws InterruptedException;
+        Quorum.ChangeResult of(Quorum quorum) throws InterruptedException;
     }
 
     /** Retries if the leader has changed, because a pause of the whole process can end a term. */
-    Quorum.Voted vote(VoterChange change) throws InterruptedException {
+    Quorum.ChangeResult vote(VoterChange change) throws InterruptedException {
         var voted = change.of(awaitLeader().quorum());
-        while (voted instanceof Quorum.Voted.NotLeader) {
+        while (voted instanceof Quorum.ChangeResult.NotLeader) {
             voted = change.of(awaitLeader().quorum());
         }
         return voted;

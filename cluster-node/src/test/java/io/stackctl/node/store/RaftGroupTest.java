@@ -23,7 +23,7 @@ class RaftGroupTest {
 
     @Test
     void whatOneAcknowledgesAllHave() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(50);
             assertThat(Writes.wrong(group.awaitAgreement())).isEmpty();
         }
@@ -31,7 +31,7 @@ class RaftGroupTest {
 
     @Test
     void anotherLeadsWhenTheLeaderDiesAndNothingAcknowledgedIsLost() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(20);
             group.stopSilently(group.awaitLeader());
             group.write(20);
@@ -43,12 +43,12 @@ class RaftGroupTest {
 
     @Test
     void aLeaderThatStopsHandsTheLeadOver() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(5);
             var leader = group.awaitLeader();
             long term = leader.leads().orElseThrow();
 
-            assertThat(leader.quorum().handOver(LIMIT)).isTrue();
+            assertThat(leader.quorum().transferLeadership(LIMIT)).isTrue();
 
             var next = group.awaitLeader();
             assertThat(next.peer()).isNotEqualTo(leader.peer());
@@ -59,7 +59,7 @@ class RaftGroupTest {
 
     @Test
     void aLeaderThatIsCutOffStopsLeadingAndCatchesUpWhenItIsBack() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(10);
             var old = group.awaitLeader();
             group.isolate(old);
@@ -72,7 +72,7 @@ class RaftGroupTest {
 
     @Test
     void aLeaderWhoseMessagesAreLostIsReplaced() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(10);
             var mute = group.awaitLeader();
             for (var other : group.members()) {
@@ -90,7 +90,7 @@ class RaftGroupTest {
 
     @Test
     void aLeaderThatReceivesNothingIsReplaced() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(10);
             var deaf = group.awaitLeader();
             for (var other : group.members()) {
@@ -108,7 +108,7 @@ class RaftGroupTest {
 
     @Test
     void theLeaderNoticesAtOnceWhoRespondsNoMore() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             var leader = group.awaitLeader();
             var follower = group.members().stream()
                     .filter(member -> !member.equals(leader))
@@ -134,7 +134,7 @@ class RaftGroupTest {
 
     @Test
     void withoutAMajorityNothingIsAcknowledgedOrFresh() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(10);
             var leader = group.awaitLeader();
             var state = leader.store().state();
@@ -192,8 +192,9 @@ class RaftGroupTest {
             var second = group.join(group.peer(1, 1));
             var third = group.join(group.peer(2, 1));
 
-            assertThat(group.vote(quorum -> quorum.add(second.peer(), LIMIT))).isEqualTo(new Quorum.Voted.Done());
-            assertThat(group.vote(quorum -> quorum.add(third.peer(), LIMIT))).isEqualTo(new Quorum.Voted.Done());
+            assertThat(group.vote(quorum -> quorum.add(second.peer(), LIMIT)))
+                    .isEqualTo(new Quorum.ChangeResult.Done());
+            assertThat(group.vote(quorum -> quorum.add(third.peer(), LIMIT))).isEqualTo(new Quorum.ChangeResult.Done());
 
             assertThat(first.quorum().voters()).containsExactlyInAnyOrder(first.peer(), second.peer(), third.peer());
             group.write(5);
@@ -207,7 +208,7 @@ class RaftGroupTest {
 
     @Test
     void aManagerThatLeavesVotesNoMore() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(5);
             var leader = group.awaitLeader();
             var leaving = group.members().stream()
@@ -216,7 +217,7 @@ class RaftGroupTest {
                     .orElseThrow();
 
             assertThat(group.vote(quorum -> quorum.remove(leaving.peer(), LIMIT)))
-                    .isEqualTo(new Quorum.Voted.Done());
+                    .isEqualTo(new Quorum.ChangeResult.Done());
             group.stop(leaving);
 
             assertThat(group.awaitLeader().quorum().voters())
@@ -229,19 +230,19 @@ class RaftGroupTest {
 
     @Test
     void onlyTheLeaderChangesWhoVotes() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             var leader = group.awaitLeader();
             var follower = group.members().stream()
                     .filter(member -> !member.equals(leader))
                     .findFirst()
                     .orElseThrow();
-            assertThat(follower.quorum().remove(leader.peer(), LIMIT)).isEqualTo(new Quorum.Voted.NotLeader());
+            assertThat(follower.quorum().remove(leader.peer(), LIMIT)).isEqualTo(new Quorum.ChangeResult.NotLeader());
         }
     }
 
     @Test
     void aReadThatIsFreshOnAFollowerHoldsWhatWasAcknowledgedBefore() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             for (int round = 1; round <= 20; round++) {
                 group.write(1);
                 var leader = group.awaitLeader();
@@ -267,8 +268,10 @@ class RaftGroupTest {
             group.network.heal();
             var reborn = group.join(new Peer(lost.peer().node(), 2));
 
-            assertThat(group.vote(quorum -> quorum.remove(lost.peer(), LIMIT))).isEqualTo(new Quorum.Voted.Done());
-            assertThat(group.vote(quorum -> quorum.add(reborn.peer(), LIMIT))).isEqualTo(new Quorum.Voted.Done());
+            assertThat(group.vote(quorum -> quorum.remove(lost.peer(), LIMIT)))
+                    .isEqualTo(new Quorum.ChangeResult.Done());
+            assertThat(group.vote(quorum -> quorum.add(reborn.peer(), LIMIT)))
+                    .isEqualTo(new Quorum.ChangeResult.Done());
 
             group.write(5);
             assertThat(Writes.wrong(group.awaitAgreement())).isEmpty();

@@ -39,7 +39,7 @@ class RaftStoreTest {
     }
 
     private RaftStore store() {
-        return store(self, recorder, SnapshotRule.NORMAL);
+        return store(self, recorder, SnapshotRule.DEFAULT);
     }
 
     /** Opens the store, writes, and closes it; returns the state that it left. */
@@ -58,7 +58,7 @@ class RaftStoreTest {
     }
 
     private void assertRefused(Peer peer, String words) {
-        try (var store = store(peer, recorder, SnapshotRule.NORMAL)) {
+        try (var store = store(peer, recorder, SnapshotRule.DEFAULT)) {
             assertThatThrownBy(() -> store.start(recorder))
                     .isInstanceOf(StoreException.class)
                     .hasMessageContaining(words);
@@ -69,7 +69,7 @@ class RaftStoreTest {
     void aManagerThatWasStoppedBeforeItEverVotedStartsAgain() throws Exception {
         var founders = List.of(self, new Peer(new NodeId("absent-1"), 1), new Peer(new NodeId("absent-2"), 1));
         var settings = new RaftStore.Settings(
-                directory.resolve("raft"), self, founders, PeerChannels.NONE, SnapshotRule.NORMAL, RaftStore.Sync.ALL);
+                directory.resolve("raft"), self, founders, PeerChannels.NONE, SnapshotRule.DEFAULT, RaftStore.Sync.ALL);
         for (int start = 0; start < 2; start++) {
             try (var store = new RaftStore(settings, recorder)) {
                 store.start(recorder);
@@ -80,7 +80,7 @@ class RaftStoreTest {
 
     @Test
     void whatWasAppliedIsThereAfterARestartInALaterTerm() throws Exception {
-        var left = write(20, SnapshotRule.NORMAL);
+        var left = write(20, SnapshotRule.DEFAULT);
         try (var store = store()) {
             store.start(recorder);
             assertThat(recorder.awaitTerm()).isGreaterThan(1);
@@ -97,7 +97,7 @@ class RaftStoreTest {
      */
     @Test
     void aStoreThatIsClosedStillReportsWhatItKnew() throws Exception {
-        var left = write(3, SnapshotRule.NORMAL);
+        var left = write(3, SnapshotRule.DEFAULT);
         var store = store();
         store.start(recorder);
         recorder.awaitTerm();
@@ -113,7 +113,7 @@ class RaftStoreTest {
         try (var store = store(self, keeping, OFTEN)) {
             store.start(keeping);
             keeping.awaitTerm();
-            while (!store.keepState()) {
+            while (!store.saveSnapshot()) {
                 Thread.onSpinWait();
             }
         }
@@ -201,12 +201,12 @@ class RaftStoreTest {
             assertThat(store.propose(odd, term))
                     .isInstanceOfSatisfying(
                             ProposalOutcome.Refused.class,
-                            refused -> assertThat(refused.why()).contains("not valid Unicode"));
-            var large = Writes.write(store.state(), 1, new byte[StoreLimits.TRANSACTION_BYTES]);
+                            refused -> assertThat(refused.reason()).contains("not valid Unicode"));
+            var large = Writes.write(store.state(), 1, new byte[StoreLimits.MAX_TRANSACTION_BYTES]);
             assertThat(store.propose(large, term))
                     .isInstanceOfSatisfying(
                             ProposalOutcome.Refused.class,
-                            refused -> assertThat(refused.why()).contains("the limit is"));
+                            refused -> assertThat(refused.reason()).contains("the limit is"));
             assertThat(store.propose(Writes.next(store.state()), term))
                     .isEqualTo(new ProposalOutcome.Applied(new Revision(1)));
         }
@@ -233,25 +233,25 @@ class RaftStoreTest {
 
     @Test
     void aDirectoryOfAnotherVoterIsRefused() throws Exception {
-        write(1, SnapshotRule.NORMAL);
+        write(1, SnapshotRule.DEFAULT);
         assertRefused(new Peer(self.node(), 2), "belongs to " + self + ", not to " + self.node() + ".2");
     }
 
     @Test
     void aDirectoryThatIsNotWholeIsRefusedAndNotTakenForANewOne() throws Exception {
-        write(1, SnapshotRule.NORMAL);
+        write(1, SnapshotRule.DEFAULT);
         var raft = directory.resolve("raft");
         for (var part : List.of("log", "meta", "key")) {
             Files.move(raft.resolve(part), directory.resolve(part));
             assertRefused(self, "missing");
             Files.move(directory.resolve(part), raft.resolve(part));
         }
-        assertThat(write(1, SnapshotRule.NORMAL).revision()).isEqualTo(new Revision(2));
+        assertThat(write(1, SnapshotRule.DEFAULT).revision()).isEqualTo(new Revision(2));
     }
 
     @Test
     void aDirectoryOfANewerVersionNeedsAnUpgrade() throws Exception {
-        write(1, SnapshotRule.NORMAL);
+        write(1, SnapshotRule.DEFAULT);
         var identity = directory.resolve("raft/identity");
         Files.writeString(identity, Files.readString(identity).replace("format 1", "format 2"));
         assertRefused(self, "upgrade this node");
@@ -259,7 +259,7 @@ class RaftStoreTest {
 
     @Test
     void anotherKeyDoesNotOpenTheLog() throws Exception {
-        write(1, SnapshotRule.NORMAL);
+        write(1, SnapshotRule.DEFAULT);
         var key = directory.resolve("raft/key");
         Files.writeString(key, "00".repeat(DataCipher.KEY_BYTES));
         assertRefused(self, "encrypted with a key that is not in the key file");

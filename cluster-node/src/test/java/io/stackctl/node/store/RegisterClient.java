@@ -123,7 +123,7 @@ final class RegisterClient implements Runnable {
     private <R> Optional<R> attempt(Function<ControlBlockingStub, R> call) {
         var members = group.members();
         var manager = members.get(random.nextInt(members.size())).peer().node();
-        var channel = paths.to(manager).orElseThrow();
+        var channel = paths.channelTo(manager).orElseThrow();
         channel.resetConnectBackoff();
         int timeout = 1 + random.nextInt(TIMEOUT_MILLIS);
         try {

@@ -24,7 +24,7 @@ class RestoredLogTest {
 
     private RaftStore store(Recorder recorder, Peer self) throws StoreException {
         return RaftStore.ofFounder(
-                directory.resolve("raft"), DataKeys.in(directory.resolve("raft")), self, PeerChannels.NONE, recorder);
+                directory.resolve("raft"), DataKeys.load(directory.resolve("raft")), self, PeerChannels.NONE, recorder);
     }
 
     private static ClusterState state() {

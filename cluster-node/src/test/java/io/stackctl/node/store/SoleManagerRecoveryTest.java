@@ -29,7 +29,7 @@ class SoleManagerRecoveryTest {
 
     @Test
     void aManagerThatIsLeftAloneContinuesWithEverythingThatWasAcknowledged() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(20);
             var survivor = group.awaitLeader();
             for (var other : group.members()) {
@@ -42,7 +42,7 @@ class SoleManagerRecoveryTest {
                     LIMIT,
                     () -> survivor.leads().isEmpty());
 
-            assertThat(survivor.quorum().standAlone()).isEqualTo(new Quorum.Voted.Done());
+            assertThat(survivor.quorum().forceSingleVoter()).isEqualTo(new Quorum.ChangeResult.Done());
             group.write(5);
 
             assertThat(survivor.quorum().voters()).containsExactly(survivor.peer());
@@ -54,7 +54,7 @@ class SoleManagerRecoveryTest {
     /** After a restart it cannot know which log entries were acknowledged, so it keeps all of them. */
     @Test
     void aManagerThatStartedAloneContinuesWithItsWholeLogAndStaysAloneAfterARestart() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(20);
             group.awaitAgreement();
             var survivor = group.members().getFirst();
@@ -63,7 +63,7 @@ class SoleManagerRecoveryTest {
             var started = group.members().getFirst();
             assertThat(Writes.last(started.store().state())).isZero();
 
-            assertThat(started.quorum().standAlone()).isEqualTo(new Quorum.Voted.Done());
+            assertThat(started.quorum().forceSingleVoter()).isEqualTo(new Quorum.ChangeResult.Done());
             Await.until(
                     "the survivor is the leader", LIMIT, () -> started.leads().isPresent());
             assertThat(Writes.last(started.store().state())).isEqualTo(20);
@@ -79,7 +79,7 @@ class SoleManagerRecoveryTest {
     /** If all certificates have expired, no leader can be elected, and the log is applied only after an election. */
     @Test
     void aManagerThatStartsAloneKnowsWhatItCertifiesItselfWith() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             var trust = Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE);
             var changes = new ArrayList<Change>();
             changes.add(new Change.PutTrust(trust));
@@ -108,7 +108,7 @@ class SoleManagerRecoveryTest {
     /** The new manager receives the whole, still short log at once. */
     @Test
     void aManagerThatJoinedAYoungClusterKnowsWhatItCertifiesItselfWith() throws Exception {
-        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             var changes = new ArrayList<Change>();
             changes.add(new Change.PutTrust(Authority.create(Instant.now()).trust(Trust.CERTIFICATE_LIFE)));
             for (int number = 0; number < 2; number++) {
@@ -119,7 +119,7 @@ class SoleManagerRecoveryTest {
             assertThat(RaftGroup.isFounded(founder, changes)).isTrue();
             var joined = group.join(group.peer(1, 1));
 
-            assertThat(founder.quorum().add(joined.peer(), LIMIT)).isEqualTo(new Quorum.Voted.Done());
+            assertThat(founder.quorum().add(joined.peer(), LIMIT)).isEqualTo(new Quorum.ChangeResult.Done());
 
             Await.until(
                     "a snapshot",
@@ -142,7 +142,7 @@ class SoleManagerRecoveryTest {
      */
     @Test
     void managersThatWereGivenUpDoNotTakeTheLeadFromTheOneThatWentOnAlone() throws Exception {
-        try (var group = new RaftGroup(directory, 3, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 3, SnapshotRule.DEFAULT)) {
             group.write(20);
             group.awaitAgreement();
             var survivor = group.members().getFirst();
@@ -152,9 +152,9 @@ class SoleManagerRecoveryTest {
                     "the survivor has stepped down",
                     LIMIT,
                     () -> survivor.leads().isEmpty());
-            assertThat(survivor.quorum().abandoned(group.peer(1, 1))).isFalse();
-            assertThat(survivor.quorum().standAlone()).isEqualTo(new Quorum.Voted.Done());
-            assertThat(survivor.quorum().abandoned(group.peer(1, 1))).isTrue();
+            assertThat(survivor.quorum().hasAbandoned(group.peer(1, 1))).isFalse();
+            assertThat(survivor.quorum().forceSingleVoter()).isEqualTo(new Quorum.ChangeResult.Done());
+            assertThat(survivor.quorum().hasAbandoned(group.peer(1, 1))).isTrue();
             Await.until(
                     "the survivor is the leader", LIMIT, () -> survivor.leads().isPresent());
             long term = survivor.leads().orElseThrow();
@@ -168,7 +168,7 @@ class SoleManagerRecoveryTest {
                     "the returned managers elect their own leader, which writes",
                     LIMIT,
                     () -> back.stream().anyMatch(SoleManagerRecoveryTest::writes));
-            assertThat(survivor.quorum().add(group.peer(1, 1), LIMIT)).isInstanceOf(Quorum.Voted.Failed.class);
+            assertThat(survivor.quorum().add(group.peer(1, 1), LIMIT)).isInstanceOf(Quorum.ChangeResult.Failed.class);
             assertThat(survivor.leads()).contains(term);
             assertThat(survivor.recorder().fatal).isEmpty();
             assertThat(Writes.last(survivor.store().state())).isEqualTo(21);
@@ -189,10 +189,10 @@ class SoleManagerRecoveryTest {
 
     @Test
     void aNewcomerThatNeverVotedDoesNotContinueAlone() throws Exception {
-        try (var group = new RaftGroup(directory, 1, SnapshotRule.NORMAL)) {
+        try (var group = new RaftGroup(directory, 1, SnapshotRule.DEFAULT)) {
             group.write(1);
             var newcomer = group.join(group.peer(1, 1));
-            assertThat(newcomer.quorum().standAlone()).isInstanceOf(Quorum.Voted.Failed.class);
+            assertThat(newcomer.quorum().forceSingleVoter()).isInstanceOf(Quorum.ChangeResult.Failed.class);
         }
     }
 }

@@ -50,7 +50,7 @@ final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerM
         manager.services().forEach(builder::addService);
         server = builder.build().start();
         manager.start();
-        manager.found(ClusterBootstrap.by(member.peer()), LIMIT);
+        manager.initializeCluster(ClusterBootstrap.by(member.peer()), LIMIT);
         channel = InProcessChannelBuilder.forName(name).build();
         session = AgentsGrpc.newStub(channel).session(this);
         var description = NodeBuilder.node("worker", 1 << 30, Instant.EPOCH).description();
@@ -118,12 +118,12 @@ final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerM
         }
 
         @Override
-        public List<Peer> counting() {
+        public List<Peer> possibleVoters() {
             return List.of(self);
         }
 
         @Override
-        public boolean abandoned(Peer other) {
+        public boolean hasAbandoned(Peer other) {
             return false;
         }
 
@@ -133,23 +133,23 @@ final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerM
         }
 
         @Override
-        public Voted add(Peer voter, Duration limit) {
-            return new Voted.NotLeader();
+        public ChangeResult add(Peer voter, Duration limit) {
+            return new ChangeResult.NotLeader();
         }
 
         @Override
-        public Voted remove(Peer voter, Duration limit) {
-            return new Voted.NotLeader();
+        public ChangeResult remove(Peer voter, Duration limit) {
+            return new ChangeResult.NotLeader();
         }
 
         @Override
-        public boolean handOver(Duration limit) {
+        public boolean transferLeadership(Duration limit) {
             return false;
         }
 
         @Override
-        public Voted standAlone() {
-            return new Voted.NotLeader();
+        public ChangeResult forceSingleVoter() {
+            return new ChangeResult.NotLeader();
         }
 
         @Override
@@ -158,8 +158,8 @@ final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerM
         }
 
         @Override
-        public boolean confirmLead(Duration limit) throws InterruptedException {
-            return group.confirmLead(limit);
+        public boolean confirmLeadership(Duration limit) throws InterruptedException {
+            return group.confirmLeadership(limit);
         }
     }
 }

@@ -28,7 +28,7 @@ class AuthorityTest {
 
     private NodeCertificate issued(Duration life) throws TrustException {
         var request = SigningRequest.create();
-        return request.certified(authority.issue(request.encoded(), NODE, Node.Role.WORKER, CLUSTER, life, now));
+        return request.withCertificate(authority.issue(request.encoded(), NODE, Node.Role.WORKER, CLUSTER, life, now));
     }
 
     /**
@@ -43,7 +43,7 @@ class AuthorityTest {
                 new Subject(NODE, Node.Role.WORKER, 2, CLUSTER),
                 new Subject(NODE, Node.Role.MANAGER, 1, CLUSTER))) {
             var chain = authority.issue(request.encoded(), subject, Trust.CERTIFICATE_LIFE, now);
-            assertThat(request.certified(chain).subject()).isEqualTo(subject);
+            assertThat(request.withCertificate(chain).subject()).isEqualTo(subject);
         }
     }
 
@@ -59,7 +59,7 @@ class AuthorityTest {
                 .containsExactlyInAnyOrder(
                         List.of(2, "m1.example.com"), List.of(7, "192.0.2.1"), List.of(7, "2001:db8:0:0:0:0:0:1"));
         assertThat(certificate.getExtendedKeyUsage()).containsExactly("1.3.6.1.5.5.7.3.1");
-        assertThatThrownBy(() -> request.certified(chain)).isInstanceOf(TrustException.class);
+        assertThatThrownBy(() -> request.withCertificate(chain)).isInstanceOf(TrustException.class);
     }
 
     @Test
@@ -119,7 +119,7 @@ class AuthorityTest {
         var chain = Authority.of(trust)
                 .orElseThrow()
                 .issue(request.encoded(), NODE, Node.Role.MANAGER, CLUSTER, trust.certificateLife(), now);
-        var certificate = request.certified(chain);
+        var certificate = request.withCertificate(chain);
         for (var root : List.of(authority.root(), next.root())) {
             new ClusterRoots(CLUSTER, root)
                     .checkClientTrusted(
@@ -134,7 +134,7 @@ class AuthorityTest {
         var own = Authority.of(authority.root(), key, now);
         var request = SigningRequest.create();
         var chain = own.issue(request.encoded(), NODE, Node.Role.WORKER, CLUSTER, Trust.CERTIFICATE_LIFE, now);
-        assertThat(request.certified(chain).node()).isEqualTo(NODE);
+        assertThat(request.withCertificate(chain).node()).isEqualTo(NODE);
     }
 
     @Test

@@ -30,7 +30,7 @@ class CertificateFilesTest {
                 new ClusterId("c1"),
                 Trust.CERTIFICATE_LIFE,
                 now);
-        return NodeCredentials.of(request.certified(chain), authority.root());
+        return NodeCredentials.of(request.withCertificate(chain), authority.root());
     }
 
     @Test

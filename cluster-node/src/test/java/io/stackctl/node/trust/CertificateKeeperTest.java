@@ -39,7 +39,7 @@ class CertificateKeeperTest {
 
     private NodeCredentials issued(Instant at, Duration life) throws TrustException {
         var request = SigningRequest.create();
-        return NodeCredentials.of(request.certified(issue(request.encoded(), at, life)), authority.root());
+        return NodeCredentials.of(request.withCertificate(issue(request.encoded(), at, life)), authority.root());
     }
 
     private CertificateKeeper keeper(NodeCredentials credentials) {
@@ -66,17 +66,17 @@ class CertificateKeeperTest {
         var next = Authority.create(Instant.now());
         try (var keeper = keeper(credentials)) {
             keeper.start();
-            keeper.issuedBy(authority.root());
+            keeper.setIssuer(authority.root());
             assertThat(certified).containsExactly(JoinToken.digestInHex(authority.root()));
             certified.clear();
             issuer.set(next);
-            keeper.issuedBy(next.root());
+            keeper.setIssuer(next.root());
             Await.until(
                     "the certificate chains to the new root",
                     () -> credentials.certificate().chainsTo(next.root()));
             assertThat(certified).isEmpty();
             keeper.trust(authority.root() + next.root());
-            keeper.issuedBy(next.root());
+            keeper.setIssuer(next.root());
             assertThat(certified).containsExactly(JoinToken.digestInHex(next.root()));
         }
     }
@@ -115,10 +115,10 @@ class CertificateKeeperTest {
         var credentials = issued(Instant.now(), Trust.CERTIFICATE_LIFE);
         try (var keeper = keeper(credentials)) {
             keeper.start();
-            keeper.wanted(new CertificateKeeper.Wanted(Node.Role.WORKER, 1));
+            keeper.setDesiredRole(new CertificateKeeper.DesiredRole(Node.Role.WORKER, 1));
             role.set(Node.Role.MANAGER);
             incarnation.set(2);
-            keeper.wanted(new CertificateKeeper.Wanted(Node.Role.MANAGER, 2));
+            keeper.setDesiredRole(new CertificateKeeper.DesiredRole(Node.Role.MANAGER, 2));
             Await.until(
                     "the node has a manager certificate",
                     () -> credentials.certificate().role() == Node.Role.MANAGER);
@@ -132,9 +132,9 @@ class CertificateKeeperTest {
         var credentials = issued(Instant.now(), Trust.CERTIFICATE_LIFE);
         try (var keeper = keeper(credentials)) {
             keeper.start();
-            keeper.wanted(new CertificateKeeper.Wanted(Node.Role.MANAGER, 0));
+            keeper.setDesiredRole(new CertificateKeeper.DesiredRole(Node.Role.MANAGER, 0));
             incarnation.set(2);
-            keeper.wanted(new CertificateKeeper.Wanted(Node.Role.MANAGER, 2));
+            keeper.setDesiredRole(new CertificateKeeper.DesiredRole(Node.Role.MANAGER, 2));
             Await.until(
                     "the certificate has the next incarnation",
                     () -> credentials.certificate().subject().incarnation() == 2);

@@ -50,7 +50,7 @@ class ExternalAuthorityTest {
         // Node IDs become subject alternative names, so a node certificate from the same root works as the server's
         // certificate.
         var request = SigningRequest.create();
-        var own = request.certified(root.issue(
+        var own = request.withCertificate(root.issue(
                 request.encoded(), new NodeId(HOST), Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, now));
         var tls = SSLContext.getInstance("TLS");
         tls.init(new KeyManager[] {new NodeKeys(own)}, null, null);
@@ -89,7 +89,7 @@ class ExternalAuthorityTest {
     }
 
     private ExternalAuthority authority(String... urls) throws TrustException {
-        var trust = Authority.trustOutside(root.root(), List.of(urls), Trust.CERTIFICATE_LIFE, now);
+        var trust = Authority.externalTrust(root.root(), List.of(urls), Trust.CERTIFICATE_LIFE, now);
         return ExternalAuthority.of(trust, Optional.empty()).orElseThrow();
     }
 
@@ -100,7 +100,7 @@ class ExternalAuthorityTest {
     @Test
     void aCertificateIsRequestedAsDockerDoesIt() throws Exception {
         var request = SigningRequest.create();
-        var made = request.certified(issue(authority(url), request));
+        var made = request.withCertificate(issue(authority(url), request));
         assertThat(made.subject()).isEqualTo(new Subject(NODE, Node.Role.MANAGER, CLUSTER));
         var body = requested.get();
         assertThat(body.path("hosts").toString()).isEqualTo("[\"swarm-manager\",\"n1\",\"swarm-ca\"]");
@@ -156,7 +156,7 @@ class ExternalAuthorityTest {
     @Test
     void aServerThatNothingVouchesForIsNotQueried() throws Exception {
         var other = Authority.create(now);
-        var trust = Authority.trustOutside(other.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
+        var trust = Authority.externalTrust(other.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
         var by = ExternalAuthority.of(trust, Optional.empty()).orElseThrow();
         assertThatThrownBy(() -> issue(by, SigningRequest.create()))
                 .hasMessageStartingWith("no external CA signed the request");
@@ -169,7 +169,7 @@ class ExternalAuthorityTest {
                 _ -> root.crossSign(Pem.certificates(authorityOfRequest.get()).getFirst(), now);
         var next = Authority.create(now);
         authorityOfRequest.set(next.root());
-        var trust = Authority.trustOutside(root.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
+        var trust = Authority.externalTrust(root.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
         var begun = new RootRotationStart(trust, Optional.empty(), now)
                 .begin(new RootRotationStart.RotationTarget(
                         next.root(), Pem.key(Pem.key(next.keyBytes().toArray())), List.of()));
@@ -179,8 +179,8 @@ class ExternalAuthorityTest {
         var chain = Authority.of(begun)
                 .orElseThrow()
                 .issue(request.encoded(), NODE, Node.Role.WORKER, CLUSTER, Trust.CERTIFICATE_LIFE, now);
-        assertThat(request.certified(chain).chainsTo(root.root())).isTrue();
-        assertThat(request.certified(chain).chainsTo(next.root())).isTrue();
+        assertThat(request.withCertificate(chain).chainsTo(root.root())).isTrue();
+        assertThat(request.withCertificate(chain).chainsTo(next.root())).isTrue();
     }
 
     private final AtomicReference<String> authorityOfRequest = new AtomicReference<>("");

@@ -77,7 +77,7 @@ class HandshakeQueueTest {
     @Test
     void theOldestConnectionIsClosedWhenTooManyWait() {
         accept(0);
-        var waiting = IntStream.rangeClosed(1, TrustLimits.HANDSHAKES_WAITING + 1)
+        var waiting = IntStream.rangeClosed(1, TrustLimits.MAX_QUEUED_HANDSHAKES + 1)
                 .mapToObj(this::accept)
                 .toList();
 

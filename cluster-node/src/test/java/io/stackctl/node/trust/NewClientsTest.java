@@ -17,7 +17,7 @@ class NewClientsTest {
     void aNewOneThatTheStateLacksMayBeUnreplicated() {
         assertThat(clients.mayBeUnreplicated(CLIENT, ISSUED, ISSUED.plusSeconds(1)))
                 .isTrue();
-        assertThat(clients.mayBeUnreplicated(CLIENT, ISSUED, ISSUED.plus(ClientLimits.CERTIFICATE_REPLICATION)))
+        assertThat(clients.mayBeUnreplicated(CLIENT, ISSUED, ISSUED.plus(ClientLimits.REPLICATION_TIMEOUT)))
                 .isFalse();
     }
 

@@ -210,7 +210,7 @@ class NodePortTest {
             case NONE -> Optional.<NodeCredentials>empty();
         };
         if (credentials.isEmpty()) {
-            var trusted = ClusterRoots.paths(authority.root());
+            var trusted = ClusterRoots.validatorFor(authority.root());
             return Dialer.open(address, Subject.MANAGER, loops, NodeCredentials.anonymousClient(trusted));
         }
         credentials.get().trust(authority.root());
@@ -221,7 +221,7 @@ class NodePortTest {
         var request = SigningRequest.create();
         var subject = new Subject(worker, Node.Role.MANAGER, 2, CLUSTER);
         var chain = authority.issue(request.encoded(), subject, Trust.CERTIFICATE_LIFE, now);
-        return NodeCredentials.of(request.certified(chain), authority.root());
+        return NodeCredentials.of(request.withCertificate(chain), authority.root());
     }
 
     private NodeCredentials member(NodeId node, Node.Role role) throws TrustException {
@@ -235,7 +235,7 @@ class NodePortTest {
         var channel = channel(identity);
         try {
             query(Rpc.RAFT, channel);
-            port.expel(state);
+            port.closeUnauthorized(state);
             query(Rpc.RAFT, channel);
             assertThat(channel.getState(false)).isEqualTo(ConnectivityState.READY);
         } finally {
@@ -270,11 +270,11 @@ class NodePortTest {
                 }
             });
             started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
-            port.expel(state);
+            port.closeUnauthorized(state);
             assertThat(ended).isNotDone();
 
             state = before;
-            port.expel(state);
+            port.closeUnauthorized(state);
             assertThat(ended.get(LIMIT.toSeconds(), TimeUnit.SECONDS).getCode()).isEqualTo(Status.Code.UNAVAILABLE);
         } finally {
             channel.shutdownNow();
@@ -290,7 +290,7 @@ class NodePortTest {
         var channel = channel(Identity.DEMOTED);
         try {
             query(Rpc.RENEW, channel);
-            port.expel(state);
+            port.closeUnauthorized(state);
             query(Rpc.RENEW, channel);
             assertThat(channel.getState(false)).isEqualTo(ConnectivityState.READY);
         } finally {
@@ -339,7 +339,7 @@ class NodePortTest {
             throws TrustException {
         var request = SigningRequest.create();
         var chain = by.issue(request.encoded(), node, role, cluster, life, now);
-        return NodeCredentials.of(request.certified(chain), by.root());
+        return NodeCredentials.of(request.withCertificate(chain), by.root());
     }
 
     private static ClusterSettings settings() {

@@ -61,7 +61,7 @@ class RootRotationStartTest {
     void whatCannotServeIsRefused() throws Exception {
         var other = Authority.create(now);
         var url = "https://ca.example.com/sign";
-        var outside = Authority.trustOutside(other.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
+        var outside = Authority.externalTrust(other.root(), List.of(url), Trust.CERTIFICATE_LIFE, now);
         var twin = Pem.certificates(
                 List.of(Pem.certificates(old.crossSign(old.certificate(), now)).getFirst()));
         assertThatThrownBy(() -> begin(trust, twin, key(old)))
@@ -72,7 +72,7 @@ class RootRotationStartTest {
                 .hasMessageContaining("must be an https URL");
         assertThatThrownBy(() -> begin(outside, old.root(), "", url))
                 .hasMessage("rotating from one external CA to a different external CA is not supported");
-        assertThatThrownBy(() -> Authority.trustOutside(other.root(), List.of(), Duration.ofDays(90), now))
+        assertThatThrownBy(() -> Authority.externalTrust(other.root(), List.of(), Duration.ofDays(90), now))
                 .hasMessageContaining("requires an external CA");
     }
 

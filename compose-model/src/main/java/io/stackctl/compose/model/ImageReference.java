@@ -15,7 +15,7 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
     private static final String DEFAULT_DOMAIN = "docker.io";
     private static final Set<String> HUB = Set.of(DEFAULT_DOMAIN, "index.docker.io");
     private static final String OFFICIAL = "library/";
-    private static final int LONGEST_NAME = 255;
+    private static final int MAX_NAME_LENGTH = 255;
 
     private static final String COMPONENT = "[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*";
     private static final String DOMAIN_COMPONENT = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
@@ -33,17 +33,17 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
             return Optional.empty();
         }
         int slash = text.indexOf('/');
-        boolean named = slash >= 0 && isDomain(text.substring(0, slash));
-        String remainder = named ? text.substring(slash + 1) : text;
-        Matcher matcher = REFERENCE.matcher(named ? text : DEFAULT_DOMAIN + "/" + remainder);
+        boolean hasDomain = slash >= 0 && isDomain(text.substring(0, slash));
+        String remainder = hasDomain ? text.substring(slash + 1) : text;
+        Matcher matcher = REFERENCE.matcher(hasDomain ? text : DEFAULT_DOMAIN + "/" + remainder);
         if (!matcher.matches() || matcher.group("domain") == null) {
             return Optional.empty();
         }
         String path = matcher.group("path");
-        if (path.length() + matcher.group("domain").length() >= LONGEST_NAME) {
+        if (path.length() + matcher.group("domain").length() >= MAX_NAME_LENGTH) {
             return Optional.empty();
         }
-        Optional<String> domain = named ? Optional.of(text.substring(0, slash)) : Optional.empty();
+        Optional<String> domain = hasDomain ? Optional.of(text.substring(0, slash)) : Optional.empty();
         return Optional.of(new ImageReference(
                 domain, path, Optional.ofNullable(matcher.group("tag")), Optional.ofNullable(matcher.group("digest"))));
     }
@@ -53,10 +53,10 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
         boolean hub = domain.isEmpty() || HUB.contains(domain.get());
         boolean official = hub && path.startsWith(OFFICIAL) && path.indexOf('/', OFFICIAL.length()) < 0;
         String shortPath = official ? path.substring(OFFICIAL.length()) : path;
-        String shown = hub ? "" : domain.get() + "/";
+        String domainPrefix = hub ? "" : domain.get() + "/";
         String suffix = tag.map(text -> ":" + text).orElse(digest.isPresent() ? "" : ":latest")
                 + digest.map(text -> "@" + text).orElse("");
-        return shown + shortPath + suffix;
+        return domainPrefix + shortPath + suffix;
     }
 
     /** The first component is a registry host if it has a dot, a port or uppercase letters, or is {@code localhost}. */

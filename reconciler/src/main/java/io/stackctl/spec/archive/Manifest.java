@@ -61,7 +61,7 @@ public record Manifest(List<ArchiveEntry> entries) {
             if (archive[i] != '\n') {
                 line.append((char) archive[i]);
             } else if (line.isEmpty()) {
-                return checked(entries, i + 1);
+                return validate(entries, i + 1);
             } else if (entries.size() == ArchiveLimits.ENTRIES) {
                 throw new InvalidArchive("it has more than " + ArchiveLimits.ENTRIES + " entries");
             } else {
@@ -86,12 +86,13 @@ public record Manifest(List<ArchiveEntry> entries) {
         throw new InvalidArchive("it has an entry that is not a file, directory or symbolic link");
     }
 
-    private static Manifest checked(List<ArchiveEntry> entries, int length) throws InvalidArchive {
+    private static Manifest validate(List<ArchiveEntry> entries, int length) throws InvalidArchive {
         var paths = new TreeSet<String>();
         var directories = new TreeSet<String>();
         long bytes = 0;
         for (var entry : entries) {
-            boolean placed = paths.isEmpty() ? entry.path().equals(ArchiveEntry.ROOT) : isIn(directories, entry.path());
+            boolean placed =
+                    paths.isEmpty() ? entry.path().equals(ArchiveEntry.ROOT) : hasParentIn(directories, entry.path());
             if (!placed || !paths.add(entry.path())) {
                 throw new InvalidArchive(
                         "the entry " + entry.path() + " is repeated or outside the archive's directories");
@@ -117,7 +118,7 @@ public record Manifest(List<ArchiveEntry> entries) {
         return manifest;
     }
 
-    private static boolean isIn(TreeSet<String> directories, String path) {
+    private static boolean hasParentIn(TreeSet<String> directories, String path) {
         int slash = path.lastIndexOf('/');
         return slash > 0
                 && directories.contains(path.substring(0, slash))

@@ -44,7 +44,7 @@ public record BackupPolicy(
     public static final String OFF = "off";
 
     public static final Duration DEFAULT_MAX_PAUSE = Duration.ofSeconds(10);
-    public static final Duration LONGEST_PAUSE = Duration.ofMinutes(5);
+    public static final Duration MAX_PAUSE_LIMIT = Duration.ofMinutes(5);
     private static final int MAX_KEEP = 1000;
     private static final Pattern REPOSITORY = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,39}");
     private static final Pattern PAUSE = Pattern.compile("([0-9]{1,9})(ms|s)");
@@ -81,9 +81,9 @@ public record BackupPolicy(
         if (keep.values().stream().anyMatch(count -> count < 1 || count > MAX_KEEP)) {
             throw new IllegalArgumentException("the number of backups to keep must be from 1 to " + MAX_KEEP);
         }
-        if (maxPause.compareTo(LONGEST_PAUSE) > 0 || maxPause.toMillis() < 1) {
+        if (maxPause.compareTo(MAX_PAUSE_LIMIT) > 0 || maxPause.toMillis() < 1) {
             throw new IllegalArgumentException(
-                    "the longest pause must be from 1ms to " + LONGEST_PAUSE.toMinutes() + "m");
+                    "the longest pause must be from 1ms to " + MAX_PAUSE_LIMIT.toMinutes() + "m");
         }
         var counts = new TreeMap<>(keep);
         if (counts.isEmpty()) {
@@ -127,7 +127,7 @@ public record BackupPolicy(
                 take.apply("timezone").orElse(Schedule.DEFAULT_ZONE),
                 take.apply("repository"),
                 keep,
-                take.apply("max-pause").map(BackupPolicy::pause).orElse(DEFAULT_MAX_PAUSE),
+                take.apply("max-pause").map(BackupPolicy::parsePause).orElse(DEFAULT_MAX_PAUSE),
                 options.remove("fallback", "live"),
                 parts.length == 2 ? parts[1] : "");
         if (!options.isEmpty()) {
@@ -136,7 +136,7 @@ public record BackupPolicy(
         return policy;
     }
 
-    private static Duration pause(String text) {
+    private static Duration parsePause(String text) {
         var match = PAUSE.matcher(text);
         if (!match.matches()) {
             throw new IllegalArgumentException("max-pause must be a duration such as 10s or 500ms");

@@ -33,7 +33,7 @@ public final class Colocation {
     private Colocation() {}
 
     /** Whether the service has peers. Cheaper than {@link #peers}. */
-    public static boolean any(ServiceSpec spec) {
+    public static boolean hasPeers(ServiceSpec spec) {
         return !spec.labels().getOrDefault(LABEL, "").isEmpty()
                 || !SharedNamespaces.of(spec).isEmpty();
     }
@@ -66,7 +66,7 @@ public final class Colocation {
             case MountSpec.Tmpfs _, MountSpec.NamedPipe _ -> "";
         };
         return Optional.of(path)
-                .filter(given -> given.startsWith("/") && !DockerSocket.isEnginePath(given))
+                .filter(source -> source.startsWith("/") && !DockerSocket.isEnginePath(source))
                 .map(AnonymousVolumes::clean)
                 .filter(clean -> !(clean.equals("/") && mount.readOnly()))
                 .filter(clean -> ON_EVERY_NODE.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));

@@ -13,7 +13,7 @@ public final class ExposedPorts {
 
     private static final Pattern ENTRY =
             Pattern.compile("([1-9][0-9]{0,4})(?:-([1-9][0-9]{0,4}))?(?:/(tcp|udp|sctp))?");
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private ExposedPorts() {}
 
@@ -21,7 +21,7 @@ public final class ExposedPorts {
     public static List<String> of(ServiceSpec spec) {
         return Stream.of(spec.container().labels().getOrDefault(LABEL, "").split(",", -1))
                 .flatMap(ExposedPorts::expand)
-                .limit(LAST_PORT)
+                .limit(MAX_PORT)
                 .toList();
     }
 
@@ -38,7 +38,7 @@ public final class ExposedPorts {
         int first = Integer.parseInt(match.group(1));
         int last = match.group(2) == null ? first : Integer.parseInt(match.group(2));
         var protocol = match.group(3) == null ? "tcp" : match.group(3);
-        return last > LAST_PORT
+        return last > MAX_PORT
                 ? Stream.empty()
                 : IntStream.rangeClosed(first, last).mapToObj(port -> port + "/" + protocol);
     }

@@ -30,7 +30,7 @@ public final class ProjectLifecycle {
         var awaited = new TreeSet<String>();
         stack.services().stream()
                 .flatMap(service -> service.dependencies().stream())
-                .forEach(all -> all.on().forEach((name, condition) -> {
+                .forEach(dependencies -> dependencies.on().forEach((name, condition) -> {
                     if (condition == Condition.COMPLETED) {
                         awaited.add(stack.name() + "_" + name);
                     }

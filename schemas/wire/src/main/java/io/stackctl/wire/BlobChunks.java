@@ -11,7 +11,7 @@ public final class BlobChunks {
     public static final int BYTES = 256 << 10;
 
     /** How many chunks are sent as they are after one that did not shrink. */
-    private static final int SKIPPED = 15;
+    private static final int CHUNKS_TO_SKIP = 15;
 
     private final boolean compress;
     private int skip;
@@ -23,20 +23,20 @@ public final class BlobChunks {
     /** Returns the next chunk. {@code length} is at most {@link #BYTES}. */
     public BlobChunk next(byte[] bytes, int length) {
         if (compress && skip-- <= 0) {
-            var packed = new byte[length - length / 10];
+            var compressed = new byte[length - length / 10];
             try (var deflater = new Deflater(Deflater.BEST_SPEED, true)) {
                 deflater.setInput(bytes, 0, length);
                 deflater.finish();
-                int size = deflater.deflate(packed);
+                int size = deflater.deflate(compressed);
                 if (deflater.finished()) {
                     skip = 0;
                     return BlobChunk.newBuilder()
-                            .setData(ByteString.copyFrom(packed, 0, size))
+                            .setData(ByteString.copyFrom(compressed, 0, size))
                             .setInflatedSize(length)
                             .build();
                 }
             }
-            skip = SKIPPED;
+            skip = CHUNKS_TO_SKIP;
         }
         return BlobChunk.newBuilder()
                 .setData(ByteString.copyFrom(bytes, 0, length))

@@ -15,34 +15,35 @@ public record Build(String version, String commit) {
     private static final String FILE = "/stackctl.properties";
 
     /** The length of an abbreviated commit ID. */
-    private static final int SHORT = 12;
+    private static final int SHORT_COMMIT_LENGTH = 12;
 
     /** The running build. */
-    public static final Build THIS = read();
+    public static final Build CURRENT = read();
 
     private static Build read() {
-        var facts = new Properties();
+        var properties = new Properties();
         try (var file = Build.class.getResourceAsStream(FILE)) {
             if (file != null) {
-                facts.load(file);
+                properties.load(file);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         return new Build(
-                facts.getProperty("git.build.version", "development"), facts.getProperty("git.commit.id.describe", ""));
+                properties.getProperty("git.build.version", "development"),
+                properties.getProperty("git.commit.id.describe", ""));
     }
 
     /** Returns the abbreviated commit ID, or an empty string if it is unknown. */
     public String shortCommit() {
-        int mark = commit.indexOf('-');
-        return mark < 0
-                ? commit.substring(0, Math.min(SHORT, commit.length()))
-                : commit.substring(0, Math.min(SHORT, mark)) + commit.substring(mark);
+        int dash = commit.indexOf('-');
+        return dash < 0
+                ? commit.substring(0, Math.min(SHORT_COMMIT_LENGTH, commit.length()))
+                : commit.substring(0, Math.min(SHORT_COMMIT_LENGTH, dash)) + commit.substring(dash);
     }
 
     /** Returns whether the versions match, and the commits too if both are known. */
-    public boolean agrees(Build other) {
+    public boolean matches(Build other) {
         return version.equals(other.version)
                 && (commit.isEmpty() || other.commit.isEmpty() || commit.equals(other.commit));
     }

@@ -92,7 +92,7 @@ public final class ContentCodec {
     static ServiceLogins read(ServiceLoginsMessage message) throws DecodeException {
         return new ServiceLogins(
                 new ServiceId(message.getService()),
-                Decoding.rows(
+                Decoding.toMap(
                         message.getRegistriesList(),
                         SealedRegistryMessage::getRegistry,
                         row -> new SealedLogin(

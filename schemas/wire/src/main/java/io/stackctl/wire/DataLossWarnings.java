@@ -14,7 +14,7 @@ public final class DataLossWarnings {
     private DataLossWarnings() {}
 
     /** {@code format} is the client's. A client of format 1 may reject a plan that has warnings. */
-    public static Message added(Message response, int format) {
+    public static Message addTo(Message response, int format) {
         if (format < FORMAT && response instanceof DeployReply reply) {
             return reply.toBuilder()
                     .addAllWarnings(warnings(reply.getDataLossList()))
@@ -32,7 +32,7 @@ public final class DataLossWarnings {
         var warnings = new ArrayList<String>();
         for (var loss : losses) {
             try {
-                warnings.add("data loss: " + PlanCodec.read(loss).sentence());
+                warnings.add("data loss: " + PlanCodec.read(loss).message());
             } catch (DecodeException _) {
                 // A newer leader sent a kind that this manager only forwards.
                 warnings.add("data loss: " + loss.getService() + ": " + loss.getCause());

@@ -15,10 +15,10 @@ public final class DecodeException extends Exception {
     }
 
     /**
-     * Creates the exception for data from a newer version. {@code what} is the subject of the sentence, such as "a
+     * Creates the exception for data from a newer version. {@code subject} is the subject of the sentence, such as "a
      * change of an unknown kind".
      */
-    public static DecodeException fromNewerVersion(String what) {
-        return new DecodeException(what + " was written by a newer version of stackctl: upgrade this node");
+    public static DecodeException fromNewerVersion(String subject) {
+        return new DecodeException(subject + " was written by a newer version of stackctl: upgrade this node");
     }
 }

@@ -27,16 +27,16 @@ final class Decoding {
      */
     static <M extends Message, R> R decode(M message, Reader<M, R> reader) throws DecodeException {
         MessageCheck.check(message);
-        return checkedValues(message, reader);
+        return decodeValues(message, reader);
     }
 
     /** Reads the message without validating its structure. */
-    static <M extends Message, R> R checkedValues(M message, Reader<M, R> reader) throws DecodeException {
+    static <M extends Message, R> R decodeValues(M message, Reader<M, R> reader) throws DecodeException {
         try {
             return reader.read(message);
-        } catch (IllegalArgumentException | DateTimeException | ArithmeticException refused) {
+        } catch (IllegalArgumentException | DateTimeException | ArithmeticException invalid) {
             var name = message.getDescriptorForType().getName();
-            throw new DecodeException("a " + name + " contains an invalid value: " + refused.getMessage(), refused);
+            throw new DecodeException("a " + name + " contains an invalid value: " + invalid.getMessage(), invalid);
         }
     }
 
@@ -65,7 +65,7 @@ final class Decoding {
     }
 
     /** If two rows have the same key, the later row wins. */
-    static <M, K extends Comparable<K>, R> SortedMap<K, R> rows(List<M> rows, Reader<M, K> key, Reader<M, R> value)
+    static <M, K extends Comparable<K>, R> SortedMap<K, R> toMap(List<M> rows, Reader<M, K> key, Reader<M, R> value)
             throws DecodeException {
         var records = new TreeMap<K, R>();
         for (var row : rows) {

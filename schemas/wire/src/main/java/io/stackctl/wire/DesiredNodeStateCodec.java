@@ -41,9 +41,9 @@ public final class DesiredNodeStateCodec {
 
     /** Encodes a complete desired node state. The receiver discards everything that is not in it. */
     public static Assignments.Builder toMessage(NodePicture nodeState) {
-        var nothing = new NodePicture(
+        var empty = new NodePicture(
                 Revision.ZERO, nodeState.node(), new TreeMap<>(), new TreeMap<>(), new TreeMap<>(), List.of());
-        return toMessage(PictureDelta.between(nothing, nodeState))
+        return toMessage(PictureDelta.between(empty, nodeState))
                 .setComplete(true)
                 .setRevision(nodeState.revision().value());
     }
@@ -53,8 +53,9 @@ public final class DesiredNodeStateCodec {
         return toMessage(delta, Optional.empty(), Comparisons.ANEW);
     }
 
-    /** {@code known}: the routing mesh that the receiver has, if it accepts changes to it instead of the complete list of nodes. */
-    public static Assignments.Builder toMessage(PictureDelta delta, Optional<Transit> known, Comparisons comparisons) {
+    /** {@code knownTransit}: the routing mesh that the receiver has, if it accepts changes to it instead of the complete list of nodes. */
+    public static Assignments.Builder toMessage(
+            PictureDelta delta, Optional<Transit> knownTransit, Comparisons comparisons) {
         var message = Assignments.newBuilder();
         delta.tasks().values().forEach(task -> message.addTasks(task(task)));
         delta.removedTasks().forEach(key -> message.addRemovedTasks(text(key)));
@@ -65,7 +66,7 @@ public final class DesiredNodeStateCodec {
         FrontendCodec.add(message, delta);
         EndpointCodec.add(message, delta);
         delta.transit()
-                .map(transit -> TransitCodec.toMessage(transit, known, comparisons))
+                .map(transit -> TransitCodec.toMessage(transit, knownTransit, comparisons))
                 .ifPresent(message::setTransit);
         VirtualIpCodec.add(message, delta.services());
         return message;
@@ -84,11 +85,11 @@ public final class DesiredNodeStateCodec {
         });
     }
 
-    private static PictureDelta delta(Assignments message, Optional<Transit> known) throws DecodeException {
+    private static PictureDelta delta(Assignments message, Optional<Transit> knownTransit) throws DecodeException {
         var tasks = new TreeMap<TaskKey, TaskAssignment>();
         for (var task : message.getTasksList()) {
-            var read = task(task);
-            tasks.put(read.key(), read);
+            var assignment = task(task);
+            tasks.put(assignment.key(), assignment);
         }
         var removedTasks = new TreeSet<TaskKey>();
         for (var key : message.getRemovedTasksList()) {
@@ -103,18 +104,18 @@ public final class DesiredNodeStateCodec {
                 removedTasks,
                 networks,
                 ids(message.getRemovedNetworksList()),
-                ZoneCodec.whole(message),
+                ZoneCodec.readFull(message),
                 ids(message.getRemovedZonesList()),
-                FrontendCodec.whole(message),
-                EndpointCodec.put(message),
-                EndpointCodec.removed(message),
+                FrontendCodec.readFull(message),
+                EndpointCodec.readAdded(message),
+                EndpointCodec.readRemoved(message),
                 Decoding.when(
                         message.hasTransit(),
                         message.getTransit(),
-                        transit -> TransitCodec.fromMessage(transit, known)),
+                        transit -> TransitCodec.fromMessage(transit, knownTransit)),
                 VirtualIpCodec.read(message),
-                ZoneCodec.changes(message),
-                FrontendCodec.changes(message));
+                ZoneCodec.readDelta(message),
+                FrontendCodec.readDelta(message));
     }
 
     private static SortedSet<NetworkId> ids(List<String> values) {
@@ -128,11 +129,11 @@ public final class DesiredNodeStateCodec {
     }
 
     private static TaskKey key(String text) throws DecodeException {
-        int at = text.indexOf(KEY_SEPARATOR);
-        if (at < 0) {
+        int separator = text.indexOf(KEY_SEPARATOR);
+        if (separator < 0) {
             throw new DecodeException("invalid key of a removed task, expected SERVICE/TASK: " + text);
         }
-        return new TaskKey(new ServiceId(text.substring(0, at)), new TaskId(text.substring(at + 1)));
+        return new TaskKey(new ServiceId(text.substring(0, separator)), new TaskId(text.substring(separator + 1)));
     }
 
     private static TaskAssignmentMessage task(TaskAssignment task) {

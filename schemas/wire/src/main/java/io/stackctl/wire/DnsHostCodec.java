@@ -31,7 +31,7 @@ final class DnsHostCodec {
     }
 
     static SortedMap<Ipv4Address, DnsHost> fromMessages(List<DnsHostMessage> messages) throws DecodeException {
-        return Decoding.rows(messages, message -> new Ipv4Address(message.getAddress()), DnsHostCodec::host);
+        return Decoding.toMap(messages, message -> new Ipv4Address(message.getAddress()), DnsHostCodec::host);
     }
 
     private static DnsHost host(DnsHostMessage message) throws DecodeException {

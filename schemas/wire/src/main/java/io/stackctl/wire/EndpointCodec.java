@@ -20,33 +20,34 @@ final class EndpointCodec {
     static void add(Assignments.Builder message, PictureDelta delta) {
         delta.endpoints().forEach((network, addresses) -> {
             var byNode = new TreeMap<String, EndpointsMessage.Builder>();
-            addresses.forEach((address, node) ->
-                    byNode.computeIfAbsent(node, _ -> of(network).setNode(node)).addAddresses(address.bits()));
+            addresses.forEach((address, node) -> byNode.computeIfAbsent(
+                            node, _ -> builder(network).setNode(node))
+                    .addAddresses(address.bits()));
             byNode.values().forEach(message::addEndpoints);
         });
         delta.removedEndpoints().forEach((network, addresses) -> {
-            var removed = of(network);
+            var removed = builder(network);
             addresses.forEach(address -> removed.addRemoved(address.bits()));
             message.addEndpoints(removed);
         });
     }
 
-    private static EndpointsMessage.Builder of(NetworkId network) {
+    private static EndpointsMessage.Builder builder(NetworkId network) {
         return EndpointsMessage.newBuilder().setNetworkId(network.value());
     }
 
-    static SortedMap<NetworkId, SortedMap<Ipv4Address, String>> put(Assignments message) {
-        var put = new TreeMap<NetworkId, SortedMap<Ipv4Address, String>>();
+    static SortedMap<NetworkId, SortedMap<Ipv4Address, String>> readAdded(Assignments message) {
+        var added = new TreeMap<NetworkId, SortedMap<Ipv4Address, String>>();
         for (var group : message.getEndpointsList()) {
             for (var address : group.getAddressesList()) {
-                put.computeIfAbsent(new NetworkId(group.getNetworkId()), _ -> new TreeMap<>())
+                added.computeIfAbsent(new NetworkId(group.getNetworkId()), _ -> new TreeMap<>())
                         .put(new Ipv4Address(address), group.getNode());
             }
         }
-        return put;
+        return added;
     }
 
-    static SortedMap<NetworkId, SortedSet<Ipv4Address>> removed(Assignments message) {
+    static SortedMap<NetworkId, SortedSet<Ipv4Address>> readRemoved(Assignments message) {
         var removed = new TreeMap<NetworkId, SortedSet<Ipv4Address>>();
         for (var group : message.getEndpointsList()) {
             for (var address : group.getRemovedList()) {

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * A reader of an older format rejects a message with such a field, so writers check here first.
  */
 public final class FieldFormats {
-    private static final int FIRST = 1;
+    private static final int FIRST_FORMAT = 1;
 
     /** Caches, per message type, the highest format of any field at any depth. */
     private static final Map<Descriptor, Integer> NEWEST = new ConcurrentHashMap<>();
@@ -30,13 +30,13 @@ public final class FieldFormats {
     }
 
     /** Returns the name of a set field that readers of {@code format} do not know, or empty if there is none. */
-    public static Optional<String> newer(Message message, int format) {
+    public static Optional<String> newerField(Message message, int format) {
         return find(message, format, "")
                 .map(Found::field)
                 .map(field -> field.getContainingType().getName().replace("Message", "") + "." + field.getName());
     }
 
-    /** Like {@link #newer}, but returns where the field is, such as {@code stack.services[shop_web].schedule}. */
+    /** Like {@link #newerField}, but returns where the field is, such as {@code stack.services[shop_web].schedule}. */
     public static Optional<String> pathOfNewer(Message message, int format) {
         return find(message, format, "").map(Found::path);
     }
@@ -52,11 +52,11 @@ public final class FieldFormats {
             if (since(field) > format) {
                 return Optional.of(new Found(field, prefix + field.getName()));
             }
-            var parts = parts(field, entry.getValue());
-            for (int index = 0; index < parts.size(); index++) {
-                var part = parts.get(index);
-                var element = field.isRepeated() ? "[" + label(part, index) + "]" : "";
-                var found = find(part, format, prefix + field.getName() + element + ".");
+            var children = children(field, entry.getValue());
+            for (int index = 0; index < children.size(); index++) {
+                var child = children.get(index);
+                var element = field.isRepeated() ? "[" + label(child, index) + "]" : "";
+                var found = find(child, format, prefix + field.getName() + element + ".");
                 if (found.isPresent()) {
                     return found;
                 }
@@ -76,12 +76,12 @@ public final class FieldFormats {
     /** Returns the message without the fields that readers of {@code format} do not know. */
     @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
     public static <M extends Message> M without(M message, int format) {
-        return newer(message, format).isEmpty()
+        return newerField(message, format).isEmpty()
                 ? message
-                : (M) cut(message.toBuilder(), format).build();
+                : (M) strip(message.toBuilder(), format).build();
     }
 
-    private static Message.Builder cut(Message.Builder builder, int format) {
+    private static Message.Builder strip(Message.Builder builder, int format) {
         for (var entry : builder.getAllFields().entrySet()) {
             var field = entry.getKey();
             if (since(field) > format) {
@@ -90,8 +90,8 @@ public final class FieldFormats {
                     && newest(field.getMessageType()) > format) {
                 if (field.isRepeated()) {
                     builder.clearField(field);
-                    parts(field, entry.getValue())
-                            .forEach(part -> builder.addRepeatedField(field, without(part, format)));
+                    children(field, entry.getValue())
+                            .forEach(child -> builder.addRepeatedField(field, without(child, format)));
                 } else {
                     builder.setField(field, without((Message) entry.getValue(), format));
                 }
@@ -100,7 +100,7 @@ public final class FieldFormats {
         return builder;
     }
 
-    private static List<? extends Message> parts(FieldDescriptor field, Object value) {
+    private static List<? extends Message> children(FieldDescriptor field, Object value) {
         if (field.getJavaType() != FieldDescriptor.JavaType.MESSAGE) {
             return List.of();
         }
@@ -110,13 +110,13 @@ public final class FieldFormats {
     }
 
     private static int since(FieldDescriptor field) {
-        return Math.max(FIRST, field.getOptions().getExtension(FieldFormatOptions.since));
+        return Math.max(FIRST_FORMAT, field.getOptions().getExtension(FieldFormatOptions.since));
     }
 
     private static int newest(Descriptor type) {
-        var known = NEWEST.get(type);
-        if (known != null) {
-            return known;
+        var cached = NEWEST.get(type);
+        if (cached != null) {
+            return cached;
         }
         int newest = newest(type, new HashSet<>());
         NEWEST.put(type, newest);
@@ -124,7 +124,7 @@ public final class FieldFormats {
     }
 
     private static int newest(Descriptor type, Set<Descriptor> seen) {
-        int newest = FIRST;
+        int newest = FIRST_FORMAT;
         if (seen.add(type)) {
             for (var field : type.getFields()) {
                 newest = Math.max(newest, since(field));

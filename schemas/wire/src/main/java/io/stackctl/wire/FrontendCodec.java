@@ -39,11 +39,11 @@ final class FrontendCodec {
     }
 
     /** Returns all frontends if the message contains the full list. */
-    static Optional<List<Frontend>> whole(Assignments message) throws DecodeException {
+    static Optional<List<Frontend>> readFull(Assignments message) throws DecodeException {
         return message.getFrontendsChanged() ? Optional.of(frontends(message)) : Optional.empty();
     }
 
-    static FrontendDelta changes(Assignments message) throws DecodeException {
+    static FrontendDelta readDelta(Assignments message) throws DecodeException {
         var removed = new TreeSet<FrontendDelta.Key>();
         var changed = new TreeMap<FrontendDelta.Key, FrontendDelta.Tasks>();
         for (var change : message.getFrontendChangesList()) {
@@ -66,10 +66,10 @@ final class FrontendCodec {
         return new FrontendDelta(message.getFrontendsChanged() ? List.of() : frontends(message), removed, changed);
     }
 
-    private static FrontendDelta.Backends backends(ServiceId service, List<BackendMessage> put, List<String> gone)
+    private static FrontendDelta.Backends backends(ServiceId service, List<BackendMessage> put, List<String> removed)
             throws DecodeException {
         SortedSet<TaskKey> tasks = new TreeSet<>();
-        gone.forEach(task -> tasks.add(new TaskKey(service, new TaskId(task))));
+        removed.forEach(task -> tasks.add(new TaskKey(service, new TaskId(task))));
         return new FrontendDelta.Backends(Decoding.each(put, FrontendCodec::backend), tasks);
     }
 
@@ -115,12 +115,12 @@ final class FrontendCodec {
                     Decoding.when(frontend.hasTransit(), frontend.getTransit()),
                     Decoding.when(frontend.hasPark(), frontend.getPark(), Scalars::fromMessage),
                     frontend.getProxyProtocol(),
-                    alsoHeld(frontend)));
+                    parkedServicePort(frontend)));
         }
         return frontends;
     }
 
-    private static Optional<Frontend.ServicePort> alsoHeld(FrontendMessage message) {
+    private static Optional<Frontend.ServicePort> parkedServicePort(FrontendMessage message) {
         var addresses =
                 message.getHeldAddressesList().stream().map(Ipv4Address::new).toList();
         return addresses.isEmpty()

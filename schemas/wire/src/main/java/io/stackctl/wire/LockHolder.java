@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 
 /** The holder of a stack's lock, with the purpose and start time. */
-public record LockHolder(String stack, String who, String what, Instant since) {
+public record LockHolder(String stack, String holder, String purpose, Instant since) {
     public static LockHolder fromMessage(LockHolderMessage message) {
         return new LockHolder(
                 message.getStack(), message.getHolder(), message.getPurpose(), Nanos.instant(message.getSince()));
@@ -14,8 +14,8 @@ public record LockHolder(String stack, String who, String what, Instant since) {
     public LockHolderMessage toMessage() {
         return LockHolderMessage.newBuilder()
                 .setStack(stack)
-                .setHolder(who)
-                .setPurpose(what)
+                .setHolder(holder)
+                .setPurpose(purpose)
                 .setSince(Nanos.of(since))
                 .build();
     }
@@ -23,7 +23,7 @@ public record LockHolder(String stack, String who, String what, Instant since) {
     /** Returns the message for a waiting client. */
     @Override
     public String toString() {
-        return "stack " + stack + " is locked by " + who + " (" + what + ") since "
+        return "stack " + stack + " is locked by " + holder + " (" + purpose + ") since "
                 + since.truncatedTo(ChronoUnit.SECONDS);
     }
 }

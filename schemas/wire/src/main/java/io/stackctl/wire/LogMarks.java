@@ -24,44 +24,43 @@ public final class LogMarks {
      * The maximum number of tracked tasks. Beyond it, the task that has been idle longest is dropped and its log is
      * read again in full.
      */
-    private static final int MOST = 10_000;
+    private static final int MAX_TASKS = 10_000;
 
     private final TreeMap<String, LogMark> marks = new TreeMap<>();
     /** The marks from which logs were resumed, kept until a later line arrives. */
-    private final TreeMap<String, LogMark> repeated = new TreeMap<>();
+    private final TreeMap<String, LogMark> resumed = new TreeMap<>();
 
     /** Starts from the marks of a resuming reader, or from none for a new reader. */
-    public LogMarks(Collection<LogMark> read) {
-        read.stream().limit(MOST).forEach(mark -> marks.put(mark.getTaskId(), mark));
-        repeated.putAll(marks);
+    public LogMarks(Collection<LogMark> initial) {
+        initial.stream().limit(MAX_TASKS).forEach(mark -> marks.put(mark.getTaskId(), mark));
+        resumed.putAll(marks);
     }
 
     /** Records a line. Returns false if it was already read. */
-    public boolean take(LogLine line) {
+    public boolean accept(LogLine line) {
         var task = line.getTaskId();
-        var from = repeated.get(task);
+        var from = resumed.get(task);
         if (from != null) {
             if (line.getNanos() < from.getNanos()) {
                 return false;
             }
             if (line.getNanos() == from.getNanos() && from.getLines() > 0) {
-                repeated.put(
-                        task, from.toBuilder().setLines(from.getLines() - 1).build());
+                resumed.put(task, from.toBuilder().setLines(from.getLines() - 1).build());
                 return false;
             }
             if (line.getNanos() > from.getNanos()) {
-                repeated.remove(task);
+                resumed.remove(task);
             }
         }
-        note(task, line.getNanos());
+        advance(task, line.getNanos());
         return true;
     }
 
-    private void note(String task, long nanos) {
+    private void advance(String task, long nanos) {
         var mark = marks.get(task);
         if (mark == null || nanos > mark.getNanos()) {
             marks.put(task, mark(task, nanos, 1));
-            if (marks.size() > MOST) {
+            if (marks.size() > MAX_TASKS) {
                 marks.remove(marks.values().stream()
                         .min(Comparator.comparingLong(LogMark::getNanos))
                         .orElseThrow()
@@ -81,9 +80,9 @@ public final class LogMarks {
     }
 
     /** Returns the mark from which to resume the task's log, or empty if none of it was read. */
-    public Optional<LogMark> again(String task) {
+    public Optional<LogMark> resume(String task) {
         var mark = Optional.ofNullable(marks.get(task));
-        mark.ifPresent(from -> repeated.put(task, from));
+        mark.ifPresent(from -> resumed.put(task, from));
         return mark;
     }
 
@@ -95,13 +94,13 @@ public final class LogMarks {
      * Returns the options for resuming tasks without a mark. A reader that requested no past lines now needs those
      * written since its first request.
      */
-    public static LogOptions again(LogOptions first, Instant requestedAt) {
+    public static LogOptions resumeOptions(LogOptions original, Instant requestedAt) {
         long since = TimeUnit.SECONDS.toNanos(requestedAt.getEpochSecond()) + requestedAt.getNano();
-        return first.getTail() != 0
-                ? first
-                : first.toBuilder()
+        return original.getTail() != 0
+                ? original
+                : original.toBuilder()
                         .setTail(ALL)
-                        .setSince(Math.max(first.getSince(), since))
+                        .setSince(Math.max(original.getSince(), since))
                         .build();
     }
 }

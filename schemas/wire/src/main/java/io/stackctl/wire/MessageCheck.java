@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * <p>It scans the serialized message, because protobuf reflection is several times slower.
  */
 final class MessageCheck {
-    private static final Map<Descriptor, Parts> PARTS = new ConcurrentHashMap<>();
+    private static final Map<Descriptor, Schema> SCHEMAS = new ConcurrentHashMap<>();
 
     /**
      * The fields of a message type.
@@ -26,13 +26,13 @@ final class MessageCheck {
      * @param byTag the fields by tag, which combines the field number and the wire type
      * @param required the fields that must be present
      */
-    private record Parts(Map<Integer, FieldDescriptor> byTag, List<FieldDescriptor> required) {
-        static Parts of(Descriptor message) {
+    private record Schema(Map<Integer, FieldDescriptor> byTag, List<FieldDescriptor> required) {
+        static Schema of(Descriptor message) {
             var byTag = new HashMap<Integer, FieldDescriptor>();
             message.getFields().forEach(field -> byTag.put(tag(field), field));
-            return new Parts(
+            return new Schema(
                     byTag,
-                    message.getFields().stream().filter(Parts::isRequired).toList());
+                    message.getFields().stream().filter(Schema::isRequired).toList());
         }
 
         private static int tag(FieldDescriptor field) {
@@ -59,10 +59,10 @@ final class MessageCheck {
     }
 
     private static void check(Descriptor type, CodedInputStream in) throws IOException, DecodeException {
-        var parts = PARTS.computeIfAbsent(type, Parts::of);
-        var present = new boolean[parts.required.size()];
+        var schema = SCHEMAS.computeIfAbsent(type, Schema::of);
+        var present = new boolean[schema.required.size()];
         for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
-            var field = parts.byTag.get(tag);
+            var field = schema.byTag.get(tag);
             if (field == null) {
                 throw DecodeException.fromNewerVersion("a " + type.getName() + " with an unknown field");
             }
@@ -70,7 +70,7 @@ final class MessageCheck {
                 int outer = in.pushLimit(in.readRawVarint32());
                 check(field.getMessageType(), in);
                 in.popLimit(outer);
-                int required = parts.required.indexOf(field);
+                int required = schema.required.indexOf(field);
                 if (required >= 0) {
                     present[required] = true;
                 }
@@ -78,10 +78,10 @@ final class MessageCheck {
                 in.skipField(tag);
             }
         }
-        for (int at = 0; at < present.length; at++) {
-            if (!present[at]) {
+        for (int index = 0; index < present.length; index++) {
+            if (!present[index]) {
                 throw new DecodeException("a " + type.getName() + " has no "
-                        + parts.required.get(at).getName());
+                        + schema.required.get(index).getName());
             }
         }
     }

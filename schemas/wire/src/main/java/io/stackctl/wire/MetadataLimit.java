@@ -12,35 +12,35 @@ import java.util.Optional;
  */
 public final class MetadataLimit {
     /** The limit of a caller that announces none: gRPC's default, which older CLIs, managers and agents use. */
-    public static final int LEAST = 8 << 10;
+    public static final int MIN_BYTES = 8 << 10;
 
     /** The limit of current callers. */
-    public static final int BYTES = 256 << 10;
+    public static final int MAX_BYTES = 256 << 10;
 
     private static final Metadata.Key<String> KEY =
             Metadata.Key.of("stackctl-metadata-bytes", Metadata.ASCII_STRING_MARSHALLER);
 
     private MetadataLimit() {}
 
-    /** Returns an interceptor that announces {@link #BYTES}. */
+    /** Returns an interceptor that announces {@link #MAX_BYTES}. */
     public static ClientInterceptor announcer() {
         var headers = new Metadata();
-        headers.put(KEY, Integer.toString(BYTES));
+        headers.put(KEY, Integer.toString(MAX_BYTES));
         return MetadataUtils.newAttachHeadersInterceptor(headers);
     }
 
     /** Copies the header to a forwarded call, whose response goes to the original caller. */
-    public static void passOn(Metadata requestHeaders, Metadata passed) {
-        Optional.ofNullable(requestHeaders.get(KEY)).ifPresent(message -> passed.put(KEY, message));
+    public static void forward(Metadata requestHeaders, Metadata forwarded) {
+        Optional.ofNullable(requestHeaders.get(KEY)).ifPresent(value -> forwarded.put(KEY, value));
     }
 
     /** Returns the caller's limit from the request headers. */
     public static int of(Metadata headers) {
-        var message = headers.get(KEY);
+        var value = headers.get(KEY);
         try {
-            return message == null ? LEAST : Math.clamp(Integer.parseInt(message), LEAST, BYTES);
-        } catch (NumberFormatException noNumber) {
-            return LEAST;
+            return value == null ? MIN_BYTES : Math.clamp(Integer.parseInt(value), MIN_BYTES, MAX_BYTES);
+        } catch (NumberFormatException invalid) {
+            return MIN_BYTES;
         }
     }
 }

@@ -45,7 +45,7 @@ public final class NetworkCodec {
                 Decoding.when(message.hasStack(), message.getStack(), StackId::new),
                 NetworkSpecCodec.read(message.getSpec()),
                 Decoding.when(message.hasSubnet(), message.getSubnet(), Scalars::fromMessage),
-                Decoding.rows(
+                Decoding.toMap(
                         message.getGatewaysList(),
                         row -> new NodeId(row.getNode()),
                         row -> new Ipv4Address(row.getAddress())),
@@ -53,7 +53,7 @@ public final class NetworkCodec {
                 Scalars.fromMessage(message.getCreatedAt()),
                 message.getRemoving(),
                 Decoding.when(message.hasVxlan(), message.getVxlan(), NetworkCodec::vxlan),
-                Decoding.rows(
+                Decoding.toMap(
                         message.getRangesList(),
                         row -> new NodeId(row.getNode()),
                         row -> Scalars.fromMessage(row.getRange())),

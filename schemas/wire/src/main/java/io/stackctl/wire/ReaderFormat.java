@@ -11,7 +11,7 @@ import java.util.Optional;
  */
 public final class ReaderFormat {
     /** The format assumed for older clients, which send no header. */
-    private static final int FIRST = 1;
+    private static final int FIRST_FORMAT = 1;
 
     /**
      * The newest format that this build knows. It duplicates {@link FieldFormats#newest}, because computing that takes
@@ -32,13 +32,13 @@ public final class ReaderFormat {
     }
 
     /** Copies the header to a forwarded call, whose response goes to the original caller. */
-    public static void passOn(Metadata requestHeaders, Metadata passed) {
-        Optional.ofNullable(requestHeaders.get(KEY)).ifPresent(message -> passed.put(KEY, message));
+    public static void forward(Metadata requestHeaders, Metadata forwarded) {
+        Optional.ofNullable(requestHeaders.get(KEY)).ifPresent(value -> forwarded.put(KEY, value));
     }
 
     /** Returns the caller's newest format from the request headers. */
     public static int of(Metadata headers) {
-        var message = headers.get(KEY);
-        return message != null && message.matches("[1-9]\\d{0,8}") ? Integer.parseInt(message) : FIRST;
+        var value = headers.get(KEY);
+        return value != null && value.matches("[1-9]\\d{0,8}") ? Integer.parseInt(value) : FIRST_FORMAT;
     }
 }

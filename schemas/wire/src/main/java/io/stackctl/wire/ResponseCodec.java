@@ -26,34 +26,34 @@ public final class ResponseCodec {
     private ResponseCodec() {}
 
     public static Stack stack(StackMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, StackCodec::read);
+        return Decoding.decodeValues(message, StackCodec::read);
     }
 
     public static Service service(ServiceMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, ServiceCodec::read);
+        return Decoding.decodeValues(message, ServiceCodec::read);
     }
 
     public static ServiceSpec spec(ServiceSpecMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, SpecCodec::read);
+        return Decoding.decodeValues(message, SpecCodec::read);
     }
 
     public static Task task(TaskMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, TaskCodec::read);
+        return Decoding.decodeValues(message, TaskCodec::read);
     }
 
     public static StackPlan plan(PlanMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, PlanCodec::read);
+        return Decoding.decodeValues(message, PlanCodec::read);
     }
 
     public static PlanStep step(PlanStepMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, PlanCodec::read);
+        return Decoding.decodeValues(message, PlanCodec::read);
     }
 
     public static DataLoss dataLoss(DataLossMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, PlanCodec::read);
+        return Decoding.decodeValues(message, PlanCodec::read);
     }
 
     public static Node node(NodeMessage message) throws DecodeException {
-        return Decoding.checkedValues(message, NodeCodec::read);
+        return Decoding.decodeValues(message, NodeCodec::read);
     }
 }

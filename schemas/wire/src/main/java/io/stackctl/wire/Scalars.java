@@ -94,7 +94,7 @@ final class Scalars {
         return addresses;
     }
 
-    static AddressChange change(List<Integer> added, List<Integer> gone) {
-        return new AddressChange(addresses(added), addresses(gone));
+    static AddressChange change(List<Integer> added, List<Integer> removed) {
+        return new AddressChange(addresses(added), addresses(removed));
     }
 }

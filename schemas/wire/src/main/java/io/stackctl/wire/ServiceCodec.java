@@ -61,8 +61,8 @@ public final class ServiceCodec {
 
     static Service read(ServiceMessage message) throws DecodeException {
         var addresses = new TreeMap<NetworkId, Ipv4Address>();
-        for (var given : message.getAddressesList()) {
-            addresses.put(new NetworkId(given.getNetwork()), new Ipv4Address(given.getAddress()));
+        for (var address : message.getAddressesList()) {
+            addresses.put(new NetworkId(address.getNetwork()), new Ipv4Address(address.getAddress()));
         }
         return new Service(
                 new ServiceId(message.getId()),
@@ -103,10 +103,10 @@ public final class ServiceCodec {
                                 .setAt(Scalars.toMessage(paused.at()))
                                 .setAsked(paused.asked()))
                         .build();
-            case Progress.RolledBack back ->
+            case Progress.RolledBack rolledBack ->
                 message.setRolledBack(RolledBackMessage.newBuilder()
-                                .setWhy(back.why())
-                                .setAt(Scalars.toMessage(back.at())))
+                                .setWhy(rolledBack.why())
+                                .setAt(Scalars.toMessage(rolledBack.at())))
                         .build();
         };
     }
@@ -124,8 +124,8 @@ public final class ServiceCodec {
                         paused.getAsked());
             }
             case ROLLED_BACK -> {
-                var back = message.getRolledBack();
-                yield new Progress.RolledBack(back.getWhy(), Scalars.fromMessage(back.getAt()));
+                var rolledBack = message.getRolledBack();
+                yield new Progress.RolledBack(rolledBack.getWhy(), Scalars.fromMessage(rolledBack.getAt()));
             }
             case PROGRESS_NOT_SET -> throw DecodeException.fromNewerVersion("a service's progress of an unknown kind");
         };

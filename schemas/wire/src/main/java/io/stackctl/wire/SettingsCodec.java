@@ -49,7 +49,7 @@ public final class SettingsCodec {
                 Decoding.when(message.hasLastSubnet(), message.getLastSubnet(), Scalars::fromMessage),
                 Scalars.fromMessage(message.getNodeDownAfter()),
                 Decoding.when(message.hasContentKey(), message.getContentKey(), Scalars::fromMessage),
-                Decoding.rows(
+                Decoding.toMap(
                         message.getRemovedNodesList(),
                         row -> new NodeId(row.getNode()),
                         row -> Scalars.fromMessage(row.getUntil())),

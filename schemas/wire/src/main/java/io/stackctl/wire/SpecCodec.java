@@ -186,7 +186,7 @@ public final class SpecCodec {
     }
 
     private static Dependencies dependencies(DependenciesMessage message) throws DecodeException {
-        return new Dependencies(Decoding.rows(
+        return new Dependencies(Decoding.toMap(
                 message.getOnList(), DependencyMessage::getService, row -> CONDITION.fromMessage(row.getCondition())));
     }
 }

@@ -92,7 +92,7 @@ public final class StackCodec {
                 message.getMessage(),
                 Decoding.when(message.hasGitRevision(), message.getGitRevision()),
                 Decoding.when(message.hasRestores(), message.getRestores()),
-                Decoding.rows(
+                Decoding.toMap(
                         message.getServicesList(), StackServiceMessage::getName, row -> KeyCodec.read(row.getSpec())),
                 Decoding.each(message.getNetworksList(), NetworkId::new),
                 Decoding.each(message.getSecretsList(), SecretId::new),

@@ -162,8 +162,8 @@ public final class StoredArchive {
         return new FilterInputStream(source) {
             @Override
             public int read() throws IOException {
-                var one = new byte[1];
-                return readNBytes(one, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+                var buffer = new byte[1];
+                return readNBytes(buffer, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(buffer[0]);
             }
 
             @Override

@@ -13,7 +13,7 @@ final class VerifiedContent extends InputStream {
     private final InputStream source;
     private final ArchiveEntry.Regular file;
     private final MessageDigest hash = ImageConfig.newDigest();
-    private int left;
+    private int remaining;
     private boolean verified;
 
     /** Thrown if the content is not that of the manifest. */
@@ -28,24 +28,24 @@ final class VerifiedContent extends InputStream {
     VerifiedContent(InputStream source, ArchiveEntry.Regular file) {
         this.source = source;
         this.file = file;
-        this.left = file.size();
+        this.remaining = file.size();
     }
 
     @Override
     public int read() throws IOException {
-        var one = new byte[1];
-        return readNBytes(one, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(one[0]);
+        var buffer = new byte[1];
+        return readNBytes(buffer, 0, 1) == 0 ? -1 : Byte.toUnsignedInt(buffer[0]);
     }
 
     @Override
     public int read(byte[] bytes, int offset, int length) throws IOException {
-        int count = left == 0 ? -1 : readSource(bytes, offset, Math.min(length, left));
+        int count = remaining == 0 ? -1 : readSource(bytes, offset, Math.min(length, remaining));
         if (count > 0) {
             hash.update(bytes, offset, count);
-            left -= count;
+            remaining -= count;
         }
-        if ((left == 0 || count < 0) && !verified) {
-            if (left > 0 || !HexFormat.of().formatHex(hash.digest()).equals(file.digest())) {
+        if ((remaining == 0 || count < 0) && !verified) {
+            if (remaining > 0 || !HexFormat.of().formatHex(hash.digest()).equals(file.digest())) {
                 throw new Mismatch(file);
             }
             verified = true;

@@ -58,7 +58,7 @@ public final class VolumeCodec {
         }
         return new LocalVolume(
                 message.getName(),
-                Decoding.rows(
+                Decoding.toMap(
                         message.getCopiesList(), copy -> new NodeId(copy.getNode()), copy -> read(copy.getState())),
                 claims,
                 Decoding.when(message.hasTransfer(), message.getTransfer(), VolumeCodec::read),

@@ -28,7 +28,7 @@ final class ZoneCodec {
         delta.names().forEach((id, change) -> message.addZoneChanges(change(id, change)));
     }
 
-    static SortedMap<NetworkId, DnsZone> whole(Assignments message) throws DecodeException {
+    static SortedMap<NetworkId, DnsZone> readFull(Assignments message) throws DecodeException {
         var zones = new TreeMap<NetworkId, DnsZone>();
         for (var zone : message.getZonesList()) {
             var names = new TreeMap<String, List<Ipv4Address>>();
@@ -46,7 +46,7 @@ final class ZoneCodec {
         return zones;
     }
 
-    static SortedMap<NetworkId, ZoneDelta> changes(Assignments message) throws DecodeException {
+    static SortedMap<NetworkId, ZoneDelta> readDelta(Assignments message) throws DecodeException {
         var zones = new TreeMap<NetworkId, ZoneDelta>();
         for (var zone : message.getZoneChangesList()) {
             var names = new TreeMap<String, AddressChange>();

@@ -17,9 +17,9 @@ class BuildTest {
     @Test
     void buildsAgreeUnlessTheyAreKnownToDiffer() {
         var build = new Build("1.2.0", COMMIT);
-        assertThat(build.agrees(new Build("1.2.0", COMMIT))).isTrue();
-        assertThat(build.agrees(new Build("1.2.0", ""))).isTrue();
-        assertThat(build.agrees(new Build("1.2.0", COMMIT + "-dirty"))).isFalse();
-        assertThat(build.agrees(new Build("1.2.1", COMMIT))).isFalse();
+        assertThat(build.matches(new Build("1.2.0", COMMIT))).isTrue();
+        assertThat(build.matches(new Build("1.2.0", ""))).isTrue();
+        assertThat(build.matches(new Build("1.2.0", COMMIT + "-dirty"))).isFalse();
+        assertThat(build.matches(new Build("1.2.1", COMMIT))).isFalse();
     }
 }

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Test;
 class DataLossWarningsTest {
     private static final DataLoss LOSS = new DataLoss(
             DataLoss.Kind.DETACHED, "shop_db", "/data", "shop_data", List.of("n1"), "it is unmounted", "undo");
-    private static final String WARNING = "data loss: " + LOSS.sentence();
+    private static final String WARNING = "data loss: " + LOSS.message();
 
     @Test
     void onlyAnOlderClientGetsTheLossesOfADeployAsWarnings() {
         var reply =
                 DeployReply.newBuilder().addDataLoss(PlanCodec.toMessage(LOSS)).build();
 
-        assertThat(FieldFormats.without(DataLossWarnings.added(reply, 7), 7))
+        assertThat(FieldFormats.without(DataLossWarnings.addTo(reply, 7), 7))
                 .isEqualTo(DeployReply.newBuilder().addWarnings(WARNING).build());
-        assertThat(DataLossWarnings.added(reply, 8)).isSameAs(reply);
+        assertThat(DataLossWarnings.addTo(reply, 8)).isSameAs(reply);
     }
 
     @Test
@@ -28,8 +28,8 @@ class DataLossWarningsTest {
         var plan =
                 PlanMessage.newBuilder().addDataLoss(PlanCodec.toMessage(LOSS)).build();
 
-        assertThat(DataLossWarnings.added(plan, 7))
+        assertThat(DataLossWarnings.addTo(plan, 7))
                 .isEqualTo(plan.toBuilder().addWarnings(WARNING).build());
-        assertThat(DataLossWarnings.added(plan, 1)).isSameAs(plan);
+        assertThat(DataLossWarnings.addTo(plan, 1)).isSameAs(plan);
     }
 }

@@ -28,15 +28,15 @@ class FieldFormatsTest {
     @Test
     void aNewerFieldIsFoundAtWhateverDepth() {
         var message = ChangeCodec.toMessage(put(List.of("no memory controller")));
-        assertThat(FieldFormats.newer(message, 1)).contains("Status.warnings");
-        assertThat(FieldFormats.newer(message, 2)).isEmpty();
+        assertThat(FieldFormats.newerField(message, 1)).contains("Status.warnings");
+        assertThat(FieldFormats.newerField(message, 2)).isEmpty();
         assertThat(FieldFormats.without(message, 2)).isSameAs(message);
     }
 
     @Test
     void withoutItTheRestIsAsItWas() throws DecodeException {
         var message = FieldFormats.without(ChangeCodec.toMessage(put(List.of("no memory controller"))), 1);
-        assertThat(FieldFormats.newer(message, 1)).isEmpty();
+        assertThat(FieldFormats.newerField(message, 1)).isEmpty();
         assertThat(ChangeCodec.fromMessage(message)).isEqualTo(put(List.of()));
     }
 

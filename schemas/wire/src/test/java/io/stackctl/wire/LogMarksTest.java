@@ -27,42 +27,44 @@ class LogMarksTest {
 
     @Test
     void linesOfOneTimeAreDistinguishedByTheirNumber() {
-        assertThat(List.of(line("a", 5), line("a", 7), line("a", 7))).allMatch(marks::take);
+        assertThat(List.of(line("a", 5), line("a", 7), line("a", 7))).allMatch(marks::accept);
 
-        assertThat(marks.again("a")).contains(mark("a", 7, 2));
+        assertThat(marks.resume("a")).contains(mark("a", 7, 2));
 
-        assertThat(marks.take(line("a", 7))).isFalse();
-        assertThat(marks.take(line("a", 7))).isFalse();
-        assertThat(marks.take(line("a", 7)))
+        assertThat(marks.accept(line("a", 7))).isFalse();
+        assertThat(marks.accept(line("a", 7))).isFalse();
+        assertThat(marks.accept(line("a", 7)))
                 .as("the third line with that timestamp")
                 .isTrue();
-        assertThat(marks.take(line("a", 8))).isTrue();
+        assertThat(marks.accept(line("a", 8))).isTrue();
         assertThat(marks.all()).containsExactly(mark("a", 8, 1));
     }
 
     @Test
     void aClientThatSendsEverythingAgainIsPassedOverUpToTheMark() {
-        assertThat(marks.take(line("a", 7))).isTrue();
-        assertThat(marks.again("a")).isPresent();
-        assertThat(marks.take(line("a", 3))).isFalse();
-        assertThat(marks.take(line("a", 7))).isFalse();
-        assertThat(marks.take(line("a", 9))).isTrue();
-        assertThat(marks.take(line("a", 8))).as("two writers of one container").isTrue();
+        assertThat(marks.accept(line("a", 7))).isTrue();
+        assertThat(marks.resume("a")).isPresent();
+        assertThat(marks.accept(line("a", 3))).isFalse();
+        assertThat(marks.accept(line("a", 7))).isFalse();
+        assertThat(marks.accept(line("a", 9))).isTrue();
+        assertThat(marks.accept(line("a", 8)))
+                .as("two writers of one container")
+                .isTrue();
     }
 
     @Test
     void marksOfAnotherReaderAreGoneOnFrom() {
         var next = new LogMarks(List.of(mark("a", 7, 1)));
-        assertThat(next.take(line("a", 7))).isFalse();
-        assertThat(next.take(line("b", 2))).isTrue();
-        assertThat(next.take(line("a", 8))).isTrue();
+        assertThat(next.accept(line("a", 7))).isFalse();
+        assertThat(next.accept(line("b", 2))).isTrue();
+        assertThat(next.accept(line("a", 8))).isTrue();
     }
 
     @Test
     void aClientThatWantedNoOldLinesGetsThoseSinceTheFirstQuery() {
         var all = LogOptions.newBuilder().setFollow(true).setTail(-1).build();
-        assertThat(LogMarks.again(all, Instant.ofEpochSecond(9))).isEqualTo(all);
-        assertThat(LogMarks.again(all.toBuilder().setTail(0).build(), Instant.ofEpochSecond(9)))
+        assertThat(LogMarks.resumeOptions(all, Instant.ofEpochSecond(9))).isEqualTo(all);
+        assertThat(LogMarks.resumeOptions(all.toBuilder().setTail(0).build(), Instant.ofEpochSecond(9)))
                 .isEqualTo(all.toBuilder().setSince(9_000_000_000L).build());
     }
 }

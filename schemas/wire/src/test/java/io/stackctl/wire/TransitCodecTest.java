@@ -57,6 +57,6 @@ class TransitCodecTest {
         var message = TransitCodec.toMessage(AFTER, Optional.empty(), Comparisons.ANEW);
 
         assertThat(TransitCodec.fromMessage(message, Optional.of(BEFORE))).isEqualTo(AFTER);
-        assertThat(FieldFormats.newer(message, 6)).isEmpty();
+        assertThat(FieldFormats.newerField(message, 6)).isEmpty();
     }
 }

@@ -15,22 +15,22 @@ final class BindClassifier {
     private final WorkTree project;
 
     /** Whether the cluster can write project files to a volume. */
-    private final boolean syncs;
+    private final boolean canSync;
 
     /** The real paths of the directories that became volumes. */
     private final List<Path> volumes = new ArrayList<>();
 
-    BindClassifier(WorkTree project, boolean syncs) {
-        this.syncs = syncs;
+    BindClassifier(WorkTree project, boolean canSync) {
+        this.canSync = canSync;
         this.project = project;
     }
 
     /** Call this for a path before the directories that contain it, so that their uploads leave out its data. */
     Outcome classify(BindSource source) throws BindProblem {
         var choice = source.choice();
-        var outcome = choice.isPresent() ? chosen(source, choice.get()) : guessed(source);
+        var outcome = choice.isPresent() ? classifyExplicit(source, choice.get()) : infer(source);
         if (outcome instanceof Outcome.Volume || outcome instanceof Outcome.NodeDirectory) {
-            volumes.add(real(source.path()));
+            volumes.add(realPath(source.path()));
         }
         return outcome;
     }
@@ -38,40 +38,42 @@ final class BindClassifier {
     /**
      * What is known about a path whose storage exists.
      *
-     * @param home the path that the volume stands for: the classified path, or a directory that contains it
+     * @param volumeRoot the path that the volume stands for: the classified path, or a directory that contains it
      * @param bound whether the file binds the classified path itself
      * @param synced whether the volume receives project files today
      * @param mounted whether tasks mount the classified path from that volume today
      * @param used whether tasks mount any part of that volume today
      */
-    record History(BindSource home, boolean bound, boolean synced, boolean mounted, boolean used) {}
+    record History(BindSource volumeRoot, boolean bound, boolean synced, boolean mounted, boolean used) {}
 
     /** Decides only which files are sent to the volume that already holds the path. The same order applies. */
     Outcome classify(BindSource source, History history) throws BindProblem {
-        boolean whole = source.path().equals(history.home().path());
-        if (whole && Files.isRegularFile(source.path())) {
+        boolean isVolumeRoot = source.path().equals(history.volumeRoot().path());
+        if (isVolumeRoot && Files.isRegularFile(source.path())) {
             throw BindProblem.invalid(
                     "`" + source.name() + "` is a file here, but an earlier deploy made it a volume",
                     "bind the file with `x-bind: upload`, or delete the volume with `stackctl volume rm`");
         }
         var choice = source.choice().filter(value -> history.bound() || value.equals("data"));
-        var outcome = choice.isPresent() ? chosen(source, choice.get()) : existing(source, history, whole);
-        if (whole || choice.equals(Optional.of("data"))) {
-            volumes.add(real(source.path()));
+        var outcome = choice.isPresent()
+                ? classifyExplicit(source, choice.get())
+                : classifyExisting(source, history, isVolumeRoot);
+        if (isVolumeRoot || choice.equals(Optional.of("data"))) {
+            volumes.add(realPath(source.path()));
         }
         return outcome;
     }
 
-    private Outcome existing(BindSource source, History history, boolean whole) throws BindProblem {
+    private Outcome classifyExisting(BindSource source, History history, boolean isVolumeRoot) throws BindProblem {
         var git = workTree(source);
-        boolean inData = isMissing(history.home()) || isIgnored(history.home(), git);
+        boolean inData = isMissing(history.volumeRoot()) || isIgnored(history.volumeRoot(), git);
         if (isMissing(source)) {
-            boolean needed = !source.created() || PathHints.isNamedLikeFile(source.path());
+            boolean needed = !source.isCreatedIfMissing() || PathHints.isNamedLikeFile(source.path());
             if (needed
-                    && !whole
+                    && !isVolumeRoot
                     && !history.mounted()
                     && !inData
-                    && !isMissingOrEmpty(history.home().path())) {
+                    && !isMissingOrEmpty(history.volumeRoot().path())) {
                 throw missing(source);
             }
             return new Outcome.Volume("missing here");
@@ -82,7 +84,7 @@ final class BindClassifier {
         }
         // After `rm`, nothing records that the path was an upload, so files that would not reach the volume become one
         // again.
-        boolean readOnlyPart = !whole && !source.writable() && !history.mounted();
+        boolean readOnlyPart = !isVolumeRoot && !source.writable() && !history.mounted();
         if (readOnlyPart && !directory && (!inData || !history.used())) {
             return upload(source);
         }
@@ -95,10 +97,10 @@ final class BindClassifier {
                 return upload(source);
             }
             if (hasFiles && !inData) {
-                throw BindProblem.unclear(
+                throw BindProblem.ambiguous(
                         source.name(),
                         "git ignores its files, and it is part of the volume for `"
-                                + history.home().name() + "`",
+                                + history.volumeRoot().name() + "`",
                         true);
             }
             return new Outcome.Volume(ignored ? "ignored by git" : "its contents are ignored by git");
@@ -108,10 +110,10 @@ final class BindClassifier {
             return history.synced() ? Outcome.Volume.with(tree) : new Outcome.Volume("empty here");
         }
         var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
-        if (warning.isPresent() && whole && history.synced() && history.bound()) {
-            throw BindProblem.unclear(source.name(), warning.get(), true);
+        if (warning.isPresent() && isVolumeRoot && history.synced() && history.bound()) {
+            throw BindProblem.ambiguous(source.name(), warning.get(), true);
         }
-        return warning.isPresent() || !syncs
+        return warning.isPresent() || !canSync
                 ? new Outcome.Volume("as in an earlier deploy")
                 : Outcome.Volume.with(tree);
     }
@@ -122,10 +124,10 @@ final class BindClassifier {
             throw missing(source);
         }
         var git = workTree(source);
-        var tree = uploaded(source, git);
+        var tree = uploadTree(source, git);
         var warning = tree.isDirectory() ? dataWarning(source, git, tree) : Optional.<String>empty();
         if (warning.isPresent() || source.origin() == Origin.HOME) {
-            throw BindProblem.unclear(
+            throw BindProblem.ambiguous(
                     source.name(),
                     warning.orElse("it is in your home directory, outside the project"),
                     tree.isDirectory());
@@ -133,7 +135,7 @@ final class BindClassifier {
         return new Outcome.Upload(tree);
     }
 
-    private Outcome chosen(BindSource source, String choice) throws BindProblem {
+    private Outcome classifyExplicit(BindSource source, String choice) throws BindProblem {
         boolean absolute = source.mounts().stream()
                 .allMatch(mount -> mount.project().orElseThrow().written().startsWith("/"));
         if (choice.equals("node") && !absolute) {
@@ -151,7 +153,7 @@ final class BindClassifier {
                     "`x-bind: sync` needs a relative source, not `" + source.name() + "`",
                     "write the path relative to the compose file");
         }
-        if (choice.equals("sync") && !syncs) {
+        if (choice.equals("sync") && !canSync) {
             throw BindProblem.invalid(
                     "the cluster cannot keep the files of `" + source.name() + "` in a volume yet",
                     "upgrade every manager, or use `x-bind: upload`");
@@ -163,17 +165,17 @@ final class BindClassifier {
             case "node" -> new Outcome.NodePath(true);
             case "data" ->
                 source.origin() == Origin.ABSOLUTE ? new Outcome.NodeDirectory() : new Outcome.Volume("x-bind: data");
-            case "sync" -> Outcome.Volume.with(uploaded(source, workTree(source)));
-            default -> new Outcome.Upload(uploaded(source, workTree(source)));
+            case "sync" -> Outcome.Volume.with(uploadTree(source, workTree(source)));
+            default -> new Outcome.Upload(uploadTree(source, workTree(source)));
         };
     }
 
-    private Outcome guessed(BindSource source) throws BindProblem {
+    private Outcome infer(BindSource source) throws BindProblem {
         if (source.origin() == Origin.ABSOLUTE) {
-            return onNode(source);
+            return classifyAbsolute(source);
         }
         if (isMissing(source)) {
-            if (!source.created() || PathHints.isNamedLikeFile(source.path())) {
+            if (!source.isCreatedIfMissing() || PathHints.isNamedLikeFile(source.path())) {
                 throw missing(source);
             }
             return new Outcome.Volume("missing here");
@@ -183,25 +185,25 @@ final class BindClassifier {
             if (isMissingOrEmpty(source.path())) {
                 return new Outcome.Volume("empty here");
             }
-            throw BindProblem.unclear(source.name(), "it is in your home directory, outside the project", directory);
+            throw BindProblem.ambiguous(source.name(), "it is in your home directory, outside the project", directory);
         }
         var git = workTree(source);
         if (directory && source.writable() && isIgnored(source, git)) {
             return new Outcome.Volume("ignored by git");
         }
-        var tree = source.writable() ? scan(source, git, !isIgnored(source, git)) : uploaded(source, git);
+        var tree = source.writable() ? scan(source, git, !isIgnored(source, git)) : uploadTree(source, git);
         if (source.writable() && tree.isEmpty()) {
             return new Outcome.Volume(tree.ignored().isEmpty() ? "empty here" : "its contents are ignored by git");
         }
         var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
         if (warning.isPresent()) {
-            throw BindProblem.unclear(source.name(), warning.get(), directory);
+            throw BindProblem.ambiguous(source.name(), warning.get(), directory);
         }
-        return directory && source.writable() && syncs ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
+        return directory && source.writable() && canSync ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
     }
 
     /** A writable directory gets the same outcome on every client, whether or not that client has the path. */
-    private static Outcome onNode(BindSource source) {
+    private static Outcome classifyAbsolute(BindSource source) {
         var path = source.path();
         if (PathHints.isNamedLikeFile(path)) {
             return new Outcome.NodePath(false);
@@ -210,7 +212,7 @@ final class BindClassifier {
             return new Outcome.NodePath(true);
         }
         if (source.writable()) {
-            return source.created() ? new Outcome.NodeDirectory() : new Outcome.NodePath(false);
+            return source.isCreatedIfMissing() ? new Outcome.NodeDirectory() : new Outcome.NodePath(false);
         }
         // An empty directory on the node would silently stand in for the files that are here.
         return new Outcome.NodePath(isMissingOrEmpty(path));
@@ -232,7 +234,7 @@ final class BindClassifier {
         if (state.isPresent()) {
             return Optional.of("it contains `" + PathHints.name(state.get()) + "`, which looks like a program's state");
         }
-        var path = real(source.path());
+        var path = realPath(source.path());
         if (!source.writable()) {
             boolean ignoredData =
                     PathHints.isNamedLikeData(path) && tree.files().stream().anyMatch(git::ignores);
@@ -259,7 +261,7 @@ final class BindClassifier {
     }
 
     /** Build output and certificates are often ignored as a whole. Binding them would be pointless without their files. */
-    private BoundTree uploaded(BindSource source, WorkTree git) throws BindProblem {
+    private BoundTree uploadTree(BindSource source, WorkTree git) throws BindProblem {
         var tree = scan(source, git, !isIgnored(source, git));
         return tree.isEmpty() && !tree.ignored().isEmpty() ? scan(source, git, false) : tree;
     }
@@ -267,22 +269,22 @@ final class BindClassifier {
     private BoundTree scan(BindSource source, WorkTree git, boolean ignoring) throws BindProblem {
         // A path that the compose file names outside the project is wanted, but not whatever a link in the project
         // leads to.
-        var within = source.path().startsWith(project.root())
+        var allowedRoots = source.path().startsWith(project.root())
                 ? List.of(project.root())
-                : List.of(project.root(), real(source.path()));
+                : List.of(project.root(), realPath(source.path()));
         Predicate<Path> ignores = ignoring ? git::ignores : _ -> false;
         var inner = volumes.stream()
-                .filter(volume -> !real(source.path()).startsWith(volume))
+                .filter(volume -> !realPath(source.path()).startsWith(volume))
                 .toList();
-        return BoundTree.scan(source, new BoundTree.Rules(within, ignores, git::tracks, inner));
+        return BoundTree.scan(source, new BoundTree.Rules(allowedRoots, ignores, git::tracks, inner));
     }
 
     private static boolean isIgnored(BindSource source, WorkTree git) {
-        return git.ignores(source.path()) || git.ignores(real(source.path()));
+        return git.ignores(source.path()) || git.ignores(realPath(source.path()));
     }
 
     private WorkTree workTree(BindSource source) {
-        return source.path().startsWith(project.root()) ? project : WorkTree.around(real(source.path()));
+        return source.path().startsWith(project.root()) ? project : WorkTree.containing(realPath(source.path()));
     }
 
     private static boolean isMissing(BindSource source) {
@@ -304,7 +306,7 @@ final class BindClassifier {
     }
 
     /** The path without links, if it exists. */
-    static Path real(Path path) {
+    static Path realPath(Path path) {
         try {
             return path.toRealPath();
         } catch (IOException _) {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 
 /** Describes the outcome of a bind in one line of the plan. */
 final class BindListing {
-    private static final int NAMED = 3;
+    private static final int MAX_LISTED = 3;
     private static final String CARRIED_OVER =
             "; the writes of current tasks are carried over on the volume's node, and lost on other nodes";
 
@@ -24,7 +24,8 @@ final class BindListing {
                                 ? ""
                                 : "; each task writes to its own copy, which is lost when the task is replaced");
             case Outcome.Volume(var reason, var files) ->
-                bind.subpath().map(path -> path + " in ").orElse("") + "volume " + names.volume(bind.home()) + " ("
+                bind.subpath().map(path -> path + " in ").orElse("") + "volume " + names.volume(bind.volumeRoot())
+                        + " ("
                         + reason + ")"
                         + files.map(tree -> "; " + upload(tree, "")).orElse("")
                         + (replacesCopies ? CARRIED_OVER : "");
@@ -43,7 +44,7 @@ final class BindListing {
                 + (ignored.isEmpty()
                         ? ""
                         : "; ignored by git and left out: "
-                                + ignored.stream().limit(NAMED).collect(Collectors.joining(", ")))
-                + (ignored.size() > NAMED ? " and " + (ignored.size() - NAMED) + " more" : "");
+                                + ignored.stream().limit(MAX_LISTED).collect(Collectors.joining(", ")))
+                + (ignored.size() > MAX_LISTED ? " and " + (ignored.size() - MAX_LISTED) + " more" : "");
     }
 }

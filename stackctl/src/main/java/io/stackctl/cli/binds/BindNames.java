@@ -8,14 +8,14 @@ import java.util.regex.Pattern;
 /** Derives object names from bound paths. Volumes are found by these names in every later deploy, so they must never change. */
 record BindNames(String stack) {
     /** Docker's limit for a config name. */
-    private static final int LONGEST = 64;
+    private static final int MAX_LENGTH = 64;
 
     private static final int DIGEST_DIGITS = 8;
     private static final Pattern PLAIN = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_/-]*(?<=[A-Za-z0-9])");
 
     String config(BindSource source) {
         var prefix = stack + "_" + ProjectBinds.CONFIG_PREFIX;
-        return prefix + encoded(source.name().replaceFirst("^\\./", ""), LONGEST - prefix.length());
+        return prefix + encoded(source.name().replaceFirst("^\\./", ""), MAX_LENGTH - prefix.length());
     }
 
     String volume(BindSource source) {
@@ -23,7 +23,7 @@ record BindNames(String stack) {
     }
 
     String volume(String path) {
-        return stack + "_dir." + encoded(path.replaceFirst("^\\./", ""), LONGEST);
+        return stack + "_dir." + encoded(path.replaceFirst("^\\./", ""), MAX_LENGTH);
     }
 
     /** The inverse of {@link #volume}, for a name without a digest. */
@@ -35,17 +35,18 @@ record BindNames(String stack) {
     }
 
     static String directory(BindSource source) {
-        return encoded(source.path().toString().substring(1), LONGEST);
+        return encoded(source.path().toString().substring(1), MAX_LENGTH);
     }
 
     /** Slashes become dots. A digest is added wherever that would lose information. */
-    private static String encoded(String path, int room) {
-        if (path.length() <= room && PLAIN.matcher(path).matches()) {
+    private static String encoded(String path, int maxLength) {
+        if (path.length() <= maxLength && PLAIN.matcher(path).matches()) {
             return path.replace('/', '.');
         }
         var readable = path.replaceAll("[^A-Za-z0-9_-]+", ".").replaceAll("^\\.|\\.$", "");
-        var end = readable.substring(readable.length() - Math.clamp(room - DIGEST_DIGITS - 1L, 0, readable.length()));
-        return (end.isEmpty() ? "" : end + "-")
+        var suffix = readable.substring(
+                readable.length() - Math.clamp(maxLength - DIGEST_DIGITS - 1L, 0, readable.length()));
+        return (suffix.isEmpty() ? "" : suffix + "-")
                 + ArchiveCodec.digest(path.getBytes(StandardCharsets.UTF_8)).substring(0, DIGEST_DIGITS);
     }
 }

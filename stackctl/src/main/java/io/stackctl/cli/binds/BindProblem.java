@@ -23,7 +23,7 @@ final class BindProblem extends Exception {
         return new BindProblem(Code.INVALID_BIND, message, remedy);
     }
 
-    static BindProblem unclear(String source, String reason, boolean directory) {
+    static BindProblem ambiguous(String source, String reason, boolean directory) {
         return new BindProblem(
                 Code.UNCLEAR_BIND,
                 "cannot tell whether `" + source + "` should be uploaded: " + reason,

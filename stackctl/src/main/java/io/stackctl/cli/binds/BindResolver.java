@@ -23,11 +23,12 @@ final class BindResolver {
     /**
      * A path and its outcome.
      *
-     * @param home for a volume, the path that the volume stands for: the source, or a directory that contains it
+     * @param volumeRoot for a volume, the path that the volume stands for: the source, or a directory that contains it
      */
-    record Resolved(BindSource source, Outcome outcome, BindSource home) {
+    record Resolved(BindSource source, Outcome outcome, BindSource volumeRoot) {
         Optional<String> subpath() {
-            return Optional.of(home.path().relativize(source.path()).toString()).filter(path -> !path.isEmpty());
+            return Optional.of(volumeRoot.path().relativize(source.path()).toString())
+                    .filter(path -> !path.isEmpty());
         }
 
         Optional<BoundTree> syncedFiles() {
@@ -43,8 +44,8 @@ final class BindResolver {
     }
 
     SortedMap<Path, Resolved> resolve(List<BindSource> bound, Diagnostics.Collector diagnostics) {
-        for (var name :
-                deployed.stored(names, bound.stream().map(BindSource::name).toList())) {
+        for (var name : deployed.pathsWithVolume(
+                names, bound.stream().map(BindSource::name).toList())) {
             paths.named(name, bound).ifPresent(source -> stored.put(source.path(), source));
         }
         var all = new TreeMap<Path, BindSource>(Comparator.reverseOrder());
@@ -52,7 +53,7 @@ final class BindResolver {
             bound.stream()
                     .filter(outer -> outer.origin() != Origin.ABSOLUTE && outer.contains(volume))
                     .max(Comparator.comparing(BindSource::path))
-                    .filter(outer -> shows(outer, volume))
+                    .filter(outer -> exposes(outer, volume))
                     .ifPresent(outer -> all.put(volume.path(), volume.withMounts(outer.mounts())));
         }
         bound.forEach(source -> all.put(source.path(), source));
@@ -71,29 +72,29 @@ final class BindResolver {
     }
 
     /** An upload that does not show an unused volume today does not start to. */
-    private boolean shows(BindSource outer, BindSource volume) {
+    private boolean exposes(BindSource outer, BindSource volume) {
         return deployed.isMounted(names.volume(volume))
-                || !(deployed.isUploaded(names.config(outer)) || outer.isChosen("upload"));
+                || !(deployed.isUploaded(names.config(outer)) || outer.hasChoice("upload"));
     }
 
     /** {@code bound} is false for an existing volume that the file binds only through a directory that contains it. */
     private Resolved resolve(BindSource source, boolean bound) throws BindProblem {
         var config = names.config(source);
-        boolean guessed = source.choice().isEmpty() && source.origin() != Origin.ABSOLUTE;
+        boolean inferred = source.choice().isEmpty() && source.origin() != Origin.ABSOLUTE;
         if (bound
-                && guessed
+                && inferred
                 && deployed.isUploaded(config)
                 && (!deployed.keepsWrites() || (!source.writable() && !deployed.hasWritableCopies(config)))) {
             return new Resolved(source, classifier.upload(source), source);
         }
-        var home = stored.values().stream()
+        var volumeRoot = stored.values().stream()
                 .filter(volume ->
                         source.origin() != Origin.ABSOLUTE && source.path().startsWith(volume.path()))
                 .max(Comparator.comparing(BindSource::path));
-        if (home.isEmpty() || (bound && (source.isChosen("upload") || source.isChosen("node")))) {
+        if (volumeRoot.isEmpty() || (bound && (source.hasChoice("upload") || source.hasChoice("node")))) {
             return new Resolved(source, classifier.classify(source), source);
         }
-        var volume = home.get();
+        var volume = volumeRoot.get();
         var subpath = volume.path().relativize(source.path()).toString();
         if (!subpath.isEmpty() && !deployed.keepsWrites()) {
             return withoutSubpath(source, volume);
@@ -127,16 +128,16 @@ final class BindResolver {
     private void nest(Resolved bind, SortedMap<Path, Resolved> resolved) {
         var source = bind.source();
         var files =
-                bind.outcome() instanceof Outcome.Upload(var tree) && source.writable() && !source.isChosen("upload")
+                bind.outcome() instanceof Outcome.Upload(var tree) && source.writable() && !source.hasChoice("upload")
                         ? Optional.of(tree)
                         : bind.syncedFiles();
-        if (files.isPresent() && !stored.containsKey(bind.home().path())) {
+        if (files.isPresent() && !stored.containsKey(bind.volumeRoot().path())) {
             resolved.values().stream()
                     .filter(outer -> outer.outcome() instanceof Outcome.Volume
                             && outer.source().contains(source))
                     .max(Comparator.comparing(outer -> outer.source().path()))
                     .ifPresent(outer -> resolved.put(
-                            source.path(), new Resolved(source, Outcome.Volume.with(files.get()), outer.home())));
+                            source.path(), new Resolved(source, Outcome.Volume.with(files.get()), outer.volumeRoot())));
         }
     }
 
@@ -148,7 +149,7 @@ final class BindResolver {
             if (bind.outcome() instanceof Outcome.Upload(var tree)
                     && tree.isDirectory()
                     && source.writable()
-                    && !source.isChosen("upload")) {
+                    && !source.hasChoice("upload")) {
                 warnings.add("until every manager is upgraded, writes to " + source.name()
                         + " are lost when a task is replaced");
             }

@@ -24,7 +24,7 @@ record BindSource(Path path, String name, Origin origin, List<Mount> mounts) {
     }
 
     /** Whether Compose would create the path if it were missing. */
-    boolean created() {
+    boolean isCreatedIfMissing() {
         return mounts.stream()
                 .anyMatch(mount -> mount.options()
                         .bind()
@@ -45,7 +45,7 @@ record BindSource(Path path, String name, Origin origin, List<Mount> mounts) {
     }
 
     /** Whether any mount has this value of {@code x-bind}. */
-    boolean isChosen(String value) {
+    boolean hasChoice(String value) {
         return mounts.stream()
                 .flatMap(mount -> mount.project().flatMap(Mount.ProjectBind::choice).stream())
                 .anyMatch(choice -> choice.value().equals(value));

@@ -14,9 +14,9 @@ import java.util.TreeMap;
  * Groups the binds of a project by the path that they mean.
  *
  * @param directory the project directory, as the loader resolved relative paths against it
- * @param real the same directory without links
+ * @param realDirectory the same directory without links
  */
-record BindSources(Path directory, Path real) {
+record BindSources(Path directory, Path realDirectory) {
     /** Returns the sources with each path before the directories that contain it. */
     List<BindSource> of(ComposeFile file, Path root) {
         var mounts = new TreeMap<Path, List<Mount>>(Comparator.reverseOrder());
@@ -26,7 +26,7 @@ record BindSources(Path directory, Path real) {
                 .forEach(mount -> mounts.computeIfAbsent(path(source(mount)), _ -> new ArrayList<>())
                         .add(mount));
         var sources = new ArrayList<BindSource>();
-        mounts.forEach((path, its) -> sources.add(source(path, its, root)));
+        mounts.forEach((path, pathMounts) -> sources.add(source(path, pathMounts, root)));
         return sources;
     }
 
@@ -61,12 +61,14 @@ record BindSources(Path directory, Path real) {
     Path path(String source) {
         var path = Path.of(source).normalize();
         if (path.startsWith(directory)) {
-            return real.resolve(directory.relativize(path));
+            return realDirectory.resolve(directory.relativize(path));
         }
         // The shell's $PWD keeps the links through which the project directory was entered.
-        for (var above = path; above != null && real.getNameCount() > 0; above = above.getParent()) {
-            if (BindClassifier.real(above).equals(real)) {
-                return real.resolve(above.relativize(path));
+        for (var ancestor = path;
+                ancestor != null && realDirectory.getNameCount() > 0;
+                ancestor = ancestor.getParent()) {
+            if (BindClassifier.realPath(ancestor).equals(realDirectory)) {
+                return realDirectory.resolve(ancestor.relativize(path));
             }
         }
         return path;
@@ -78,11 +80,12 @@ record BindSources(Path directory, Path real) {
                 .toList();
         boolean relative = written.stream().anyMatch(text -> !text.startsWith("/") && !text.startsWith("~"));
         // ${PWD}/conf and ${PWD}/../conf are absolute, but mean the project's files.
-        boolean inside = path.startsWith(real)
+        boolean inside = path.startsWith(realDirectory)
                 || (path.startsWith(root) && written.stream().anyMatch(text -> text.contains("/../")));
-        if (relative || (inside && real.getNameCount() > 0)) {
-            var name =
-                    (path.startsWith(real) ? real : directory).relativize(path).toString();
+        if (relative || (inside && realDirectory.getNameCount() > 0)) {
+            var name = (path.startsWith(realDirectory) ? realDirectory : directory)
+                    .relativize(path)
+                    .toString();
             return new BindSource(
                     path, name.isEmpty() ? "." : name.startsWith("..") ? name : "./" + name, Origin.PROJECT, mounts);
         }

@@ -32,7 +32,7 @@ import java.util.function.UnaryOperator;
 
 /** The files of a bound path that would be uploaded. Their contents are read only when they are packed. */
 final class BoundTree {
-    static final String TOO_LARGE =
+    static final String TOO_LARGE_HINT =
             "copy the files into the image, list them in .gitignore, or use `x-bind: data` and `stackctl volume import`";
 
     private static final List<String> NEVER_UPLOADED = List.of(".git", ".DS_Store");
@@ -57,10 +57,10 @@ final class BoundTree {
     /**
      * What a tree may contain.
      *
-     * @param within the real directories that links may lead to
+     * @param allowedRoots the real directories that links may lead to
      * @param volumes directories whose contents are data
      */
-    record Rules(List<Path> within, Predicate<Path> ignores, Predicate<Path> tracks, Collection<Path> volumes) {}
+    record Rules(List<Path> allowedRoots, Predicate<Path> ignores, Predicate<Path> tracks, Collection<Path> volumes) {}
 
     /** A packed tree. */
     record Archive(ContentVersion version, Bytes content, Optional<LargeUpload> large) {}
@@ -84,14 +84,15 @@ final class BoundTree {
     static BoundTree union(BindSource directory, List<BoundTree> trees) {
         var union = new BoundTree(directory, trees.getFirst().rules);
         for (var tree : trees) {
-            var place = Path.of(ArchiveEntry.ROOT);
+            var prefix = Path.of(ArchiveEntry.ROOT);
             for (var part : directory.path().relativize(tree.source.path())) {
-                if (!(union.entries.get(place.toString()) instanceof ArchiveEntry.Directory)) {
-                    union.entries.put(place.toString(), new ArchiveEntry.Directory(place.toString(), MOUNT_POINT_MODE));
+                if (!(union.entries.get(prefix.toString()) instanceof ArchiveEntry.Directory)) {
+                    union.entries.put(
+                            prefix.toString(), new ArchiveEntry.Directory(prefix.toString(), MOUNT_POINT_MODE));
                 }
-                place = place.resolve(part);
+                prefix = prefix.resolve(part);
             }
-            union.addAll(place.toString(), tree);
+            union.addAll(prefix.toString(), tree);
         }
         union.bytes = union.files.values().stream()
                 .mapToLong(file -> file.toFile().length())
@@ -99,24 +100,24 @@ final class BoundTree {
         return union;
     }
 
-    private void addAll(String place, BoundTree tree) {
-        UnaryOperator<String> moved = name -> place + name.substring(ArchiveEntry.ROOT.length());
+    private void addAll(String prefix, BoundTree tree) {
+        UnaryOperator<String> relocate = name -> prefix + name.substring(ArchiveEntry.ROOT.length());
         tree.entries.forEach((name, entry) -> entries.put(
-                moved.apply(name),
+                relocate.apply(name),
                 switch (entry) {
                     case ArchiveEntry.Directory directory ->
-                        new ArchiveEntry.Directory(moved.apply(name), directory.mode());
-                    case ArchiveEntry.Link link -> new ArchiveEntry.Link(moved.apply(name), link.target());
+                        new ArchiveEntry.Directory(relocate.apply(name), directory.mode());
+                    case ArchiveEntry.Link link -> new ArchiveEntry.Link(relocate.apply(name), link.target());
                     case ArchiveEntry.Regular file -> throw new IllegalStateException("not packed yet: " + file.path());
                 }));
-        tree.files.forEach((name, file) -> files.put(moved.apply(name), file));
+        tree.files.forEach((name, file) -> files.put(relocate.apply(name), file));
     }
 
     /** {@code keepsLinks} is false below a link that was replaced with its target, where relative links would mean something else. */
     private void add(String name, Path path, boolean keepsLinks) throws BindProblem {
         if (entries.size() + files.size() >= ArchiveLimits.ENTRIES) {
             throw BindProblem.invalid(
-                    "`" + source.name() + "` has more than " + ArchiveLimits.ENTRIES + " files", TOO_LARGE);
+                    "`" + source.name() + "` has more than " + ArchiveLimits.ENTRIES + " files", TOO_LARGE_HINT);
         }
         if (name.length() > ArchiveLimits.PATH_LENGTH) {
             throw BindProblem.invalid(
@@ -134,7 +135,7 @@ final class BoundTree {
                 bytes += attributes.size();
             } else {
                 throw BindProblem.invalid(
-                        "`" + shown(name) + "` is a device, socket or pipe, which cannot be uploaded",
+                        "`" + displayName(name) + "` is a device, socket or pipe, which cannot be uploaded",
                         "remove it or list it in .gitignore; to use a device of the node, bind its absolute path");
             }
         } catch (IOException failure) {
@@ -167,7 +168,7 @@ final class BoundTree {
         }
         boolean included = !rules.ignores().test(path);
         if (!included && ignored.size() < ArchiveLimits.ENTRIES) {
-            ignored.add(shown(name));
+            ignored.add(displayName(name));
         }
         return included;
     }
@@ -182,7 +183,7 @@ final class BoundTree {
         var target = resolveLink(name, path);
         if (path.startsWith(target)) {
             throw BindProblem.invalid(
-                    "the link `" + shown(name) + "` leads to a directory that contains it",
+                    "the link `" + displayName(name) + "` leads to a directory that contains it",
                     "remove it or list it in .gitignore");
         }
         if (isIncluded(name, target)) {
@@ -191,9 +192,9 @@ final class BoundTree {
     }
 
     private Path resolveLink(String name, Path path) throws IOException, BindProblem {
-        if (!Files.exists(path) || rules.within().stream().noneMatch(path.toRealPath()::startsWith)) {
+        if (!Files.exists(path) || rules.allowedRoots().stream().noneMatch(path.toRealPath()::startsWith)) {
             throw BindProblem.invalid(
-                    "the link `" + shown(name) + "` "
+                    "the link `" + displayName(name) + "` "
                             + (Files.exists(path) ? "leaves the project" : "leads to no file of the project"),
                     "replace it with a copy of its target, or list it in .gitignore");
         }
@@ -234,15 +235,15 @@ final class BoundTree {
     Archive pack(Map<String, Boolean> mountPoints) throws BindProblem {
         var all = new TreeMap<>(entries);
         var contents = new ArrayList<byte[]>();
-        int room = ArchiveLimits.UNPACKED_BYTES;
+        int remaining = ArchiveLimits.UNPACKED_BYTES;
         for (var file : files.entrySet()) {
             try (var in = Files.newInputStream(file.getValue(), LinkOption.NOFOLLOW_LINKS)) {
-                var content = bytes > ArchiveLimits.UNPACKED_BYTES ? new byte[0] : in.readNBytes(room + 1);
-                room -= content.length;
-                if (bytes > ArchiveLimits.UNPACKED_BYTES || room < 0) {
+                var content = bytes > ArchiveLimits.UNPACKED_BYTES ? new byte[0] : in.readNBytes(remaining + 1);
+                remaining -= content.length;
+                if (bytes > ArchiveLimits.UNPACKED_BYTES || remaining < 0) {
                     throw BindProblem.invalid(
                             "`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB",
-                            TOO_LARGE);
+                            TOO_LARGE_HINT);
                 }
                 contents.add(content);
                 all.put(file.getKey(), regular(file.getKey(), mode(file.getValue()), content));
@@ -259,17 +260,17 @@ final class BoundTree {
     /** Like {@link #pack}, but leaves the contents to the image store, and never holds them in memory. */
     Archive packLarge(Map<String, Boolean> mountPoints) throws BindProblem {
         var all = new TreeMap<>(entries);
-        long room = ArchiveLimits.STORED_BYTES;
+        long remaining = ArchiveLimits.STORED_BYTES;
         for (var file : files.entrySet()) {
             var hash = ImageConfig.newDigest();
             try (var in = Files.newInputStream(file.getValue(), LinkOption.NOFOLLOW_LINKS);
                     var sink = new DigestOutputStream(OutputStream.nullOutputStream(), hash)) {
                 long size = bytes > ArchiveLimits.STORED_BYTES ? bytes : in.transferTo(sink);
-                room -= size;
-                if (room < 0) {
+                remaining -= size;
+                if (remaining < 0) {
                     throw BindProblem.invalid(
                             "`" + source.name() + "` is larger than " + (ArchiveLimits.STORED_BYTES >> 20) + " MiB",
-                            TOO_LARGE);
+                            TOO_LARGE_HINT);
                 }
                 all.put(
                         file.getKey(),
@@ -318,13 +319,13 @@ final class BoundTree {
         return rules.tracks().test(path) ? mode & ~SHARED_WRITE_BITS : mode;
     }
 
-    private String shown(String name) {
+    private String displayName(String name) {
         return source.name() + name.substring(ArchiveEntry.ROOT.length());
     }
 
     private BindProblem unreadable(String name, IOException failure) {
         return BindProblem.invalid(
-                "cannot read `" + shown(name) + "`: " + FileErrors.reason(failure),
+                "cannot read `" + displayName(name) + "`: " + FileErrors.reason(failure),
                 "if a container wrote it, list it in .gitignore or use `x-bind: data`");
     }
 }

@@ -22,7 +22,7 @@ public record DeployedBinds(Map<String, Map<String, String>> volumes, List<Servi
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
 
     /** The bound paths that have a volume, as {@link BindSource#name} spells them. {@code bound} are those of the file. */
-    SortedSet<String> stored(BindNames names, List<String> bound) {
+    SortedSet<String> pathsWithVolume(BindNames names, List<String> bound) {
         var all = new TreeSet<String>();
         for (var name : bound) {
             for (var path = name; !path.isEmpty(); path = path.substring(0, Math.max(0, path.lastIndexOf('/')))) {
@@ -32,7 +32,7 @@ public record DeployedBinds(Map<String, Map<String, String>> volumes, List<Servi
         volumes.forEach((volume, labels) -> Optional.ofNullable(labels.get(ArchiveConfigs.SOURCE_LABEL))
                 .or(() -> names.path(volume))
                 .ifPresent(all::add));
-        var mounted = mountedWhole();
+        var mounted = mountedWithoutSubpath();
         mounts().forEach(mount -> all.add(source(mount)));
         all.removeIf(path -> !volumes.containsKey(names.volume(path)) && !isMounted(names.volume(path)));
         // An unused volume is outdated if tasks now keep that path in the volume of an outer directory.
@@ -41,7 +41,7 @@ public record DeployedBinds(Map<String, Map<String, String>> volumes, List<Servi
         return all;
     }
 
-    private List<String> mountedWhole() {
+    private List<String> mountedWithoutSubpath() {
         return mounts().filter(mount -> mount.subpath().isEmpty())
                 .map(DeployedBinds::source)
                 .toList();

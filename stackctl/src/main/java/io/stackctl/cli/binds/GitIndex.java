@@ -16,8 +16,8 @@ final class GitIndex {
     private static final int STAT_BYTES = 40;
     private static final int EXTENDED = 0x4000;
     private static final int COMPRESSED_NAMES = 4;
-    private static final int MOST_ENTRIES = 1_000_000;
-    private static final int LONGEST_NAME = 4096;
+    private static final int MAX_ENTRIES = 1_000_000;
+    private static final int MAX_NAME_LENGTH = 4096;
 
     private GitIndex() {}
 
@@ -33,13 +33,13 @@ final class GitIndex {
                 return paths;
             }
             boolean compressed = in.readInt() == COMPRESSED_NAMES;
-            int count = Math.min(in.readInt(), MOST_ENTRIES);
+            int count = Math.min(in.readInt(), MAX_ENTRIES);
             var previous = new byte[0];
             for (int i = 0; i < count; i++) {
                 in.skipNBytes(STAT_BYTES + hashBytes);
                 int extension = (in.readUnsignedShort() & EXTENDED) == 0 ? 0 : Short.BYTES;
                 in.skipNBytes(extension);
-                previous = name(in, previous, compressed ? previous.length - number(in) : 0);
+                previous = readName(in, previous, compressed ? previous.length - readVarint(in) : 0);
                 if (!compressed) {
                     int length = STAT_BYTES + hashBytes + Short.BYTES + extension + previous.length + 1;
                     in.skipNBytes(Math.floorMod(-length, Long.BYTES));
@@ -52,14 +52,14 @@ final class GitIndex {
         return paths;
     }
 
-    private static byte[] name(DataInputStream in, byte[] previous, int shared) throws IOException {
+    private static byte[] readName(DataInputStream in, byte[] previous, int shared) throws IOException {
         if (shared < 0 || shared > previous.length) {
             throw new IOException("invalid prefix length");
         }
         var name = new ByteArrayOutputStream();
         name.write(previous, 0, shared);
         for (int next = in.readUnsignedByte(); next != 0; next = in.readUnsignedByte()) {
-            if (name.size() == LONGEST_NAME) {
+            if (name.size() == MAX_NAME_LENGTH) {
                 throw new IOException("name too long");
             }
             name.write(next);
@@ -68,7 +68,7 @@ final class GitIndex {
     }
 
     /** Git's variable-length integer: seven bits in each byte, with an offset of one for each continuation. */
-    private static int number(DataInputStream in) throws IOException {
+    private static int readVarint(DataInputStream in) throws IOException {
         int next = in.readUnsignedByte();
         int number = next & 0x7f;
         while (next >= 0x80) {

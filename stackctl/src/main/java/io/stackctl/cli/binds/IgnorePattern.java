@@ -47,57 +47,57 @@ record IgnorePattern(List<String> parts, boolean negated, boolean directoriesOnl
             for (int n = 0; n < next.length; n++) {
                 next[n] = part.equals(ANY)
                         ? reached[n] || (n > 0 && next[n - 1])
-                        : n > 0 && reached[n - 1] && glob(part, names.get(n - 1));
+                        : n > 0 && reached[n - 1] && matchesGlob(part, names.get(n - 1));
             }
             reached = next;
         }
         return reached[names.size()];
     }
 
-    private static boolean glob(String glob, String name) {
-        int at = 0;
-        int read = 0;
+    private static boolean matchesGlob(String glob, String name) {
+        int globIndex = 0;
+        int nameIndex = 0;
         int afterStar = -1;
         int resume = 0;
-        while (read < name.length()) {
-            if (at < glob.length() && glob.charAt(at) == '*') {
-                afterStar = ++at;
-                resume = read;
+        while (nameIndex < name.length()) {
+            if (globIndex < glob.length() && glob.charAt(globIndex) == '*') {
+                afterStar = ++globIndex;
+                resume = nameIndex;
                 continue;
             }
-            int next = at < glob.length() ? matchOne(glob, at, name.charAt(read)) : -1;
+            int next = globIndex < glob.length() ? matchOne(glob, globIndex, name.charAt(nameIndex)) : -1;
             if (next >= 0) {
-                at = next;
-                read++;
+                globIndex = next;
+                nameIndex++;
             } else if (afterStar >= 0) {
-                at = afterStar;
-                read = ++resume;
+                globIndex = afterStar;
+                nameIndex = ++resume;
             } else {
                 return false;
             }
         }
-        return glob.substring(at).chars().allMatch(c -> c == '*');
+        return glob.substring(globIndex).chars().allMatch(c -> c == '*');
     }
 
-    /** Returns the position after the glob's item at {@code at} if that item matches the character, or else -1. */
-    private static int matchOne(String glob, int at, char c) {
-        return switch (glob.charAt(at)) {
-            case '?' -> at + 1;
-            case '\\' -> at + 1 < glob.length() && glob.charAt(at + 1) == c ? at + 2 : -1;
-            case '[' -> matchSet(glob, at + 1, c);
-            default -> glob.charAt(at) == c ? at + 1 : -1;
+    /** Returns the position after the glob's item at {@code globIndex} if that item matches the character, or else -1. */
+    private static int matchOne(String glob, int globIndex, char c) {
+        return switch (glob.charAt(globIndex)) {
+            case '?' -> globIndex + 1;
+            case '\\' -> globIndex + 1 < glob.length() && glob.charAt(globIndex + 1) == c ? globIndex + 2 : -1;
+            case '[' -> matchSet(glob, globIndex + 1, c);
+            default -> glob.charAt(globIndex) == c ? globIndex + 1 : -1;
         };
     }
 
     private static int matchSet(String glob, int start, char c) {
         boolean negated = glob.startsWith("!", start) || glob.startsWith("^", start);
-        int at = negated ? start + 1 : start;
-        int end = glob.indexOf(']', at + 1);
+        int globIndex = negated ? start + 1 : start;
+        int end = glob.indexOf(']', globIndex + 1);
         boolean found = false;
-        while (at < end) {
-            boolean range = at + 2 < end && glob.charAt(at + 1) == '-';
-            found |= c >= glob.charAt(at) && c <= glob.charAt(range ? at + 2 : at);
-            at += range ? 3 : 1;
+        while (globIndex < end) {
+            boolean range = globIndex + 2 < end && glob.charAt(globIndex + 1) == '-';
+            found |= c >= glob.charAt(globIndex) && c <= glob.charAt(range ? globIndex + 2 : globIndex);
+            globIndex += range ? 3 : 1;
         }
         return end >= 0 && found != negated ? end + 1 : -1;
     }

@@ -40,13 +40,13 @@ public record LargeUpload(String name, StoredArchive archive, StoredArchive.Sour
 
             @Override
             public void prepare(List<String> digests) {
-                total = digests.stream().mapToLong(this::leastSize).sum();
+                total = digests.stream().mapToLong(this::minSize).sum();
                 opened = 0;
                 progress.step("Uploading the files of " + name);
             }
 
             @Override
-            public long leastSize(String digest) {
+            public long minSize(String digest) {
                 int layer = layers.indexOf(digest);
                 return layer < 0 ? archive.json().length : archive.size(layer);
             }
@@ -54,7 +54,7 @@ public record LargeUpload(String name, StoredArchive archive, StoredArchive.Sour
             @Override
             public InputStream open(String digest) {
                 progress.copied(opened, total);
-                opened += leastSize(digest);
+                opened += minSize(digest);
                 int layer = layers.indexOf(digest);
                 return layer < 0 ? new ByteArrayInputStream(archive.json()) : archive.layer(layer, sources);
             }

@@ -57,7 +57,7 @@ public final class ProjectBinds {
         this.deployed = deployed;
         this.file = file;
         this.stack = stack;
-        this.paths = new BindSources(directory, BindClassifier.real(directory));
+        this.paths = new BindSources(directory, BindClassifier.realPath(directory));
         this.names = new BindNames(stack.name());
     }
 
@@ -85,18 +85,18 @@ public final class ProjectBinds {
     }
 
     private Result resolve() {
-        var project = WorkTree.around(paths.real());
+        var project = WorkTree.containing(paths.realDirectory());
         var resolver = new BindResolver(paths, names, deployed, project);
         var bound = paths.of(file, project.root());
         resolved.putAll(resolver.resolve(bound, diagnostics));
         var syncedOwners = new TreeMap<Path, String>();
         for (var bind : resolved.values()) {
-            bind.syncedFiles().ifPresent(_ -> syncedOwners.put(bind.home().path(), ""));
+            bind.syncedFiles().ifPresent(_ -> syncedOwners.put(bind.volumeRoot().path(), ""));
         }
         for (var bind : resolved.values()) {
-            boolean synced = syncedOwners.containsKey(bind.home().path());
+            boolean synced = syncedOwners.containsKey(bind.volumeRoot().path());
             if (bind.outcome() instanceof Outcome.Volume(var reason, var files) && files.isEmpty()) {
-                if (!synced && !resolver.hasVolume(bind.home())) {
+                if (!synced && !resolver.hasVolume(bind.volumeRoot())) {
                     checkInnerVolumes(bind.source());
                 }
                 if (!synced || bind.subpath().isEmpty()) {
@@ -122,12 +122,12 @@ public final class ProjectBinds {
 
     private void warnOfLocalFiles(Resolved bind, String reason) {
         var source = bind.source();
-        if (!source.isChosen("data") && !BindClassifier.isMissingOrEmpty(source.path())) {
+        if (!source.hasChoice("data") && !BindClassifier.isMissingOrEmpty(source.path())) {
             diagnostics.add(Diagnostic.at(
                             source.span(),
                             Code.FILES_NOT_UPLOADED,
                             "the files in `" + source.name() + "` are not uploaded; it becomes the volume "
-                                    + names.volume(bind.home()) + " (" + reason + ")")
+                                    + names.volume(bind.volumeRoot()) + " (" + reason + ")")
                     .withLabel("to send them to the volume, add `x-bind: sync`; `x-bind: data` removes this warning"));
         }
     }
@@ -157,13 +157,13 @@ public final class ProjectBinds {
             var tree = files(bind);
             if (tree.isPresent()
                     && !diagnostics.hasErrors()
-                    && packed.add(bind.home().path())) {
+                    && packed.add(bind.volumeRoot().path())) {
                 try {
                     uploads.add(
-                            configName(bind.home()),
-                            bind.home(),
+                            configName(bind.volumeRoot()),
+                            bind.volumeRoot(),
                             tree.get(),
-                            mountPoints.getOrDefault(bind.home().path(), Map.of()));
+                            mountPoints.getOrDefault(bind.volumeRoot().path(), Map.of()));
                 } catch (BindProblem problem) {
                     diagnostics.add(problem.at(bind.source().span()));
                 }
@@ -180,10 +180,11 @@ public final class ProjectBinds {
             return Optional.of(tree);
         }
         var parts = resolved.values().stream()
-                .filter(other -> other.home().path().equals(bind.home().path()))
+                .filter(other ->
+                        other.volumeRoot().path().equals(bind.volumeRoot().path()))
                 .flatMap(other -> other.syncedFiles().stream())
                 .toList();
-        return bind.syncedFiles().map(_ -> BoundTree.union(bind.home(), parts));
+        return bind.syncedFiles().map(_ -> BoundTree.union(bind.volumeRoot(), parts));
     }
 
     private String configName(BindSource source) throws BindProblem {

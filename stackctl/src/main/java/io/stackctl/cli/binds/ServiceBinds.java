@@ -91,15 +91,16 @@ final class ServiceBinds {
         for (var mount : spec.container().mounts()) {
             find(mount)
                     .filter(_ -> !mount.readOnly()
-                            && !number(owner(mount).split(":", -1)[0]).equals(Defaults.FILE_OWNER))
-                    .ifPresent(bind -> volumesOf(bind).forEach(home -> syncedOwners.replace(home, "", owner(mount))));
+                            && !numericId(owner(mount).split(":", -1)[0]).equals(Defaults.FILE_OWNER))
+                    .ifPresent(bind ->
+                            volumesOf(bind).forEach(volumeRoot -> syncedOwners.replace(volumeRoot, "", owner(mount))));
         }
     }
 
     private List<Path> volumesOf(Resolved bind) {
         return resolved.values().stream()
                 .filter(other -> other.source().path().startsWith(bind.source().path()))
-                .map(other -> other.home().path())
+                .map(other -> other.volumeRoot().path())
                 .toList();
     }
 
@@ -112,10 +113,11 @@ final class ServiceBinds {
             find(mount)
                     .filter(bind -> mount.readOnly()
                             && (bind.outcome() instanceof Outcome.Upload
-                                    || syncedOwners.containsKey(bind.home().path())))
-                    .ifPresent(bind -> below(target(mount))
+                                    || syncedOwners.containsKey(
+                                            bind.volumeRoot().path())))
+                    .ifPresent(bind -> targetsBelow(target(mount))
                             .forEach((inner, directory) -> mountPoints
-                                    .computeIfAbsent(bind.home().path(), _ -> new TreeMap<>())
+                                    .computeIfAbsent(bind.volumeRoot().path(), _ -> new TreeMap<>())
                                     .put(
                                             "./"
                                                     + bind.subpath()
@@ -130,10 +132,10 @@ final class ServiceBinds {
                 container.withMounts(mounts).withLabels(labels).withFiles(container.secrets(), configs));
     }
 
-    private SortedMap<Path, Boolean> below(Path outer) {
-        var below = new TreeMap<>(targets);
-        below.keySet().removeIf(inner -> !inner.startsWith(outer) || inner.equals(outer));
-        return below;
+    private SortedMap<Path, Boolean> targetsBelow(Path outer) {
+        var nested = new TreeMap<>(targets);
+        nested.keySet().removeIf(inner -> !inner.startsWith(outer) || inner.equals(outer));
+        return nested;
     }
 
     private void replace(MountSpec.Bind mount, Resolved bind) {
@@ -155,14 +157,14 @@ final class ServiceBinds {
     /** A bind of {@code .} shows what other services write to {@code ./data}, so the volume is mounted there too. */
     private void addInnerVolumes(MountSpec.Bind mount, Resolved bind) {
         var outer = bind.source();
-        var own = new ArrayList<>(below(target(mount)).keySet());
+        var innerTargets = new ArrayList<>(targetsBelow(target(mount)).keySet());
         for (var inner : resolved.values()) {
             if (inner.outcome() instanceof Outcome.Volume
                     && outer.contains(inner.source())
-                    && !isShownByOuter(inner, bind)) {
+                    && !isCoveredByOuter(inner, bind)) {
                 var target = target(mount)
                         .resolve(outer.path().relativize(inner.source().path()));
-                if (own.stream().noneMatch(target::startsWith)) {
+                if (innerTargets.stream().noneMatch(target::startsWith)) {
                     addVolume(inner, target.toString(), mount.readOnly());
                     targets.put(target, true);
                 }
@@ -171,12 +173,12 @@ final class ServiceBinds {
     }
 
     /** Whether the bind, or a volume that is mounted inside it, is a larger part of the inner path's volume. */
-    private boolean isShownByOuter(Resolved inner, Resolved bind) {
+    private boolean isCoveredByOuter(Resolved inner, Resolved bind) {
         return resolved.values().stream()
                 .anyMatch(other -> other.outcome() instanceof Outcome.Volume
                         && other.source().contains(inner.source())
                         && other.source().path().startsWith(bind.source().path())
-                        && other.home().path().equals(inner.home().path()));
+                        && other.volumeRoot().path().equals(inner.volumeRoot().path()));
     }
 
     /** A path in a data directory ties the service to the same node. */
@@ -196,7 +198,7 @@ final class ServiceBinds {
 
     /** The engine initializes a volume without project files from the image, which gives it the owner that the program expects. */
     private void addVolume(Resolved bind, String target, boolean readOnly) {
-        var source = bind.home();
+        var source = bind.volumeRoot();
         var owner = syncedOwners.get(source.path());
         if (owner != null) {
             configs.add(reference(source, target, owner, ArchiveConfigs.SYNCED));
@@ -234,13 +236,13 @@ final class ServiceBinds {
                 names.config(source),
                 Optional.empty(),
                 target,
-                number(owner[0]),
-                number(owner.length > 1 ? owner[1] : ""),
+                numericId(owner[0]),
+                numericId(owner.length > 1 ? owner[1] : ""),
                 mode);
     }
 
     /** Only the image could resolve a user name. */
-    private static String number(String id) {
+    private static String numericId(String id) {
         return id.matches("[0-9]{1,9}") ? id : Defaults.FILE_OWNER;
     }
 }

@@ -39,20 +39,23 @@ final class StackArchives {
                     .max(Comparator.comparingLong(entry -> size(entry.getValue())))
                     .orElseThrow(() -> BindProblem.invalid(
                             "with `" + source.name() + "`, the lists of the uploaded files" + limit,
-                            BoundTree.TOO_LARGE));
-            var was = largest.getValue();
+                            BoundTree.TOO_LARGE_HINT));
+            var previous = largest.getValue();
             largest.setValue(new Packed(
-                    was.source(), was.tree(), was.mountPoints(), was.tree().packLarge(was.mountPoints())));
+                    previous.source(),
+                    previous.tree(),
+                    previous.mountPoints(),
+                    previous.tree().packLarge(previous.mountPoints())));
         }
     }
 
-    private static long size(Packed one) {
-        return one.archive().content().size();
+    private static long size(Packed upload) {
+        return upload.archive().content().size();
     }
 
     private void requireStore(String problem) throws BindProblem {
         if (!mayStore) {
-            throw BindProblem.invalid(problem, "upgrade every manager, or " + BoundTree.TOO_LARGE);
+            throw BindProblem.invalid(problem, "upgrade every manager, or " + BoundTree.TOO_LARGE_HINT);
         }
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeSet;
  */
 final class WorkTree {
     private static final String GIT = ".git";
-    private static final int TEXT_BYTES = 1 << 20;
+    private static final int MAX_TEXT_BYTES = 1 << 20;
     private static final int SHA1_BYTES = 20;
     private static final int SHA256_BYTES = 32;
 
@@ -35,17 +35,20 @@ final class WorkTree {
     }
 
     /** The Git work tree that contains the absolute directory, or else the directory itself. */
-    static WorkTree around(Path directory) {
+    static WorkTree containing(Path directory) {
         for (var root = directory; root != null; root = root.getParent()) {
             var git = root.resolve(GIT);
             if (Files.exists(git)) {
-                var own = Files.isDirectory(git)
+                var gitDirectory = Files.isDirectory(git)
                         ? git
                         : root.resolve(text(git).strip().replaceFirst("^gitdir: ", ""));
-                var common = own.resolve(text(own.resolve("commondir")).strip());
+                var common = gitDirectory.resolve(
+                        text(gitDirectory.resolve("commondir")).strip());
                 int hash = text(common.resolve("config")).contains("objectformat = sha256") ? SHA256_BYTES : SHA1_BYTES;
                 return new WorkTree(
-                        root, GitIndex.read(own.resolve("index"), hash), patterns(common.resolve("info/exclude")));
+                        root,
+                        GitIndex.read(gitDirectory.resolve("index"), hash),
+                        patterns(common.resolve("info/exclude")));
             }
         }
         return new WorkTree(directory, new TreeSet<>(), List.of());
@@ -61,14 +64,14 @@ final class WorkTree {
             return path.equals(root) && !tracked.isEmpty();
         }
         var name = root.relativize(path).toString();
-        var below = tracked.ceiling(name + "/");
-        return tracked.contains(name) || (below != null && below.startsWith(name + "/"));
+        var descendant = tracked.ceiling(name + "/");
+        return tracked.contains(name) || (descendant != null && descendant.startsWith(name + "/"));
     }
 
     /** Whether Git tracks files here, but none at the path. The contents of a submodule count as tracked. */
     boolean isUntracked(Path path) {
-        for (var above = path; above != null && above.startsWith(root); above = above.getParent()) {
-            if (tracked.contains(root.relativize(above).toString())) {
+        for (var ancestor = path; ancestor != null && ancestor.startsWith(root); ancestor = ancestor.getParent()) {
+            if (tracked.contains(root.relativize(ancestor).toString())) {
                 return false;
             }
         }
@@ -124,7 +127,7 @@ final class WorkTree {
             return "";
         }
         try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(TEXT_BYTES), StandardCharsets.UTF_8).replace("\0", "");
+            return new String(in.readNBytes(MAX_TEXT_BYTES), StandardCharsets.UTF_8).replace("\0", "");
         } catch (IOException _) {
             return "";
         }

@@ -55,7 +55,7 @@ final class BuildArguments {
                                         ? "docker-image://"
                                                 + imageOf.apply(location.substring(Build.SERVICE_CONTEXT.length()))
                                         : location)));
-        passOn(build.options());
+        addOptions(build.options());
         options.addAll(List.of("--", context));
     }
 
@@ -83,38 +83,38 @@ final class BuildArguments {
         if (secret.file().isPresent()) {
             add(
                     "secret",
-                    field("id=" + id) + ",type=file,"
-                            + field("src=" + secret.file().get().value()));
+                    csvField("id=" + id) + ",type=file,"
+                            + csvField("src=" + secret.file().get().value()));
             return;
         }
         // The value may come from .env, which the Docker CLI does not read.
         var variable = "STACKCTL_BUILD_SECRET_" + variables.size();
         variables.put(variable, secret.content().map(Located::value).orElse(""));
-        add("secret", field("id=" + id) + ",type=env,env=" + variable);
+        add("secret", csvField("id=" + id) + ",type=env,env=" + variable);
     }
 
     /** The option's value is a line of CSV. */
-    private static String field(String text) {
+    private static String csvField(String text) {
         return text.contains(",") || text.contains("\"") ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
     }
 
-    private void passOn(Build.Options given) {
-        given.labels().forEach((name, value) -> add("label", name + "=" + value));
-        given.network().ifPresent(network -> add("network", network));
-        given.extraHosts().forEach(host -> add("add-host", host));
-        given.ssh().forEach(agent -> add("ssh", agent));
-        given.cacheFrom().forEach(cache -> add("cache-from", cache));
-        given.cacheTo().forEach(cache -> add("cache-to", cache));
-        given.sharedMemory().ifPresent(size -> add("shm-size", size));
-        if (given.noCache()) {
+    private void addOptions(Build.Options buildOptions) {
+        buildOptions.labels().forEach((name, value) -> add("label", name + "=" + value));
+        buildOptions.network().ifPresent(network -> add("network", network));
+        buildOptions.extraHosts().forEach(host -> add("add-host", host));
+        buildOptions.ssh().forEach(agent -> add("ssh", agent));
+        buildOptions.cacheFrom().forEach(cache -> add("cache-from", cache));
+        buildOptions.cacheTo().forEach(cache -> add("cache-to", cache));
+        buildOptions.sharedMemory().ifPresent(size -> add("shm-size", size));
+        if (buildOptions.noCache()) {
             options.add("--no-cache");
         }
-        if (given.pull()) {
+        if (buildOptions.pull()) {
             options.add("--pull");
         }
     }
 
-    /** One word, so that no value can be taken for an option. */
+    /** A single argument, so that no value can be taken for an option. */
     private void add(String option, String value) {
         options.add("--" + option + "=" + value);
     }

@@ -109,28 +109,28 @@ final class BuildPlan {
 
     /** Nodes that are down or drained count too, so that maintenance does not change the image. */
     private List<String> platforms(Service service, Build build, String image) throws CommandException {
-        var named = service.access().platform().map(Located::value).filter(platform -> platform.contains("/"));
-        if (named.isPresent()) {
-            return List.of(named.get());
+        var explicit = service.access().platform().map(Located::value).filter(platform -> platform.contains("/"));
+        if (explicit.isPresent()) {
+            return List.of(explicit.get());
         }
-        var ofNodes = NodePlatforms.of(stack.services().stream()
+        var nodePlatforms = NodePlatforms.of(stack.services().stream()
                         .filter(spec -> spec.container().image().equals(image))
                         .map(ServiceSpec::placement)
                         .flatMap(placement -> nodes.stream().filter(Constraints.allowed(placement)))
                         .toList())
                 .names();
         if (build.platforms().isEmpty()) {
-            return List.copyOf(ofNodes);
+            return List.copyOf(nodePlatforms);
         }
         var usable = build.platforms().stream()
-                .filter(listed -> ofNodes.stream()
+                .filter(listed -> nodePlatforms.stream()
                         .anyMatch(
                                 node -> (listed + "/").startsWith(node + "/") || (node + "/").startsWith(listed + "/")))
                 .distinct()
                 .toList();
-        if (usable.isEmpty() && !ofNodes.isEmpty()) {
+        if (usable.isEmpty() && !nodePlatforms.isEmpty()) {
             throw CommandException.error(build.span() + ": `platforms` of service " + service.name()
-                    + " lists none of its nodes' platforms; add " + String.join(" or ", ofNodes));
+                    + " lists none of its nodes' platforms; add " + String.join(" or ", nodePlatforms));
         }
         return usable;
     }

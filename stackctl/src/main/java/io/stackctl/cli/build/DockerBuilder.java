@@ -163,17 +163,17 @@ final class DockerBuilder {
     private void build(BuildTarget target, String platform, List<String> output)
             throws CommandException, InterruptedException {
         var build = target.build();
-        var given = new BuildArguments(build, file.secrets(), service -> localName(service, platform));
+        var buildArguments = new BuildArguments(build, file.secrets(), service -> localName(service, platform));
         var arguments = new ArrayList<>(buildx ? List.of("buildx", "build", "--progress=plain") : List.of("build"));
         if (!platform.isEmpty()) {
             arguments.add("--platform=" + platform);
         }
         arguments.addAll(output);
-        arguments.addAll(given.options());
+        arguments.addAll(buildArguments.options());
         if (output.contains("--load") && !bases(build).isEmpty()) {
             useEngineImages(target, arguments);
         }
-        var variables = new HashMap<>(given.variables());
+        var variables = new HashMap<>(buildArguments.variables());
         // Attestations hold the time of the build, and would make every build a new image. Older plugins lack the
         // option.
         variables.put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");

@@ -107,7 +107,7 @@ final class LocalOnlyImages {
                             .anyMatch(spec -> spec.container().image().startsWith(image + "@"))) {
                 return;
             }
-            if (!nodes.run(platforms)) {
+            if (!nodes.canRun(platforms)) {
                 notices.accept("The local copy of image " + image + " is not used: it " + nodes.mismatch(platforms));
             } else if (TEMPORARY
                     .matcher(reason.get().replace(image.replaceFirst(":[^:/]*$", ""), ""))

@@ -43,12 +43,12 @@ final class Preflight {
      */
     Optional<Responses.Preview> beforeBuilds(Requests.Deploy request, Map<String, List<Platform>> pending)
             throws ClusterException, InterruptedException {
-        var changed = assuming(request, pending, List.of());
+        var changed = withAssumedImages(request, pending, List.of());
         try {
             return check(changed);
         } catch (ClusterException refused) {
             // Some rules apply only to services that change.
-            var unchanged = assuming(request, pending, deployed(request));
+            var unchanged = withAssumedImages(request, pending, deployed(request));
             if (unchanged.stack().equals(changed.stack())) {
                 throw refused;
             }
@@ -63,12 +63,12 @@ final class Preflight {
     }
 
     /** Pins each pending image to what the deployed service has for the same platforms, or else to a new image. */
-    private static Requests.Deploy assuming(
+    private static Requests.Deploy withAssumedImages(
             Requests.Deploy request, Map<String, List<Platform>> pending, List<ServiceSpec> deployed) {
         var services = request.stack().services().stream()
                 .map(service -> Optional.ofNullable(
                                 pending.get(service.container().image()))
-                        .map(platforms -> assuming(service, platforms, deployed))
+                        .map(platforms -> withAssumedImages(service, platforms, deployed))
                         .orElse(service))
                 .toList();
         var assumed = request.withStack(request.stack().withServices(services));
@@ -76,7 +76,8 @@ final class Preflight {
         return request.settings().plan().isEmpty() ? assumed : assumed.asProbe();
     }
 
-    private static ServiceSpec assuming(ServiceSpec service, List<Platform> platforms, List<ServiceSpec> deployed) {
+    private static ServiceSpec withAssumedImages(
+            ServiceSpec service, List<Platform> platforms, List<ServiceSpec> deployed) {
         return deployed.stream()
                 .filter(live -> live.name().equals(service.name()))
                 .filter(live -> live.container().image().contains("@"))

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** A deploy as a JUnit XML test suite, with one test case per service. */
-public record JUnitReport(String stack, Duration took, List<Case> cases) {
+public record JUnitReport(String stack, Duration duration, List<Case> cases) {
     /**
      * The test case of one service.
      *
@@ -24,39 +24,40 @@ public record JUnitReport(String stack, Duration took, List<Case> cases) {
     }
 
     public String xml() {
-        long failures =
-                cases.stream().filter(each -> each.problem().isPresent()).count();
-        var seconds = String.format(Locale.ROOT, "%.3f", took.toMillis() / 1000.0);
+        long failures = cases.stream()
+                .filter(testCase -> testCase.problem().isPresent())
+                .count();
+        var seconds = String.format(Locale.ROOT, "%.3f", duration.toMillis() / 1000.0);
         var counts =
                 " tests=\"" + cases.size() + "\" failures=\"" + failures + "\" errors=\"0\" time=\"" + seconds + "\"";
         var xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n");
         xml.append("<testsuites").append(counts).append(">\n");
         xml.append("  <testsuite name=\"")
-                .append(text(stack))
+                .append(escape(stack))
                 .append('"')
                 .append(counts)
                 .append(">\n");
-        cases.forEach(each -> add(xml, each));
+        cases.forEach(testCase -> add(xml, testCase));
         return xml.append("  </testsuite>\n</testsuites>\n").toString();
     }
 
-    private void add(StringBuilder xml, Case each) {
-        xml.append("    <testcase classname=\"").append(text(stack)).append("\" name=\"");
-        xml.append(text(each.name())).append('"');
-        if (each.problem().isEmpty()) {
+    private void add(StringBuilder xml, Case testCase) {
+        xml.append("    <testcase classname=\"").append(escape(stack)).append("\" name=\"");
+        xml.append(escape(testCase.name())).append('"');
+        if (testCase.problem().isEmpty()) {
             xml.append("/>\n");
             return;
         }
-        var problem = text(each.problem().get());
+        var problem = escape(testCase.problem().get());
         xml.append(">\n      <failure message=\"").append(problem).append("\">");
         // GitLab shows only the element's text.
         xml.append(problem);
-        each.lines().forEach(line -> xml.append("&#10;").append(text(line)));
+        testCase.lines().forEach(line -> xml.append("&#10;").append(escape(line)));
         xml.append("</failure>\n    </testcase>\n");
     }
 
     /** Escapes text. XML 1.0 forbids most control characters, even as character references. */
-    private static String text(String raw) {
+    private static String escape(String raw) {
         var clean = new StringBuilder();
         raw.codePoints().forEach(code -> {
             switch (code) {
@@ -66,13 +67,13 @@ public record JUnitReport(String stack, Duration took, List<Case> cases) {
                 case '"' -> clean.append("&quot;");
                 case '\n' -> clean.append("&#10;");
                 case '\t' -> clean.append("&#9;");
-                default -> clean.appendCodePoint(valid(code) ? code : '\uFFFD');
+                default -> clean.appendCodePoint(isValidXmlChar(code) ? code : '\uFFFD');
             }
         });
         return clean.toString();
     }
 
-    private static boolean valid(int code) {
+    private static boolean isValidXmlChar(int code) {
         return (code >= 0x20 && code <= 0xD7FF) || (code >= 0xE000 && code <= 0xFFFD) || code >= 0x10000;
     }
 }

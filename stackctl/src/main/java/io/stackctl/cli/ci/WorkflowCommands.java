@@ -30,12 +30,12 @@ public final class WorkflowCommands {
     }
 
     /** Returns whether the CLI is running in GitHub Actions. */
-    public static boolean wanted(Map<String, String> environment) {
+    public static boolean isGitHubActions(Map<String, String> environment) {
         return "true".equals(environment.get(VARIABLE));
     }
 
     public void group(String title) {
-        write("::group::" + data(title));
+        write("::group::" + escapeData(title));
     }
 
     public void endGroup() {
@@ -43,11 +43,11 @@ public final class WorkflowCommands {
     }
 
     /** Writes an annotation. {@code level} is {@code error} or {@code warning}. */
-    public void annotate(String level, Optional<SourceLocation> place, String title, String message) {
-        var at = place.map(found -> "file=" + property(file(found.file())) + ",line=" + found.line() + ",col="
-                        + found.column() + ",")
+    public void annotate(String level, Optional<SourceLocation> location, String title, String message) {
+        var position = location.map(found -> "file=" + escapeProperty(file(found.file())) + ",line=" + found.line()
+                        + ",col=" + found.column() + ",")
                 .orElse("");
-        write("::" + level + " " + at + "title=" + property(title) + "::" + data(message));
+        write("::" + level + " " + position + "title=" + escapeProperty(title) + "::" + escapeData(message));
     }
 
     /** Writes lines that the runner displays without interpreting them. */
@@ -76,11 +76,11 @@ public final class WorkflowCommands {
         }
     }
 
-    private static String data(String text) {
+    private static String escapeData(String text) {
         return text.replace("%", "%25").replace("\r", "%0D").replace("\n", "%0A");
     }
 
-    private static String property(String text) {
-        return data(text).replace(":", "%3A").replace(",", "%2C");
+    private static String escapeProperty(String text) {
+        return escapeData(text).replace(":", "%3A").replace(",", "%2C");
     }
 }

@@ -172,7 +172,7 @@ public final class BackupClient {
             }
             return snapshots;
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         } finally {
             call.cancel("the listing has ended", null);
         }
@@ -200,7 +200,7 @@ public final class BackupClient {
     }
 
     public void verify(Selector selector, Progress progress) throws ClusterException, InterruptedException {
-        VolumeClient.follow(streams().verifyBackup(selector.toMessage()), progress);
+        VolumeClient.streamProgress(streams().verifyBackup(selector.toMessage()), progress);
     }
 
     /** A dry run reports one step for each volume. */
@@ -212,7 +212,7 @@ public final class BackupClient {
                 .setAsStack(restore.asStack())
                 .setDetach(restore.detach())
                 .setDryRun(dryRun);
-        VolumeClient.follow(streams().restoreBackup(request.build()), progress);
+        VolumeClient.streamProgress(streams().restoreBackup(request.build()), progress);
     }
 
     public void cancelRestore(String target) throws ClusterException, InterruptedException {
@@ -230,7 +230,7 @@ public final class BackupClient {
     }
 
     public void prune(String repository, Progress progress) throws ClusterException, InterruptedException {
-        VolumeClient.follow(
+        VolumeClient.streamProgress(
                 streams()
                         .pruneBackups(PruneBackupsRequest.newBuilder()
                                 .setRepository(repository)
@@ -242,7 +242,7 @@ public final class BackupClient {
     private static Optional<String> result(BlockingClientCall<?, VolumeProgress> call, Progress progress)
             throws ClusterException, InterruptedException {
         var committed = new ArrayList<String>();
-        VolumeClient.follow(call, progress, committed::add);
+        VolumeClient.streamProgress(call, progress, committed::add);
         return committed.stream().findFirst();
     }
 
@@ -256,6 +256,7 @@ public final class BackupClient {
     }
 
     private BackupsGrpc.BackupsBlockingStub stub() {
-        return BackupsGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return BackupsGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -27,7 +27,7 @@ public final class BackupFeed implements AutoCloseable {
             }
             return DisasterRecoveryClient.label(first.getLabel());
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         }
     }
 
@@ -46,7 +46,7 @@ public final class BackupFeed implements AutoCloseable {
             }
             return written;
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         }
     }
 

@@ -65,16 +65,16 @@ public final class CertificateClient {
     }
 
     /** A request for a certificate. Its key is generated locally and never sent. */
-    public record CertificateRequest(String name, Duration life, ClientKey key) {
-        public CertificateRequest(String name, Duration life) {
-            this(name, life, ClientKey.create());
+    public record CertificateRequest(String name, Duration lifetime, ClientKey key) {
+        public CertificateRequest(String name, Duration lifetime) {
+            this(name, lifetime, ClientKey.create());
         }
 
         IssueClientCertificateRequest message() {
             return IssueClientCertificateRequest.newBuilder()
                     .setRequestId(UUID.randomUUID().toString())
                     .setName(name)
-                    .setLifeSeconds(life.toSeconds())
+                    .setLifeSeconds(lifetime.toSeconds())
                     .setSigningRequest(ByteString.copyFrom(key.request()))
                     .build();
         }
@@ -97,15 +97,15 @@ public final class CertificateClient {
                 ClientCertificate.text(heading, key, reply.getCertificates(), reply.getRoots()));
     }
 
-    public Issued issue(String name, Duration life) throws ClusterException, InterruptedException {
-        return issue(new CertificateRequest(name, life));
+    public Issued issue(String name, Duration lifetime) throws ClusterException, InterruptedException {
+        return issue(new CertificateRequest(name, lifetime));
     }
 
-    public Issued issue(String name, Duration life, Grant grant) throws ClusterException, InterruptedException {
+    public Issued issue(String name, Duration lifetime, Grant grant) throws ClusterException, InterruptedException {
         if (grant.isAdmin()) {
-            return issue(name, life);
+            return issue(name, lifetime);
         }
-        var options = new CertificateRequest(name, life);
+        var options = new CertificateRequest(name, lifetime);
         var request = options.message().toBuilder()
                 .setGrant(TrustCodec.toMessage(grant))
                 .build();
@@ -154,6 +154,7 @@ public final class CertificateClient {
     }
 
     private ControlGrpc.ControlBlockingStub control() {
-        return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return ControlGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -73,29 +73,30 @@ public final class ClusterClient implements AutoCloseable {
 
     private static ClusterClient open(HostAddress host) throws ClusterException, InterruptedException {
         return switch (host) {
-            case HostAddress.Unix here -> {
+            case HostAddress.Unix unix -> {
                 var thread = new ConnectionThread();
-                var created = Preload.begin(() -> UnixConnection.quick(here, thread));
-                UnixConnection.probe(here);
-                var channel = created.await();
+                var pendingChannel = Preload.begin(() -> UnixConnection.openLightweight(unix, thread));
+                UnixConnection.probe(unix);
+                var channel = pendingChannel.await();
                 yield new ClusterClient(channel, channel, thread::close);
             }
-            case HostAddress.Ssh there -> overSsh(SshConnection.command("ssh", there));
-            case HostAddress.Tcp there -> {
-                var file = there.certificate()
+            case HostAddress.Ssh remote -> overSsh(SshConnection.command("ssh", remote));
+            case HostAddress.Tcp remote -> {
+                var file = remote.certificate()
                         .orElseThrow(
                                 () -> new ClusterException(
                                         ClusterException.Reason.REFUSED,
-                                        there
+                                        remote
                                                 + " requires a client certificate: specify its file with --certificate or "
                                                 + "$STACKCTL_CERTIFICATE. An operator can create one with: stackctl swarm client create"));
-                var own = ClientCertificate.read(file);
-                own.checkHolds(file.toString(), Instant.now());
-                var first = ManagerFailover.of(ManagerAddressCache.candidates(there), TcpConnection::probe);
+                var certificate = ClientCertificate.read(file);
+                certificate.checkNotExpired(file.toString(), Instant.now());
+                var first =
+                        ManagerFailover.firstReachable(ManagerAddressCache.candidates(remote), TcpConnection::probe);
                 var thread = new ConnectionThread();
-                var connection = TcpConnection.open(first, own, thread);
-                Channel channel = there.managers()
-                        .map(kept -> ClientInterceptors.intercept(connection, new ManagerAddressCache(kept)))
+                var connection = TcpConnection.open(first, certificate, thread);
+                Channel channel = remote.managers()
+                        .map(cacheFile -> ClientInterceptors.intercept(connection, new ManagerAddressCache(cacheFile)))
                         .orElse(connection);
                 yield new ClusterClient(connection, channel, thread::close);
             }
@@ -148,20 +149,21 @@ public final class ClusterClient implements AutoCloseable {
      * Acquires the lock that is required to change the given stacks.
      *
      * @param purpose one word that tells other users why the lock is held
-     * @param limit how long to wait for the lock
-     * @param waiting receives the current holder while waiting
+     * @param timeout how long to wait for the lock
+     * @param onWait receives the current holder while waiting
      * @throws ClusterException with {@link ClusterException.Reason#LOCKED} if another client holds the lock for longer
-     *     than {@code limit}
+     *     than {@code timeout}
      */
-    public StackLock lock(List<String> stacks, String who, String purpose, Duration limit, Consumer<LockHolder> waiting)
+    public StackLock lock(
+            List<String> stacks, String holder, String purpose, Duration timeout, Consumer<LockHolder> onWait)
             throws ClusterException, InterruptedException {
         var request = LockStacksRequest.newBuilder()
                 .addAllStacks(stacks)
-                .setHolder(who)
+                .setHolder(holder)
                 .setPurpose(purpose)
                 .setToken(UUID.randomUUID().toString())
                 .build();
-        return StackLock.take(ControlGrpc.newBlockingV2Stub(channel), request, limit, waiting);
+        return StackLock.acquire(ControlGrpc.newBlockingV2Stub(channel), request, timeout, onWait);
     }
 
     public Responses.Deployed deploy(Requests.Deploy deploy, StackLock lock)
@@ -173,7 +175,7 @@ public final class ClusterClient implements AutoCloseable {
                 .toList();
         request.clearConfigContents().addAllConfigContents(missing);
         return Calls.retried(() -> {
-            var control = control(Limits.DEPLOY_CALL);
+            var control = control(Limits.DEPLOY_TIMEOUT);
             var message = request.setLockToken(lock.token()).build();
             return ResponseMessages.deployed(
                     message.getCanary() > 0 ? control.deployCanary(message) : control.deploy(message));
@@ -186,7 +188,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setTakesWarnings(true)
                 .build();
         return Calls.retried(
-                () -> ResponseMessages.preview(control(Limits.DEPLOY_CALL).planStack(request)));
+                () -> ResponseMessages.preview(control(Limits.DEPLOY_TIMEOUT).planStack(request)));
     }
 
     /**
@@ -202,7 +204,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setAllowPending(allowPending)
                 .setAuthor(author)
                 .setMessage(message);
-        return Calls.retried(() -> ResponseMessages.deployed(control(Limits.CALL)
+        return Calls.retried(() -> ResponseMessages.deployed(control(Limits.CALL_TIMEOUT)
                 .rollbackStack(request.setLockToken(lock.token()).build())));
     }
 
@@ -212,7 +214,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setRequestId(newRequestId())
                 .addAllNames(names)
                 .setDryRun(true);
-        Calls.retried(() -> control(Limits.CALL)
+        Calls.retried(() -> control(Limits.CALL_TIMEOUT)
                 .removeStacks(request.setLockToken(lock.token()).build()));
     }
 
@@ -220,7 +222,7 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request =
                 RemoveStacksRequest.newBuilder().setRequestId(newRequestId()).addAllNames(names);
-        return Calls.retried(() -> ResponseMessages.removed(control(Limits.CALL)
+        return Calls.retried(() -> ResponseMessages.removed(control(Limits.CALL_TIMEOUT)
                 .removeStacks(request.setLockToken(lock.token()).build())));
     }
 
@@ -228,7 +230,7 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request = RequestMessages.create(newRequestId(), service);
         return Calls.retried(
-                () -> ResponseMessages.service(control(Limits.DEPLOY_CALL).createService(request)));
+                () -> ResponseMessages.service(control(Limits.DEPLOY_TIMEOUT).createService(request)));
     }
 
     /** Updates a service. {@code basedOn} is the service as it was when its spec was edited. */
@@ -236,7 +238,7 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request = RequestMessages.update(newRequestId(), basedOn, service);
         return Calls.retried(
-                () -> ResponseMessages.service(control(Limits.DEPLOY_CALL).updateService(request)));
+                () -> ResponseMessages.service(control(Limits.DEPLOY_TIMEOUT).updateService(request)));
     }
 
     /** Rolls a service back to its previous spec. */
@@ -245,7 +247,8 @@ public final class ClusterClient implements AutoCloseable {
                 .setRequestId(newRequestId())
                 .setNameOrId(nameOrId)
                 .build();
-        return Calls.retried(() -> ResponseMessages.service(control(Limits.CALL).rollbackService(request)));
+        return Calls.retried(
+                () -> ResponseMessages.service(control(Limits.CALL_TIMEOUT).rollbackService(request)));
     }
 
     /** Returns one result per name. */
@@ -253,7 +256,7 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
         return ResponseMessages.removals(
-                Calls.retried(() -> control(Limits.CALL).removeServices(request)));
+                Calls.retried(() -> control(Limits.CALL_TIMEOUT).removeServices(request)));
     }
 
     /** Watches one service, by ID, until the feed is closed. */
@@ -276,8 +279,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     public List<Responses.StackSummary> stacks() throws ClusterException, InterruptedException {
-        return Calls.retried(
-                () -> ResponseMessages.stacks(control(Limits.CALL).listStacks(ListStacksRequest.getDefaultInstance())));
+        return Calls.retried(() -> ResponseMessages.stacks(
+                control(Limits.CALL_TIMEOUT).listStacks(ListStacksRequest.getDefaultInstance())));
     }
 
     /**
@@ -291,7 +294,7 @@ public final class ClusterClient implements AutoCloseable {
                 .addAllNamesOrIds(namesOrIds)
                 .build();
         return Calls.retried(
-                () -> ResponseMessages.services(control(Limits.CALL).listServices(request)));
+                () -> ResponseMessages.services(control(Limits.CALL_TIMEOUT).listServices(request)));
     }
 
     /**
@@ -304,7 +307,8 @@ public final class ClusterClient implements AutoCloseable {
                 .setStack(stack.orElse(""))
                 .addAllServices(services)
                 .build();
-        return Calls.retried(() -> ResponseMessages.tasks(control(Limits.CALL).listTasks(request)));
+        return Calls.retried(
+                () -> ResponseMessages.tasks(control(Limits.CALL_TIMEOUT).listTasks(request)));
     }
 
     /** Returns why nodes cannot take another task of the service. An older manager returns no reasons. */
@@ -313,7 +317,7 @@ public final class ClusterClient implements AutoCloseable {
                 .addServices(service)
                 .setExplainPlacement(true)
                 .build();
-        return Calls.retried(() -> control(Limits.CALL).listTasks(request).getRejectionsList().stream()
+        return Calls.retried(() -> control(Limits.CALL_TIMEOUT).listTasks(request).getRejectionsList().stream()
                 .map(rejection -> new Capacity.NodeReason(new NodeId(rejection.getNodeId()), rejection.getReason()))
                 .toList());
     }
@@ -321,12 +325,13 @@ public final class ClusterClient implements AutoCloseable {
     /** Lists the tasks on the nodes with the given IDs. */
     public Responses.Tasks tasksOn(List<String> nodes) throws ClusterException, InterruptedException {
         var request = ListTasksRequest.newBuilder().addAllNodes(nodes).build();
-        return Calls.retried(() -> ResponseMessages.tasks(control(Limits.CALL).listTasks(request)));
+        return Calls.retried(
+                () -> ResponseMessages.tasks(control(Limits.CALL_TIMEOUT).listTasks(request)));
     }
 
     public Responses.Nodes nodes() throws ClusterException, InterruptedException {
         return Calls.retried(() -> {
-            var reply = control(Limits.CALL).listNodes(ListNodesRequest.getDefaultInstance());
+            var reply = control(Limits.CALL_TIMEOUT).listNodes(ListNodesRequest.getDefaultInstance());
             return new Responses.Nodes(
                     ResponseMessages.nodes(reply.getNodesList()),
                     reply.getSelf(),
@@ -341,8 +346,8 @@ public final class ClusterClient implements AutoCloseable {
     public String create(ContentKind kind, Requests.Content content) throws ClusterException, InterruptedException {
         var request = RequestMessages.content(newRequestId(), content);
         return Calls.retried(() -> switch (kind) {
-            case SECRET -> control(Limits.CALL).createSecret(request).getId();
-            case CONFIG -> control(Limits.CALL).createConfig(request).getId();
+            case SECRET -> control(Limits.CALL_TIMEOUT).createSecret(request).getId();
+            case CONFIG -> control(Limits.CALL_TIMEOUT).createConfig(request).getId();
         });
     }
 
@@ -353,8 +358,8 @@ public final class ClusterClient implements AutoCloseable {
                 ListContentsRequest.newBuilder().addAllNamesOrIds(namesOrIds).build();
         return Calls.retried(() -> ResponseMessages.contents(
                 switch (kind) {
-                    case SECRET -> control(Limits.CALL).listSecrets(request);
-                    case CONFIG -> control(Limits.CALL).listConfigs(request);
+                    case SECRET -> control(Limits.CALL_TIMEOUT).listSecrets(request);
+                    case CONFIG -> control(Limits.CALL_TIMEOUT).listConfigs(request);
                 }));
     }
 
@@ -363,8 +368,8 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
         var reply = Calls.retried(() -> switch (kind) {
-            case SECRET -> control(Limits.CALL).removeSecrets(request);
-            case CONFIG -> control(Limits.CALL).removeConfigs(request);
+            case SECRET -> control(Limits.CALL_TIMEOUT).removeSecrets(request);
+            case CONFIG -> control(Limits.CALL_TIMEOUT).removeConfigs(request);
         });
         return ResponseMessages.removals(reply);
     }
@@ -461,7 +466,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Returns the client for backup and disaster recovery, on the same connection. */
-    public DisasterRecoveryClient disaster() {
+    public DisasterRecoveryClient disasterRecovery() {
         return new DisasterRecoveryClient(channel);
     }
 
@@ -469,7 +474,7 @@ public final class ClusterClient implements AutoCloseable {
     public List<String> leaveCluster(boolean force) throws ClusterException {
         var request = LeaveClusterRequest.newBuilder().setForce(force).build();
         return Calls.once(() -> List.copyOf(DaemonGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.LEAVE_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.LEAVE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .leaveCluster(request)
                 .getWarningsList()));
     }
@@ -479,7 +484,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private DaemonGrpc.DaemonBlockingStub daemon() {
-        return DaemonGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return DaemonGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static String newRequestId() {

@@ -29,8 +29,8 @@ public final class ContainerClient {
     }
 
     /** Runs a command in a task's container. */
-    public RemoteCommand exec(RemoteCommand.Order order) throws ClusterException, InterruptedException {
-        return new RemoteCommand(CommandsGrpc.newBlockingV2Stub(channel), order);
+    public RemoteCommand exec(RemoteCommand.Request request) throws ClusterException, InterruptedException {
+        return new RemoteCommand(CommandsGrpc.newBlockingV2Stub(channel), request);
     }
 
     /** Attaches to the container's main process. {@code size} is the terminal size, if the container has a TTY. */
@@ -38,7 +38,7 @@ public final class ContainerClient {
             throws ClusterException, InterruptedException {
         var start =
                 ExecStart.newBuilder().setTaskId(task).setInput(input).setAttach(AttachMessage.getDefaultInstance());
-        size.ifPresent(wanted -> start.setSize(RemoteCommand.message(wanted)));
+        size.ifPresent(terminalSize -> start.setSize(RemoteCommand.message(terminalSize)));
         return begin(start);
     }
 
@@ -48,38 +48,38 @@ public final class ContainerClient {
     }
 
     /** The type of file at a path. */
-    public enum Kind {
+    public enum FileKind {
         NOTHING,
         FILE,
         DIRECTORY
     }
 
-    public Kind fileKind(String task, String path) throws ClusterException, InterruptedException {
+    public FileKind fileKind(String task, String path) throws ClusterException, InterruptedException {
         try (var remote = begin(ExecStart.newBuilder().setTaskId(task).setStatPath(path))) {
             var text = new ByteArrayOutputStream();
             while (remote.next() instanceof Output.Text(var _, var bytes)) {
                 text.writeBytes(bytes.toArray());
             }
             return switch (text.toString(StandardCharsets.UTF_8)) {
-                case "file" -> Kind.FILE;
-                case "folder" -> Kind.DIRECTORY;
-                default -> Kind.NOTHING;
+                case "file" -> FileKind.FILE;
+                case "folder" -> FileKind.DIRECTORY;
+                default -> FileKind.NOTHING;
             };
         }
     }
 
     /** Streams a tar archive of the path out of the container. */
-    public RemoteCommand take(String task, String path) throws ClusterException, InterruptedException {
+    public RemoteCommand download(String task, String path) throws ClusterException, InterruptedException {
         return begin(ExecStart.newBuilder().setTaskId(task).setTake(path));
     }
 
     /** Extracts a tar archive into a directory of the container. */
-    public RemoteCommand put(String task, String directory) throws ClusterException, InterruptedException {
+    public RemoteCommand upload(String task, String directory) throws ClusterException, InterruptedException {
         return begin(ExecStart.newBuilder().setTaskId(task).setPut(directory));
     }
 
     /** Streams the resource usage of a node's tasks. */
-    public RemoteCommand watch(String node) throws ClusterException, InterruptedException {
+    public RemoteCommand watchUsage(String node) throws ClusterException, InterruptedException {
         return begin(ExecStart.newBuilder().setWatch(node));
     }
 
@@ -91,12 +91,12 @@ public final class ContainerClient {
     public record Usage(long nanos, Map<TaskId, TaskUsage> tasks) {}
 
     /**
-     * The resource usage of one task. {@code processor} is CPU time in nanoseconds since the task started; the other
+     * The resource usage of one task. {@code cpuNanos} is CPU time in nanoseconds since the task started; the other
      * values are bytes.
      */
-    public record TaskUsage(long processor, long memory, long limit) {}
+    public record TaskUsage(long cpuNanos, long memory, long limit) {}
 
-    /** Decodes one chunk of the output of {@link #watch}. */
+    /** Decodes one chunk of the output of {@link #watchUsage}. */
     public static Usage usage(Output.Text output) throws ClusterException {
         try {
             var message = UsageMessage.parseFrom(output.bytes().toArray());

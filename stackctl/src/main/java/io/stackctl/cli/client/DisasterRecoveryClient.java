@@ -101,7 +101,7 @@ public final class DisasterRecoveryClient {
     public Restored restore(Restore request, InputStream backup)
             throws ClusterException, IOException, InterruptedException {
         var stub = DaemonGrpc.newBlockingV2Stub(channel)
-                .withDeadlineAfter(Limits.RESTORE_CALL.toMillis(), TimeUnit.MILLISECONDS);
+                .withDeadlineAfter(Limits.RESTORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         return send(stub, options(request).build(), backup);
     }
 
@@ -136,24 +136,24 @@ public final class DisasterRecoveryClient {
         try {
             boolean open = call.write(
                     RestoreClusterRequest.newBuilder().setOptions(options).build());
-            for (var piece = piece(backup); open && !piece.isEmpty(); piece = piece(backup)) {
+            for (var chunk = readChunk(backup); open && !chunk.isEmpty(); chunk = readChunk(backup)) {
                 open = call.write(
-                        RestoreClusterRequest.newBuilder().setContent(piece).build());
+                        RestoreClusterRequest.newBuilder().setContent(chunk).build());
             }
             if (open) {
                 call.halfClose();
             }
             return restored(readReply(call));
         } catch (StatusException failure) {
-            throw Calls.of(failure);
-        } catch (IOException | InterruptedException broken) {
-            call.cancel("the backup upload was aborted", broken);
-            throw broken;
+            throw Calls.toClusterException(failure);
+        } catch (IOException | InterruptedException aborted) {
+            call.cancel("the backup upload was aborted", aborted);
+            throw aborted;
         }
     }
 
-    private static ByteString piece(InputStream backup) throws IOException {
-        return ByteString.copyFrom(backup.readNBytes(Limits.BACKUP_PIECE_BYTES));
+    private static ByteString readChunk(InputStream backup) throws IOException {
+        return ByteString.copyFrom(backup.readNBytes(Limits.BACKUP_CHUNK_BYTES));
     }
 
     private static RestoreClusterReply readReply(BlockingClientCall<RestoreClusterRequest, RestoreClusterReply> call)
@@ -197,7 +197,7 @@ public final class DisasterRecoveryClient {
                 .build();
         return Calls.once(() -> {
             var reply = DaemonGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(Limits.RECOVER_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(Limits.RECOVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .recoverCluster(request);
             return new Recovered(
                     reply.getNodeId(),

@@ -18,7 +18,7 @@ import java.util.function.LongConsumer;
 
 /**
  * Streams cluster events. If the stream breaks because its manager went down or lost leadership, the feed reconnects
- * for up to {@code Limits#RECONNECT} and resumes after the last event.
+ * for up to {@code Limits#RECONNECT_TIMEOUT} and resumes after the last event.
  */
 public final class EventFeed implements AutoCloseable {
     private final EventsGrpc.EventsBlockingV2Stub stub;
@@ -65,14 +65,14 @@ public final class EventFeed implements AutoCloseable {
                         .build();
                 return Optional.of(event);
             } catch (StatusException failure) {
-                again(Calls.of(failure));
+                reconnect(Calls.toClusterException(failure));
             } catch (DecodeException newer) {
-                throw Calls.notUnderstood(newer);
+                throw Calls.decodeFailure(newer);
             }
         }
     }
 
-    private void again(ClusterException failure) throws ClusterException, InterruptedException {
+    private void reconnect(ClusterException failure) throws ClusterException, InterruptedException {
         reconnection.pauseAfter(failure);
         if (request.getOnlyNew()) {
             // No event has arrived yet, but some may have occurred since the first request.

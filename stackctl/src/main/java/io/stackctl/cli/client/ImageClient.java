@@ -36,7 +36,7 @@ public final class ImageClient {
         void prepare(List<String> digests) throws IOException, InterruptedException;
 
         /** Returns a lower bound of the blob's size. */
-        long leastSize(String digest) throws IOException;
+        long minSize(String digest) throws IOException;
 
         /** Opens the uncompressed blob. */
         InputStream open(String digest) throws IOException;
@@ -92,6 +92,7 @@ public final class ImageClient {
     }
 
     static ImagesGrpc.ImagesBlockingStub stub(Channel channel) {
-        return ImagesGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return ImagesGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 /** One push. After an interruption, it asks what the cluster has and continues from there, as long as that makes progress. */
 final class ImageUpload {
     /** How long a manager may accept nothing. It first reads the part that it already has. */
-    private static final Duration STALL = Duration.ofMinutes(5);
+    private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
-    private static final Duration REPLICATION_STALL = Duration.ofMinutes(2);
+    private static final Duration REPLICATION_STALL_TIMEOUT = Duration.ofMinutes(2);
 
     /** Ranks a complete blob above any number of bytes of an unfinished blob. */
     private static final long BLOB_WEIGHT = 1L << 48;
@@ -43,7 +43,7 @@ final class ImageUpload {
     private final CommitImageRequest commit;
     private final Set<String> sent = new HashSet<>();
     private long bytes;
-    private long leastRemaining = Long.MAX_VALUE;
+    private long minRemaining = Long.MAX_VALUE;
     private Optional<RetryWindow> window = Optional.empty();
 
     ImageUpload(Channel channel, ImageClient.Upload image, ImageClient.Source source) {
@@ -73,7 +73,7 @@ final class ImageUpload {
                 if (failure.reason() != Reason.TRY_AGAIN) {
                     throw failure;
                 }
-                var retries = window.orElseGet(() -> new RetryWindow(Limits.RETRY));
+                var retries = window.orElseGet(() -> new RetryWindow(Limits.RETRY_TIMEOUT));
                 window = Optional.of(retries);
                 if (!retries.pause()) {
                     throw new ClusterException(
@@ -97,8 +97,8 @@ final class ImageUpload {
                 Calls.once(() -> ImageClient.stub(channel).findBlobs(request)).getMissingList();
         long remaining =
                 missing.stream().mapToLong(blob -> BLOB_WEIGHT - blob.getSize()).sum();
-        if (remaining < leastRemaining) {
-            leastRemaining = remaining;
+        if (remaining < minRemaining) {
+            minRemaining = remaining;
             window = Optional.empty();
         }
         if (!missing.isEmpty()) {
@@ -115,33 +115,34 @@ final class ImageUpload {
                 .setStack(image.stack())
                 .setDigest(digest)
                 .setOffset(offset)
-                .setLeastSize(source.leastSize(digest));
+                .setLeastSize(source.minSize(digest));
         var call = ImagesGrpc.newBlockingV2Stub(channel).uploadBlob();
-        long stall = STALL.toNanos();
+        long timeoutNanos = STALL_TIMEOUT.toNanos();
         try (var content = source.open(digest)) {
             boolean open =
-                    call.write(UploadBlobPart.newBuilder().setStart(start).build(), stall, TimeUnit.NANOSECONDS);
+                    call.write(UploadBlobPart.newBuilder().setStart(start).build(), timeoutNanos, TimeUnit.NANOSECONDS);
             var buffer = new byte[BlobChunks.BYTES];
             // If the manager has more bytes than the blob, sending none makes it verify and discard them.
-            for (long left = offset, length = 1; open && left > 0 && length > 0; left -= length) {
-                length = content.readNBytes(buffer, 0, (int) Math.min(left, buffer.length));
+            for (long toSkip = offset, length = 1; open && toSkip > 0 && length > 0; toSkip -= length) {
+                length = content.readNBytes(buffer, 0, (int) Math.min(toSkip, buffer.length));
             }
             var chunks = new BlobChunks(image.compress());
             for (int length = content.readNBytes(buffer, 0, buffer.length);
                     open && length > 0;
                     length = content.readNBytes(buffer, 0, buffer.length)) {
                 var chunk = chunks.next(buffer, length);
-                open = call.write(UploadBlobPart.newBuilder().setChunk(chunk).build(), stall, TimeUnit.NANOSECONDS);
+                open = call.write(
+                        UploadBlobPart.newBuilder().setChunk(chunk).build(), timeoutNanos, TimeUnit.NANOSECONDS);
                 bytes += chunk.getData().size();
             }
             if (open) {
                 call.halfClose();
             }
-            while (call.read(stall, TimeUnit.NANOSECONDS) != null) {
+            while (call.read(timeoutNanos, TimeUnit.NANOSECONDS) != null) {
                 // The status follows the reply.
             }
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         } catch (TimeoutException _) {
             throw new ClusterException(Reason.TRY_AGAIN, "the manager stopped accepting data");
         } finally {
@@ -150,7 +151,7 @@ final class ImageUpload {
     }
 
     private CommitImageReply commit() throws ClusterException, InterruptedException {
-        var retries = new RetryWindow(REPLICATION_STALL);
+        var retries = new RetryWindow(REPLICATION_STALL_TIMEOUT);
         long copied = 0;
         while (true) {
             var reply = Calls.once(() -> ImageClient.stub(channel).commitImage(commit));
@@ -163,7 +164,7 @@ final class ImageUpload {
             source.replicated(reply.getCopied(), reply.getTotal());
             if (reply.getCopied() > copied) {
                 copied = reply.getCopied();
-                retries = new RetryWindow(REPLICATION_STALL);
+                retries = new RetryWindow(REPLICATION_STALL_TIMEOUT);
             }
             if (!retries.pause()) {
                 throw new ClusterException(

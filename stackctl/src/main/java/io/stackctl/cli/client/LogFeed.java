@@ -19,13 +19,13 @@ import java.util.function.Consumer;
 
 /**
  * Streams container log lines. If the stream breaks because its manager went down or lost leadership, the feed
- * reconnects for up to {@code Limits#RECONNECT} and resumes after the last line.
+ * reconnects for up to {@code Limits#RECONNECT_TIMEOUT} and resumes after the last line.
  */
 public final class LogFeed implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;
     private final LogsRequest request;
     private final Consumer<String> warnings;
-    private final LogMarks read = new LogMarks(List.of());
+    private final LogMarks marks = new LogMarks(List.of());
     private final Instant requestedAt = Instant.now();
     private BlockingClientCall<?, LogLine> call;
     private final Reconnection reconnection = new Reconnection();
@@ -47,24 +47,25 @@ public final class LogFeed implements AutoCloseable {
                     return line.map(ResponseMessages::line);
                 }
             } catch (StatusException failure) {
-                again(Calls.of(failure));
+                reconnect(Calls.toClusterException(failure));
             }
         }
     }
 
     /** Returns the next line, or empty after the last line or on timeout. */
-    public Optional<Responses.LoggedLine> next(Duration atMost) throws ClusterException, InterruptedException {
-        long end = System.nanoTime() + atMost.toNanos();
+    public Optional<Responses.LoggedLine> next(Duration timeout) throws ClusterException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
-                var line = Optional.ofNullable(call.read(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
+                var line =
+                        Optional.ofNullable(call.read(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
                 if (line.isEmpty() || isNew(line.get())) {
                     return line.map(ResponseMessages::line);
                 }
             } catch (TimeoutException nothingNew) {
                 return Optional.empty();
             } catch (StatusException failure) {
-                again(Calls.of(failure));
+                reconnect(Calls.toClusterException(failure));
             }
         }
     }
@@ -73,9 +74,9 @@ public final class LogFeed implements AutoCloseable {
     public void finish() {
         call.cancel("no longer following", null);
         call = stub.logs(request.toBuilder()
-                .setOptions(LogMarks.again(request.getOptions(), requestedAt).toBuilder()
+                .setOptions(LogMarks.resumeOptions(request.getOptions(), requestedAt).toBuilder()
                         .setFollow(false))
-                .addAllRead(read.all())
+                .addAllRead(marks.all())
                 .build());
     }
 
@@ -86,14 +87,14 @@ public final class LogFeed implements AutoCloseable {
             warnings.accept(line.getWarning());
             return false;
         }
-        return read.take(line);
+        return marks.accept(line);
     }
 
-    private void again(ClusterException failure) throws ClusterException, InterruptedException {
+    private void reconnect(ClusterException failure) throws ClusterException, InterruptedException {
         reconnection.pauseAfter(failure);
         call = stub.logs(request.toBuilder()
-                .setOptions(LogMarks.again(request.getOptions(), requestedAt))
-                .addAllRead(read.all())
+                .setOptions(LogMarks.resumeOptions(request.getOptions(), requestedAt))
+                .addAllRead(marks.all())
                 .build());
     }
 

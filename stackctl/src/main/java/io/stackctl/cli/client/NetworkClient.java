@@ -30,7 +30,7 @@ public final class NetworkClient {
     }
 
     /** The result of a lookup. {@code notFound} lists the names and IDs that match no network. */
-    public record Found(List<NetworkState> networks, List<String> notFound) {}
+    public record LookupResult(List<NetworkState> networks, List<String> notFound) {}
 
     /** The ID of a created network, and any warnings for the user. */
     public record Created(String id, List<String> warnings) {}
@@ -48,21 +48,21 @@ public final class NetworkClient {
 
     /** Lists all networks, without their services and nodes. */
     public List<NetworkState> list() throws ClusterException, InterruptedException {
-        return found(ListNetworksRequest.getDefaultInstance()).networks();
+        return lookUp(ListNetworksRequest.getDefaultInstance()).networks();
     }
 
     /** Returns the named networks, with their services and nodes. */
-    public Found inspect(List<String> namesOrIds) throws ClusterException, InterruptedException {
-        return found(ListNetworksRequest.newBuilder()
+    public LookupResult inspect(List<String> namesOrIds) throws ClusterException, InterruptedException {
+        return lookUp(ListNetworksRequest.newBuilder()
                 .addAllNamesOrIds(namesOrIds)
                 .setMembers(true)
                 .build());
     }
 
-    private Found found(ListNetworksRequest request) throws ClusterException, InterruptedException {
+    private LookupResult lookUp(ListNetworksRequest request) throws ClusterException, InterruptedException {
         return Calls.retried(() -> {
             var reply = control().listNetworks(request);
-            return new Found(
+            return new LookupResult(
                     reply.getNetworksList().stream().map(NetworkClient::network).toList(),
                     List.copyOf(reply.getNotFoundList()));
         });
@@ -79,7 +79,8 @@ public final class NetworkClient {
     }
 
     private ControlGrpc.ControlBlockingStub control() {
-        return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return ControlGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static NetworkState network(NetworkSummaryMessage message) {
@@ -99,7 +100,7 @@ public final class NetworkClient {
                 message.getUsed(),
                 message.getServicesList().stream().map(NetworkClient::member).toList(),
                 message.getNodesList().stream()
-                        .map(node -> new NetworkState.Place(
+                        .map(node -> new NetworkState.AttachedNode(
                                 node.getId(), node.getHostname(), node.getAddress(), node.getGateway()))
                         .toList(),
                 List.copyOf(message.getWithoutAddressList()),

@@ -25,8 +25,8 @@ public final class OperationClient {
     }
 
     /** The result of an operation. {@code services} is in the order of the requested names. */
-    public record Operated(Revision revision, List<OperatedService> services) {
-        public Operated {
+    public record OperationResult(Revision revision, List<ServiceResult> services) {
+        public OperationResult {
             services = List.copyOf(services);
         }
     }
@@ -37,14 +37,14 @@ public final class OperationClient {
      * @param changed whether the operation changed the service
      * @param stack the stack, if the requested name was a stack's name
      */
-    public record OperatedService(
+    public record ServiceResult(
             String id, String name, long version, boolean changed, Optional<String> stack, long stackRevision) {}
 
     /**
      * Applies the operation to all named services and to the services of all named stacks. If any name is invalid,
      * nothing is changed.
      */
-    public Operated operate(ServiceOperations.Operation operation, List<String> names)
+    public OperationResult operate(ServiceOperations.Operation operation, List<String> names)
             throws ClusterException, InterruptedException {
         var request = OperateRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
@@ -52,15 +52,15 @@ public final class OperationClient {
                 .addAllNames(names)
                 .build();
         return Calls.retried(() -> read(OperationsGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .operate(request)));
     }
 
-    /** The result of a rebalance. {@code staying} lists the services whose tasks are not moved, with the reason. */
-    public record Rebalanced(List<Move> moves, List<String> staying) {
+    /** The result of a rebalance. {@code skipped} lists the services whose tasks are not moved, with the reason. */
+    public record Rebalanced(List<Move> moves, List<String> skipped) {
         public Rebalanced {
             moves = List.copyOf(moves);
-            staying = List.copyOf(staying);
+            skipped = List.copyOf(skipped);
         }
     }
 
@@ -81,7 +81,7 @@ public final class OperationClient {
                 .setDryRun(dryRun)
                 .build();
         var reply = Calls.retried(() -> OperationsGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .rebalance(request));
         return new Rebalanced(
                 reply.getMovesList().stream()
@@ -90,11 +90,11 @@ public final class OperationClient {
                 reply.getStayingList());
     }
 
-    private static Operated read(OperateReply reply) {
-        return new Operated(
+    private static OperationResult read(OperateReply reply) {
+        return new OperationResult(
                 new Revision(reply.getRevision()),
                 reply.getServicesList().stream()
-                        .map(service -> new OperatedService(
+                        .map(service -> new ServiceResult(
                                 service.getId(),
                                 service.getName(),
                                 service.getVersion(),

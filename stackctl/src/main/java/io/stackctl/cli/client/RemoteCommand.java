@@ -29,7 +29,7 @@ public final class RemoteCommand implements AutoCloseable {
      * @param size the size of its TTY; empty for no TTY
      * @param input whether stdin is kept open; otherwise the command reads end of file
      */
-    public record Order(
+    public record Request(
             String taskId,
             List<String> command,
             List<String> environment,
@@ -38,7 +38,7 @@ public final class RemoteCommand implements AutoCloseable {
             Optional<Size> size,
             boolean input,
             boolean privileged) {
-        public Order {
+        public Request {
             command = List.copyOf(command);
             environment = List.copyOf(environment);
         }
@@ -51,11 +51,12 @@ public final class RemoteCommand implements AutoCloseable {
     public sealed interface Output {
         record Text(boolean stderr, Bytes bytes) implements Output {}
 
-        record Ended(int code) implements Output {}
+        record Exited(int code) implements Output {}
     }
 
-    RemoteCommand(CommandsGrpc.CommandsBlockingV2Stub stub, Order order) throws ClusterException, InterruptedException {
-        this(stub, start(order));
+    RemoteCommand(CommandsGrpc.CommandsBlockingV2Stub stub, Request request)
+            throws ClusterException, InterruptedException {
+        this(stub, start(request));
     }
 
     RemoteCommand(CommandsGrpc.CommandsBlockingV2Stub stub, ExecStart start)
@@ -64,16 +65,16 @@ public final class RemoteCommand implements AutoCloseable {
         var _ = send(ExecInput.newBuilder().setStart(start).build());
     }
 
-    private static ExecStart start(Order order) {
+    private static ExecStart start(Request request) {
         var start = ExecStart.newBuilder()
-                .setTaskId(order.taskId())
-                .addAllCommand(order.command())
-                .addAllEnvironment(order.environment())
-                .setUser(order.user())
-                .setDirectory(order.directory())
-                .setInput(order.input())
-                .setPrivileged(order.privileged());
-        order.size().ifPresent(size -> start.setSize(message(size)));
+                .setTaskId(request.taskId())
+                .addAllCommand(request.command())
+                .addAllEnvironment(request.environment())
+                .setUser(request.user())
+                .setDirectory(request.directory())
+                .setInput(request.input())
+                .setPrivileged(request.privileged());
+        request.size().ifPresent(size -> start.setSize(message(size)));
         return start.build();
     }
 
@@ -101,7 +102,7 @@ public final class RemoteCommand implements AutoCloseable {
                                 true, Bytes.of(output.getErrorOutput().toByteArray()));
                     }
                     case EXIT_CODE -> {
-                        return new Output.Ended(output.getExitCode());
+                        return new Output.Exited(output.getExitCode());
                     }
                     case REFUSED -> throw new ClusterException(ClusterException.Reason.REFUSED, output.getRefused());
                     case REQUEST_ID, VOLUME, DIGEST, COPIED, BACKUP, KIND_NOT_SET -> {
@@ -110,7 +111,7 @@ public final class RemoteCommand implements AutoCloseable {
                 }
             }
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         }
     }
 
@@ -118,9 +119,9 @@ public final class RemoteCommand implements AutoCloseable {
      * Writes to stdin, blocking while the command reads more slowly. Returns false if the command has exited; its
      * remaining output can still be read.
      */
-    public boolean write(byte[] bytes, int begin, int length) throws ClusterException, InterruptedException {
+    public boolean write(byte[] bytes, int offset, int length) throws ClusterException, InterruptedException {
         return send(ExecInput.newBuilder()
-                .setInput(ByteString.copyFrom(bytes, begin, length))
+                .setInput(ByteString.copyFrom(bytes, offset, length))
                 .build());
     }
 
@@ -139,7 +140,7 @@ public final class RemoteCommand implements AutoCloseable {
         try {
             return call.write(input);
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         }
     }
 

@@ -93,8 +93,8 @@ final class RequestMessages {
                 .build();
     }
 
-    private static ResolveImageMessage resolveImage(Requests.ResolveImage when) {
-        return switch (when) {
+    private static ResolveImageMessage resolveImage(Requests.ResolveImage policy) {
+        return switch (policy) {
             case ALWAYS -> ResolveImageMessage.RESOLVE_IMAGE_ALWAYS;
             case CHANGED -> ResolveImageMessage.RESOLVE_IMAGE_CHANGED;
             case NEVER -> ResolveImageMessage.RESOLVE_IMAGE_NEVER;
@@ -140,13 +140,13 @@ final class RequestMessages {
                 .setTaskHistory(cluster.taskHistory())
                 .setAvailability(cluster.availability())
                 .setCertificateLifeSeconds(
-                        cluster.certificateLife().map(Duration::toSeconds).orElse(0L))
+                        cluster.certificateLifetime().map(Duration::toSeconds).orElse(0L))
                 .setNodeDownAfterMillis(
                         cluster.nodeDownAfter().map(Duration::toMillis).orElse(0L))
                 .setRoot(cluster.root())
                 .setRootKey(cluster.rootKey())
                 .setAutolock(cluster.autolock())
-                .addAllExternals(externals(cluster.externals()))
+                .addAllExternals(externals(cluster.externalCas()))
                 .build();
     }
 

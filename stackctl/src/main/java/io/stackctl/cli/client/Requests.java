@@ -120,7 +120,7 @@ public final class Requests {
             return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renew, timeout);
         }
 
-        public DeploySettings waiting(Optional<Duration> limit) {
+        public DeploySettings withTimeout(Optional<Duration> limit) {
             return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renewAnonymousVolumes, limit);
         }
 
@@ -197,12 +197,12 @@ public final class Requests {
             int poolPrefix,
             int taskHistory,
             String availability,
-            Optional<Duration> certificateLife,
+            Optional<Duration> certificateLifetime,
             Optional<Duration> nodeDownAfter,
             String root,
             String rootKey,
             boolean autolock,
-            List<Trust.External> externals,
+            List<Trust.External> externalCas,
             String dataPathAddress,
             int dataPathPort,
             String dataPathRange,

@@ -85,22 +85,23 @@ public final class Responses {
     }
 
     /**
-     * A list of nodes. {@code leader} is empty if there is no leader; {@code silent} lists the managers that do not
+     * A list of nodes. {@code leader} is empty if there is no leader; {@code unreachable} lists the managers that do not
      * respond to the leader. {@code grant} is what the caller may do; older managers report every caller as an admin.
      */
     public record Nodes(
             List<Node> nodes,
             String self,
             String leader,
-            List<String> silent,
+            List<String> unreachable,
             List<String> needingRotation,
             Grant grant) {
-        public Nodes(List<Node> nodes, String self, String leader, List<String> silent, List<String> needingRotation) {
-            this(nodes, self, leader, silent, needingRotation, Grant.ADMIN);
+        public Nodes(
+                List<Node> nodes, String self, String leader, List<String> unreachable, List<String> needingRotation) {
+            this(nodes, self, leader, unreachable, needingRotation, Grant.ADMIN);
         }
 
         public boolean isReachable(Node manager) {
-            return !silent.contains(manager.id().value());
+            return !unreachable.contains(manager.id().value());
         }
     }
 
@@ -169,7 +170,7 @@ public final class Responses {
      * @param poolPrefix the prefix length of subnets allocated from the pools
      * @param snapshotEntries the number of Raft log entries after which a manager writes a snapshot
      * @param nodeDownAfter how long a node may be unresponsive before it is marked down
-     * @param externals the addresses of the external CAs
+     * @param externalCas the addresses of the external CAs
      * @param poolSubnets the number of subnets in the pools; 0 from older managers
      * @param usedSubnets the number of those subnets that are in use
      * @param volumeFailover whether tasks leave their volumes behind when a node is lost; empty until all managers know
@@ -183,8 +184,8 @@ public final class Responses {
             int heartbeatTicks,
             int electionTicks,
             Duration nodeDownAfter,
-            Duration certificateLife,
-            List<String> externals,
+            Duration certificateLifetime,
+            List<String> externalCas,
             long poolSubnets,
             long usedSubnets,
             Optional<Boolean> volumeFailover,

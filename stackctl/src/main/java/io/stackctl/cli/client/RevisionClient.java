@@ -26,7 +26,8 @@ public final class RevisionClient {
     /** Returns the stack's current spec, including drift. */
     public StackSpec describe(String stack) throws ClusterException, InterruptedException {
         var request = DescribeStackRequest.newBuilder().setName(stack).build();
-        return Calls.retried(() -> SpecCodec.fromMessage(control(Limits.CALL).describeStack(request)));
+        return Calls.retried(
+                () -> SpecCodec.fromMessage(control(Limits.CALL_TIMEOUT).describeStack(request)));
     }
 
     /** Returns the stack's spec as deployed in {@code revision}. */
@@ -35,7 +36,8 @@ public final class RevisionClient {
                 .setName(stack)
                 .setRevision(revision)
                 .build();
-        return Calls.retried(() -> SpecCodec.fromMessage(control(Limits.CALL).describeRevision(request)));
+        return Calls.retried(
+                () -> SpecCodec.fromMessage(control(Limits.CALL_TIMEOUT).describeRevision(request)));
     }
 
     /** Like {@link ClusterClient#plan}, and also fails for what only a deploy checks. */
@@ -45,7 +47,7 @@ public final class RevisionClient {
                 .setCheckPorts(true)
                 .build();
         return Calls.retried(
-                () -> ResponseMessages.preview(control(Limits.DEPLOY_CALL).planStack(request)));
+                () -> ResponseMessages.preview(control(Limits.DEPLOY_TIMEOUT).planStack(request)));
     }
 
     /** Waits up to several seconds for a cluster revision newer than {@code known}, and returns the newest revision. */

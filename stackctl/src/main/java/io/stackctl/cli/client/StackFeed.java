@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Streams the status of one stack or service, reconnecting for up to {@code Limits#RECONNECT} if the stream breaks. One
+ * Streams the status of one stack or service, reconnecting for up to {@code Limits#RECONNECT_TIMEOUT} if the stream breaks. One
  * thread reads it, and flow control keeps the manager from sending ahead.
  */
 public final class StackFeed implements AutoCloseable {
@@ -36,27 +36,27 @@ public final class StackFeed implements AutoCloseable {
      *
      * @throws ClusterException if the manager rejects the call or is no longer reachable
      */
-    public Optional<StackStatus> next(Duration atMost) throws ClusterException, InterruptedException {
-        long end = System.nanoTime() + atMost.toNanos();
+    public Optional<StackStatus> next(Duration timeout) throws ClusterException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             try {
-                StackStatusMessage message = call.read(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+                StackStatusMessage message = call.read(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
                 if (message != null) {
                     reconnection.succeeded();
                     return Optional.of(ResponseMessages.status(message));
                 }
-                again(new ClusterException(ClusterException.Reason.TRY_AGAIN, "the daemon closed the connection"));
+                reconnect(new ClusterException(ClusterException.Reason.TRY_AGAIN, "the daemon closed the connection"));
             } catch (TimeoutException nothingNew) {
                 return Optional.empty();
             } catch (StatusException failure) {
-                again(Calls.of(failure));
+                reconnect(Calls.toClusterException(failure));
             } catch (DecodeException newer) {
-                throw Calls.notUnderstood(newer);
+                throw Calls.decodeFailure(newer);
             }
         }
     }
 
-    private void again(ClusterException failure) throws ClusterException, InterruptedException {
+    private void reconnect(ClusterException failure) throws ClusterException, InterruptedException {
         reconnection.pauseAfter(failure);
         call = stub.watchStack(request);
     }

@@ -38,24 +38,24 @@ public final class StackLock implements AutoCloseable {
     /**
      * Waits for the lock.
      *
-     * @param limit how long to wait; zero tries once
-     * @param waiting receives the current holder, and each new holder
+     * @param timeout how long to wait; zero tries once
+     * @param onWait receives the current holder, and each new holder
      * @throws ClusterException with {@link Reason#LOCKED} on timeout
      */
-    static StackLock take(
+    static StackLock acquire(
             ControlGrpc.ControlBlockingV2Stub stub,
             LockStacksRequest request,
-            Duration limit,
-            Consumer<LockHolder> waiting)
+            Duration timeout,
+            Consumer<LockHolder> onWait)
             throws ClusterException, InterruptedException {
         var lock = new StackLock(stub, request);
         try {
-            lock.await(limit, waiting);
+            lock.await(timeout, onWait);
         } catch (ClusterException | InterruptedException | RuntimeException failure) {
             lock.close();
             throw failure;
         }
-        Thread.ofPlatform().daemon().name("stack-lock").start(lock::keep);
+        Thread.ofPlatform().daemon().name("stack-lock").start(lock::keepAlive);
         return lock;
     }
 
@@ -67,42 +67,43 @@ public final class StackLock implements AutoCloseable {
         return request.getToken();
     }
 
-    private void await(Duration limit, Consumer<LockHolder> waiting) throws ClusterException, InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
-        var retries = new RetryWindow(Limits.RECONNECT);
+    private void await(Duration timeout, Consumer<LockHolder> onWait) throws ClusterException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        var retries = new RetryWindow(Limits.RECONNECT_TIMEOUT);
         Optional<LockHolder> holder = Optional.empty();
         while (!held) {
             // The first response comes immediately, even if the client does not want to wait.
-            long left = holder.isEmpty() ? Limits.CALL.toNanos() : Math.max(0, end - System.nanoTime());
+            long remaining =
+                    holder.isEmpty() ? Limits.CALL_TIMEOUT.toNanos() : Math.max(0, deadline - System.nanoTime());
             try {
-                var reply = call.read(left, TimeUnit.NANOSECONDS);
+                var reply = call.read(remaining, TimeUnit.NANOSECONDS);
                 if (reply == null) {
-                    again(ended(), retries);
+                    reconnect(connectionClosed(), retries);
                 } else if (reply.hasWaitsFor()) {
                     holder = Optional.of(LockHolder.fromMessage(reply.getWaitsFor()));
-                    if (limit.isZero()) {
+                    if (timeout.isZero()) {
                         throw new ClusterException(Reason.LOCKED, holder.get().toString());
                     }
-                    waiting.accept(holder.get());
+                    onWait.accept(holder.get());
                 } else {
                     held = true;
                 }
-            } catch (TimeoutException over) {
-                throw holder.map(who -> new ClusterException(Reason.LOCKED, who.toString()))
+            } catch (TimeoutException timedOut) {
+                throw holder.map(current -> new ClusterException(Reason.LOCKED, current.toString()))
                         .orElseGet(() -> new ClusterException(Reason.TIMEOUT, "the daemon is not responding"));
             } catch (StatusException failure) {
-                again(Calls.of(failure), retries);
+                reconnect(Calls.toClusterException(failure), retries);
             }
         }
     }
 
     /** Requests the lock again whenever the call breaks. If that fails, the lock is given up silently. */
-    private void keep() {
+    private void keepAlive() {
         try {
             while (!closed) {
-                var broken = listen();
+                var failure = awaitFailure();
                 if (!closed) {
-                    again(broken, new RetryWindow(Limits.RECONNECT));
+                    reconnect(failure, new RetryWindow(Limits.RECONNECT_TIMEOUT));
                 }
             }
         } catch (ClusterException lost) {
@@ -113,18 +114,19 @@ public final class StackLock implements AutoCloseable {
     }
 
     /** Blocks until the call breaks, and returns the failure. */
-    private ClusterException listen() throws InterruptedException {
+    private ClusterException awaitFailure() throws InterruptedException {
         try {
             while (call.read() != null) {
                 // If another client now holds the lock, the next write reports it.
             }
-            return ended();
+            return connectionClosed();
         } catch (StatusException failure) {
-            return Calls.of(failure);
+            return Calls.toClusterException(failure);
         }
     }
 
-    private void again(ClusterException failure, RetryWindow retries) throws ClusterException, InterruptedException {
+    private void reconnect(ClusterException failure, RetryWindow retries)
+            throws ClusterException, InterruptedException {
         if (failure.reason() != Reason.TRY_AGAIN || !retries.pause()) {
             throw failure;
         }
@@ -134,7 +136,7 @@ public final class StackLock implements AutoCloseable {
         }
     }
 
-    private static ClusterException ended() {
+    private static ClusterException connectionClosed() {
         return new ClusterException(Reason.TRY_AGAIN, "the daemon closed the connection");
     }
 

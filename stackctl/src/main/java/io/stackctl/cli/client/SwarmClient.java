@@ -104,7 +104,7 @@ public final class SwarmClient {
      */
     public record Cluster(
             String id,
-            Duration certificateLife,
+            Duration certificateLifetime,
             String root,
             boolean rotating,
             String desiredRoot,
@@ -115,11 +115,11 @@ public final class SwarmClient {
 
     /** The root certificate that replaces the current root. If the strings are empty, a new root is generated. */
     public record NextRoot(
-            String root, String rootKey, List<Trust.External> externals, Optional<Duration> certificateLife) {
+            String root, String rootKey, List<Trust.External> externalCas, Optional<Duration> certificateLifetime) {
         /** Omits the secret key. */
         @Override
         public String toString() {
-            return "NextRoot[" + externals + "]";
+            return "NextRoot[" + externalCas + "]";
         }
     }
 
@@ -127,9 +127,9 @@ public final class SwarmClient {
     public record Update(
             Optional<Integer> taskHistory,
             Optional<Duration> nodeDownAfter,
-            Optional<Duration> certificateLife,
+            Optional<Duration> certificateLifetime,
             Optional<Boolean> autolock,
-            Optional<List<Trust.External>> externals,
+            Optional<List<Trust.External>> externalCas,
             Optional<Integer> dataPathPort,
             String dataPathRange,
             Optional<Integer> wireguardPort,
@@ -161,7 +161,7 @@ public final class SwarmClient {
                 .setDataPathAddress(move.dataPathAddress())
                 .build();
         return Calls.once(() -> DaemonGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.JOIN_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .moveNode(request)
                 .getAddress());
     }
@@ -177,7 +177,7 @@ public final class SwarmClient {
                 .build();
         return Calls.once(() -> {
             var reply = DaemonGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(Limits.JOIN_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .joinCluster(request);
             return new Joined(reply.getNodeId(), reply.getManager(), List.copyOf(reply.getWarningsList()));
         });
@@ -215,9 +215,9 @@ public final class SwarmClient {
         } catch (ClusterException refused) {
             // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the
             // demotion succeeded.
-            boolean noManager = refused.reason() == ClusterException.Reason.NO_CLUSTER
+            boolean notManager = refused.reason() == ClusterException.Reason.NO_CLUSTER
                     || String.valueOf(refused.getMessage()).endsWith(" is not a manager");
-            if (demotesItself && attempts.get() > 1 && noManager) {
+            if (demotesItself && attempts.get() > 1 && notManager) {
                 return true;
             }
             throw refused;
@@ -274,14 +274,14 @@ public final class SwarmClient {
     /** Tests the network paths between all nodes, which takes several seconds. */
     public NetworkPaths probe() throws ClusterException, InterruptedException {
         return Calls.retried(() -> NetworkPaths.of(NodeProbesGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.PROBE_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .probeNodes(ProbeNodesRequest.getDefaultInstance())));
     }
 
     /** Checks the ports and firewalls of every node's host. */
     public NodeHosts probeHosts() throws ClusterException, InterruptedException {
         return Calls.retried(() -> NodeHosts.of(NodeProbesGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.PROBE_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .probeHosts(ProbeHostsRequest.getDefaultInstance())));
     }
 
@@ -290,7 +290,7 @@ public final class SwarmClient {
         var request = UpdateClusterRequest.newBuilder().setRequestId(newRequestId());
         update.taskHistory().ifPresent(request::setTaskHistory);
         update.nodeDownAfter().map(Duration::toMillis).ifPresent(request::setNodeDownAfterMillis);
-        update.certificateLife().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
+        update.certificateLifetime().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
         update.autolock().ifPresent(request::setAutolock);
         update.volumeFailover().ifPresent(request::setVolumeFailover);
         update.logRotation().ifPresent(request::setLogRotation);
@@ -298,9 +298,9 @@ public final class SwarmClient {
         update.dataPathPort().ifPresent(request::setDataPathPort);
         update.wireguardPort().ifPresent(request::setWireguardPort);
         request.setDataPathRange(update.dataPathRange());
-        update.externals()
-                .ifPresent(externals -> request.setExternals(
-                        ExternalAuthoritiesMessage.newBuilder().addAllExternals(RequestMessages.externals(externals))));
+        update.externalCas()
+                .ifPresent(externalCas -> request.setExternals(ExternalAuthoritiesMessage.newBuilder()
+                        .addAllExternals(RequestMessages.externals(externalCas))));
         return Calls.retried(() -> {
             var key = control().updateCluster(request.build()).getUnlockKey();
             return key.isEmpty() ? Optional.empty() : Optional.of(key);
@@ -320,7 +320,7 @@ public final class SwarmClient {
     public void unlock(String key) throws ClusterException {
         var request = UnlockClusterRequest.newBuilder().setUnlockKey(key).build();
         Calls.once(() -> DaemonGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(Limits.JOIN_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .unlockCluster(request));
     }
 
@@ -333,28 +333,31 @@ public final class SwarmClient {
     public record RotationStarted(String root, Optional<CertificateClient.Issued> certificate) {}
 
     /**
-     * Starts a rotation; {@link #cluster()} reports its progress. {@code own} requests a replacement for the caller's
+     * Starts a rotation; {@link #cluster()} reports its progress. {@code clientRequest} requests a replacement for the caller's
      * client certificate, which becomes invalid together with the current root.
      */
-    public RotationStarted rotateRoot(NextRoot next, Optional<CertificateClient.CertificateRequest> own)
+    public RotationStarted rotateRoot(NextRoot next, Optional<CertificateClient.CertificateRequest> clientRequest)
             throws ClusterException, InterruptedException {
         var request = RotateRootRequest.newBuilder()
                 .setRequestId(newRequestId())
                 .setRoot(next.root())
                 .setRootKey(next.rootKey())
-                .addAllExternals(RequestMessages.externals(next.externals()));
-        next.certificateLife().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
-        own.map(CertificateClient.CertificateRequest::message).ifPresent(request::setClient);
+                .addAllExternals(RequestMessages.externals(next.externalCas()));
+        next.certificateLifetime().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
+        clientRequest.map(CertificateClient.CertificateRequest::message).ifPresent(request::setClient);
         return Calls.retried(() -> {
             var reply = control().rotateRoot(request.build());
             return new RotationStarted(
                     reply.getRoot(),
-                    reply.hasClient() ? Optional.of(own.orElseThrow().issued(reply.getClient())) : Optional.empty());
+                    reply.hasClient()
+                            ? Optional.of(clientRequest.orElseThrow().issued(reply.getClient()))
+                            : Optional.empty());
         });
     }
 
     private ControlGrpc.ControlBlockingStub control() {
-        return ControlGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return ControlGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static String newRequestId() {

@@ -50,7 +50,7 @@ public final class TokenLogin {
             throws ClusterException, InterruptedException {
         TcpConnection.probe(host);
         try (var thread = new ConnectionThread()) {
-            var trust = verified(host, digest, authority(host, thread));
+            var trust = verifyRoot(host, digest, fetchRoot(host, thread));
             var key = ClientKey.create();
             var request = ExchangeTokenRequest.newBuilder()
                     .setToken(token)
@@ -63,13 +63,13 @@ public final class TokenLogin {
                     () -> CertificateClient.issued(
                             key,
                             TokenExchangeGrpc.newBlockingStub(channel)
-                                    .withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS)
+                                    .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                                     .exchangeToken(request)));
         }
     }
 
     /** This connection is not authenticated, so it carries nothing but the public root certificate. */
-    private static GetRootCertificateReply authority(HostAddress.Tcp host, ConnectionThread thread)
+    private static GetRootCertificateReply fetchRoot(HostAddress.Tcp host, ConnectionThread thread)
             throws ClusterException, InterruptedException {
         var channel = TcpConnection.open(
                 host, SslContextBuilder.forClient().trustManager(InsecureTrustManagerFactory.INSTANCE), thread);
@@ -77,7 +77,7 @@ public final class TokenLogin {
             return call(
                     channel,
                     () -> CertificateAuthorityGrpc.newBlockingStub(channel)
-                            .withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS)
+                            .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                             .getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
         } catch (ClusterException failure) {
             // Every version of a manager serves this call, and no worker does.
@@ -88,7 +88,7 @@ public final class TokenLogin {
         }
     }
 
-    private static ManagerTrust verified(HostAddress.Tcp host, String digest, GetRootCertificateReply authority)
+    private static ManagerTrust verifyRoot(HostAddress.Tcp host, String digest, GetRootCertificateReply authority)
             throws ClusterException {
         if (!digest(authority.getRoot()).equals(digest)) {
             throw new ClusterException(

@@ -56,6 +56,7 @@ public final class TrustRuleClient {
     }
 
     private TrustRulesGrpc.TrustRulesBlockingStub stub() {
-        return TrustRulesGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return TrustRulesGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

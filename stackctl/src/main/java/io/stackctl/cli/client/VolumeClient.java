@@ -35,12 +35,12 @@ import java.util.function.Consumer;
 /** The named volumes of all nodes. Where a node is optional, an empty string selects the volume's only node. */
 public final class VolumeClient {
     /** Deleting a large volume takes minutes. */
-    private static final Duration REMOVAL = Duration.ofMinutes(11);
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(11);
 
     private final Channel channel;
 
     /** {@code warnings}: one for each node that did not report its volumes. */
-    public record Listed(List<VolumeState> volumes, List<String> warnings) {}
+    public record Listing(List<VolumeState> volumes, List<String> warnings) {}
 
     /** Receives the progress of a transfer. */
     public interface Progress {
@@ -56,24 +56,24 @@ public final class VolumeClient {
     }
 
     /** Options that an import and a move share. */
-    public record Writing(boolean replace, boolean detach) {}
+    public record WriteOptions(boolean replace, boolean detach) {}
 
     VolumeClient(Channel channel) {
         this.channel = channel;
     }
 
-    private VolumesGrpc.VolumesBlockingStub within(Duration limit) {
-        return VolumesGrpc.newBlockingStub(channel).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
+    private VolumesGrpc.VolumesBlockingStub stub(Duration timeout) {
+        return VolumesGrpc.newBlockingStub(channel).withDeadlineAfter(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** An empty {@code names} lists all volumes. */
-    public Listed list(List<String> names, boolean sizes) throws ClusterException, InterruptedException {
+    public Listing list(List<String> names, boolean sizes) throws ClusterException, InterruptedException {
         var request = ListVolumesRequest.newBuilder()
                 .addAllNames(names)
                 .setSizes(sizes)
                 .build();
-        var reply = Calls.retried(() -> within(Limits.CALL).listVolumes(request));
-        return new Listed(
+        var reply = Calls.retried(() -> stub(Limits.CALL_TIMEOUT).listVolumes(request));
+        return new Listing(
                 reply.getVolumesList().stream().map(VolumeClient::read).toList(), reply.getWarningsList());
     }
 
@@ -103,16 +103,16 @@ public final class VolumeClient {
     }
 
     public void remove(String name, String nodeId) throws ClusterException, InterruptedException {
-        var request = copy(name, nodeId);
-        var _ = Calls.retried(() -> within(REMOVAL).removeVolume(request));
+        var request = copyRequest(name, nodeId);
+        var _ = Calls.retried(() -> stub(REMOVAL_TIMEOUT).removeVolume(request));
     }
 
     public void forget(String name, String nodeId) throws ClusterException, InterruptedException {
-        var request = copy(name, nodeId);
-        var _ = Calls.retried(() -> within(Limits.CALL).forgetVolume(request));
+        var request = copyRequest(name, nodeId);
+        var _ = Calls.retried(() -> stub(Limits.CALL_TIMEOUT).forgetVolume(request));
     }
 
-    private static VolumeCopyRequest copy(String name, String nodeId) {
+    private static VolumeCopyRequest copyRequest(String name, String nodeId) {
         return VolumeCopyRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .setName(name)
@@ -150,14 +150,14 @@ public final class VolumeClient {
                 throw new ClusterException(Reason.OTHER, "the archive was damaged in transit; export it again");
             }
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         } finally {
             call.cancel("the export has ended", null);
         }
     }
 
     /** Replaces the volume's data with the contents of a tar archive. */
-    public void importArchive(String name, String node, Writing options, InputStream archive, Progress progress)
+    public void importArchive(String name, String node, WriteOptions options, InputStream archive, Progress progress)
             throws ClusterException, IOException, InterruptedException {
         var call = VolumesGrpc.newBlockingV2Stub(channel).importVolume();
         var start = ImportVolumeStart.newBuilder()
@@ -165,23 +165,23 @@ public final class VolumeClient {
                 .setNode(node)
                 .setReplace(options.replace())
                 .setDetach(options.detach());
-        var unreadable = new CompletableFuture<IOException>();
+        var readFailure = new CompletableFuture<IOException>();
         // On its own thread, so that a refusal is seen while the input blocks.
         Thread.ofPlatform().daemon().name("volume-upload").start(() -> {
             try {
                 upload(call, ImportVolumePart.newBuilder().setStart(start).build(), archive);
             } catch (IOException failure) {
-                unreadable.complete(failure);
+                readFailure.complete(failure);
                 call.cancel("cannot read the archive", null);
             } catch (StatusException | InterruptedException | IllegalStateException _) {
                 // The call has ended, and the reading thread reports why.
             }
         });
         try {
-            follow(call, progress);
+            streamProgress(call, progress);
         } catch (ClusterException failure) {
-            if (unreadable.isDone()) {
-                throw unreadable.join();
+            if (readFailure.isDone()) {
+                throw readFailure.join();
             }
             throw failure;
         }
@@ -206,9 +206,9 @@ public final class VolumeClient {
     }
 
     /** {@code useExisting} switches to the copy that the target already has. */
-    public void move(String name, String from, String to, boolean useExisting, Writing options, Progress progress)
+    public void move(String name, String from, String to, boolean useExisting, WriteOptions options, Progress progress)
             throws ClusterException, InterruptedException {
-        follow(
+        streamProgress(
                 VolumesGrpc.newBlockingV2Stub(channel)
                         .moveVolume(MoveVolumeRequest.newBuilder()
                                 .setName(name)
@@ -221,12 +221,13 @@ public final class VolumeClient {
                 progress);
     }
 
-    static void follow(BlockingClientCall<?, VolumeProgress> call, Progress progress)
+    static void streamProgress(BlockingClientCall<?, VolumeProgress> call, Progress progress)
             throws ClusterException, InterruptedException {
-        follow(call, progress, progress::committed);
+        streamProgress(call, progress, progress::committed);
     }
 
-    static void follow(BlockingClientCall<?, VolumeProgress> call, Progress progress, Consumer<String> committed)
+    static void streamProgress(
+            BlockingClientCall<?, VolumeProgress> call, Progress progress, Consumer<String> committed)
             throws ClusterException, InterruptedException {
         try {
             for (var message = call.read(); message != null; message = call.read()) {
@@ -244,7 +245,7 @@ public final class VolumeClient {
                 }
             }
         } catch (StatusException failure) {
-            throw Calls.of(failure);
+            throw Calls.toClusterException(failure);
         } finally {
             call.cancel("the transfer has ended", null);
         }

@@ -62,6 +62,7 @@ public final class WebhookClient {
     }
 
     private WebhooksGrpc.WebhooksBlockingStub stub() {
-        return WebhooksGrpc.newBlockingStub(channel).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return WebhooksGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 }

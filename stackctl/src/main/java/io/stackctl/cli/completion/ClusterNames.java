@@ -19,7 +19,9 @@ import java.util.Optional;
 public final class ClusterNames {
     private static final Map<String, NameQuery> QUERIES = Map.of(
             "STACK",
-            client -> client.stacks().stream().map(one -> one.stack().name()).toList(),
+            client -> client.stacks().stream()
+                    .map(summary -> summary.stack().name())
+                    .toList(),
             "SERVICE",
             client -> client.services(Optional.empty(), List.of()).services().stream()
                     .map(ServiceState::name)
@@ -64,12 +66,12 @@ public final class ClusterNames {
      * Returns the sorted names of the objects for a parameter label. The list is empty if the label is unknown or the
      * cluster does not respond.
      */
-    public List<String> of(String label) {
+    public List<String> lookUp(String label) {
         try {
             return query(label).stream().distinct().sorted().toList();
-        } catch (CommandException | ClusterException silent) {
+        } catch (CommandException | ClusterException unavailable) {
             return List.of();
-        } catch (InterruptedException ended) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return List.of();
         }

@@ -26,10 +26,10 @@ public final class Completion {
 
     private final String typed;
     private final Function<String, List<String>> names;
-    private final List<Candidate> found = new ArrayList<>();
+    private final List<Candidate> matches = new ArrayList<>();
 
     /** A completion and its description, which may be empty. */
-    public record Candidate(String word, String meaning) {}
+    public record Candidate(String word, String description) {}
 
     private Completion(String typed, Function<String, List<String>> names) {
         this.typed = typed;
@@ -43,43 +43,44 @@ public final class Completion {
      * @param names returns the object names for a label such as {@code STACK}, or none for an unknown label
      */
     public static List<Candidate> of(
-            CommandLine line, List<String> before, String typed, Function<String, List<String>> names) {
+            CommandLine line, List<String> precedingWords, String typed, Function<String, List<String>> names) {
         var completion = new Completion(typed, names);
-        completion.find(CursorContext.after(before, line));
-        return List.copyOf(completion.found);
+        completion.find(CursorContext.after(precedingWords, line));
+        return List.copyOf(completion.matches);
     }
 
-    private void find(CursorContext place) {
+    private void find(CursorContext cursor) {
         int equals = typed.startsWith("--") ? typed.indexOf('=') : -1;
-        if (place.waiting().isPresent()) {
-            values(place.waiting().get(), "");
+        if (cursor.pendingOption().isPresent()) {
+            addValues(cursor.pendingOption().get(), "");
         } else if (equals > 0) {
-            var option = place.command().optionsMap().get(typed.substring(0, equals));
+            var option = cursor.command().optionsMap().get(typed.substring(0, equals));
             if (option != null) {
-                values(option, typed.substring(0, equals + 1));
+                addValues(option, typed.substring(0, equals + 1));
             }
-        } else if (typed.startsWith("-") && !place.free()) {
-            options(place.command());
-        } else if (!place.lost()) {
-            if (place.arguments() == 0) {
-                commands(place.command());
+        } else if (typed.startsWith("-") && !cursor.passThrough()) {
+            addOptions(cursor.command());
+        } else if (!cursor.hasUnknownArgument()) {
+            if (cursor.argumentCount() == 0) {
+                addCommands(cursor.command());
             }
-            place.command().positionalParameters().stream()
-                    .filter(argument -> argument.index().contains(place.arguments()))
-                    .forEach(argument -> values(argument, ""));
+            cursor.command().positionalParameters().stream()
+                    .filter(argument -> argument.index().contains(cursor.argumentCount()))
+                    .forEach(argument -> addValues(argument, ""));
         }
     }
 
-    private void commands(CommandSpec command) {
+    private void addCommands(CommandSpec command) {
         command.subcommands().values().stream()
                 .distinct()
                 .map(CommandLine::getCommandSpec)
-                .filter(below -> !below.usageMessage().hidden())
-                .forEach(below ->
-                        add(below.name(), HelpText.oneLine(below.usageMessage().description())));
+                .filter(subcommand -> !subcommand.usageMessage().hidden())
+                .forEach(subcommand -> add(
+                        subcommand.name(),
+                        HelpText.oneLine(subcommand.usageMessage().description())));
     }
 
-    private void options(CommandSpec command) {
+    private void addOptions(CommandSpec command) {
         for (var option : command.options()) {
             if (!option.hidden()) {
                 Arrays.stream(option.names()).forEach(name -> add(name, HelpText.oneLine(option.description())));
@@ -88,11 +89,11 @@ public final class Completion {
     }
 
     /** {@code prefix} precedes the value within the same word. */
-    private void values(ArgSpec argument, String prefix) {
+    private void addValues(ArgSpec argument, String prefix) {
         candidates(argument).forEach(word -> {
             switch (word) {
-                case "FILE", "file" -> found.add(new Candidate(FILES, ""));
-                case "DIR" -> found.add(new Candidate(DIRECTORIES, ""));
+                case "FILE", "file" -> matches.add(new Candidate(FILES, ""));
+                case "DIR" -> matches.add(new Candidate(DIRECTORIES, ""));
                 default -> {
                     if (word.equals(word.toLowerCase(Locale.ROOT))) {
                         add(prefix + word, "");
@@ -114,9 +115,9 @@ public final class Completion {
                 : Arrays.stream(argument.paramLabel().split("\\|"));
     }
 
-    private void add(String word, String meaning) {
+    private void add(String word, String description) {
         if (word.startsWith(typed)) {
-            found.add(new Candidate(word, meaning));
+            matches.add(new Candidate(word, description));
         }
     }
 }

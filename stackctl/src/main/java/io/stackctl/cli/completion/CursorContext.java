@@ -14,29 +14,34 @@ import picocli.CommandLine.ParseResult;
  * The parser's state at the end of an incomplete command line.
  *
  * @param command the last subcommand on the line
- * @param arguments the number of its positional arguments so far
- * @param waiting the option whose value comes next
- * @param free whether further options belong to a command that this command runs
- * @param lost whether an earlier word was not recognized
+ * @param argumentCount the number of its positional arguments so far
+ * @param pendingOption the option whose value comes next
+ * @param passThrough whether further options belong to a command that this command runs
+ * @param hasUnknownArgument whether an earlier word was not recognized
  */
-record CursorContext(CommandSpec command, int arguments, Optional<OptionSpec> waiting, boolean free, boolean lost) {
+record CursorContext(
+        CommandSpec command,
+        int argumentCount,
+        Optional<OptionSpec> pendingOption,
+        boolean passThrough,
+        boolean hasUnknownArgument) {
     static CursorContext after(List<String> words, CommandLine line) {
         collectErrors(line);
-        var read = line.parseArgs(words.toArray(String[]::new));
-        while (read.hasSubcommand()) {
-            read = read.subcommand();
+        var parsed = line.parseArgs(words.toArray(String[]::new));
+        while (parsed.hasSubcommand()) {
+            parsed = parsed.subcommand();
         }
-        int arguments = read.matchedPositionals().stream()
+        int argumentCount = parsed.matchedPositionals().stream()
                 .distinct()
                 .mapToInt(argument -> argument.originalStringValues().size())
                 .sum();
-        boolean lost = read.unmatched().stream().anyMatch(word -> !word.startsWith("-"));
+        boolean hasUnknownArgument = parsed.unmatched().stream().anyMatch(word -> !word.startsWith("-"));
         return new CursorContext(
-                read.commandSpec(),
-                arguments,
-                words.isEmpty() ? Optional.empty() : waiting(read, words.getLast()),
-                arguments > 0 && read.commandSpec().parser().stopAtPositional(),
-                lost);
+                parsed.commandSpec(),
+                argumentCount,
+                words.isEmpty() ? Optional.empty() : findPendingOption(parsed, words.getLast()),
+                argumentCount > 0 && parsed.commandSpec().parser().stopAtPositional(),
+                hasUnknownArgument);
     }
 
     /** An incomplete line has errors, so the parser collects them and continues. */
@@ -49,8 +54,8 @@ record CursorContext(CommandSpec command, int arguments, Optional<OptionSpec> wa
      * Returns the option whose value is missing. Omitted required options are also reported as missing, but they do not
      * match the last word.
      */
-    private static Optional<OptionSpec> waiting(ParseResult read, String last) {
-        return read.errors().stream()
+    private static Optional<OptionSpec> findPendingOption(ParseResult parsed, String last) {
+        return parsed.errors().stream()
                 .flatMap(error -> error instanceof MissingParameterException missing
                         ? missing.getMissing().stream()
                         : Stream.empty())
@@ -61,7 +66,7 @@ record CursorContext(CommandSpec command, int arguments, Optional<OptionSpec> wa
 
     /** Handles combined short options: {@code -qf} ends with {@code -f}. */
     private static boolean endsWith(String word, String option) {
-        boolean letters = word.startsWith("-") && !word.startsWith("--") && option.length() == 2;
-        return letters ? word.endsWith(option.substring(1)) : word.equals(option);
+        boolean shortOptions = word.startsWith("-") && !word.startsWith("--") && option.length() == 2;
+        return shortOptions ? word.endsWith(option.substring(1)) : word.equals(option);
     }
 }

@@ -11,7 +11,7 @@ final class CompatOption {
                     "Read the files exactly as docker stack does, without stackctl's additional checks and features")
     private boolean compat;
 
-    Reading chosen() {
+    Reading reading() {
         return compat ? Reading.PEER : Reading.OURS;
     }
 }

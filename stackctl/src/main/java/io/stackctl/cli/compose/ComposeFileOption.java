@@ -37,7 +37,7 @@ final class ComposeFileOption {
         return files;
     }
 
-    boolean any() {
+    boolean hasFiles() {
         return !files.isEmpty();
     }
 }

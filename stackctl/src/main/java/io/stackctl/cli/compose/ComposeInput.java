@@ -32,8 +32,8 @@ import java.util.TreeMap;
 
 /** Loads compose files and reports every error with its location. */
 final class ComposeInput {
-    private static final String PROFILES = "COMPOSE_PROFILES";
-    private static final String PROJECT_NAME = "COMPOSE_PROJECT_NAME";
+    private static final String PROFILES_VARIABLE = "COMPOSE_PROFILES";
+    private static final String PROJECT_NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
 
     /**
      * The shortest possible stack name, so that without a stack only names that are invalid in every stack are
@@ -42,13 +42,13 @@ final class ComposeInput {
     private static final String ANY_STACK = "s";
 
     private final CommandContext context;
-    private final List<String> names;
+    private final List<String> fileNames;
     private final Environment environment;
 
     /** The variables before the project's name is added. */
-    private final Environment unnamed;
+    private final Environment baseEnvironment;
 
-    private final Diagnostics ofEnvironment;
+    private final Diagnostics environmentDiagnostics;
     private final LocalFiles files;
     private final Reading reading;
     private final List<Diagnostic> notes = new ArrayList<>();
@@ -66,69 +66,71 @@ final class ComposeInput {
         this.files = new LocalFiles(context.terminal().in());
         var process = Environment.of(withProfiles(context, option, reading));
         var envFiles = envFiles(context, option, reading);
-        this.names = reading == Reading.PROJECT && !option.any()
+        this.fileNames = reading == Reading.PROJECT && !option.hasFiles()
                 ? ProjectFiles.find(
                         EnvironmentFiles.read(List.of(), envFiles, process, files)
                                 .environment(),
                         files)
                 : option.files();
         boolean withFiles = reading != Reading.PEER || !envFiles.isEmpty();
-        var read = withFiles
-                ? EnvironmentFiles.read(names, envFiles, process, files)
+        var envResult = withFiles
+                ? EnvironmentFiles.read(fileNames, envFiles, process, files)
                 : new EnvironmentFiles.Read(process, Diagnostics.none());
         boolean project = reading == Reading.PROJECT;
-        this.environment =
-                project && !names.isEmpty() ? withProjectName(read.environment(), stack) : read.environment();
-        this.unnamed = read.environment();
+        this.environment = project && !fileNames.isEmpty()
+                ? withProjectName(envResult.environment(), stack)
+                : envResult.environment();
+        this.baseEnvironment = envResult.environment();
         // Reading .env is a surprise only to users of docker stack.
-        this.ofEnvironment = new Diagnostics(read.diagnostics().all().stream()
+        this.environmentDiagnostics = new Diagnostics(envResult.diagnostics().all().stream()
                 .filter(found -> !project || found.code() != Code.DOT_ENV_READ)
                 .toList());
     }
 
     /** Compose always sets this variable. */
-    private Environment withProjectName(Environment given, Optional<String> stack) {
-        var variables = new TreeMap<>(given.variables());
-        var name = stack.or(() -> given.get(PROJECT_NAME))
-                .or(() -> nameInFiles(given))
+    private Environment withProjectName(Environment base, Optional<String> stack) {
+        var variables = new TreeMap<>(base.variables());
+        var name = stack.or(() -> base.get(PROJECT_NAME_VARIABLE))
+                .or(() -> nameInFiles(base))
                 .orElseGet(() -> String.valueOf(directory().getFileName())
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9_-]", ""));
-        variables.put(PROJECT_NAME, new Environment.Variable(name, "the project"));
+        variables.put(PROJECT_NAME_VARIABLE, new Environment.Variable(name, "the project"));
         return new Environment(variables);
     }
 
     /** Returns the name that Compose would give the project; empty if there are no compose files. */
     Optional<String> projectName() throws CommandException {
-        if (names.isEmpty()) {
+        if (fileNames.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(unnamed.get(PROJECT_NAME)
+        return Optional.of(baseEnvironment
+                .get(PROJECT_NAME_VARIABLE)
                 .filter(name -> !name.isEmpty())
-                .or(() -> nameInFiles(unnamed))
-                .filter(_ -> !ofEnvironment.hasErrors())
-                .orElseThrow(
-                        () -> CommandException.error("cannot read the project's name from " + String.join(", ", names)
+                .or(() -> nameInFiles(baseEnvironment))
+                .filter(_ -> !environmentDiagnostics.hasErrors())
+                .orElseThrow(() ->
+                        CommandException.error("cannot read the project's name from " + String.join(", ", fileNames)
                                 + "; specify the stack, or check the files with: stackctl validate --project")));
     }
 
     /** Empty for standard input and pipes, which can be read only once. */
     private Optional<String> nameInFiles(Environment variables) {
-        boolean regular = names.stream()
+        boolean regular = fileNames.stream()
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .allMatch(name -> Files.isRegularFile(Path.of(name)));
-        return regular ? ProjectFiles.name(names, variables, files) : Optional.empty();
+        return regular ? ProjectFiles.name(fileNames, variables, files) : Optional.empty();
     }
 
     /** Returns the compose files, as given or as found in the project. There is at least one. */
-    List<String> names() throws CommandException {
-        if (names.isEmpty()) {
+    List<String> fileNames() throws CommandException {
+        if (fileNames.isEmpty()) {
             throw CommandException.error(
                     reading == Reading.PROJECT
                             ? "no compose.yaml or docker-compose.yml in this directory or its parents; specify a file with --compose-file"
                             : "specify a Compose file (with --compose-file)");
         }
-        return names;
+        return fileNames;
     }
 
     /** In a project, COMPOSE_ENV_FILES is the default of {@code --env-file}. */
@@ -143,20 +145,22 @@ final class ComposeInput {
     private static Map<String, String> withProfiles(CommandContext context, ComposeFileOption option, Reading reading) {
         var variables = new HashMap<>(context.environment());
         if (reading == Reading.PROJECT && !option.profiles().isEmpty()) {
-            variables.remove(PROFILES);
+            variables.remove(PROFILES_VARIABLE);
         }
-        option.profiles().forEach(profile -> variables.merge(PROFILES, profile, (one, other) -> one + "," + other));
+        option.profiles()
+                .forEach(profile ->
+                        variables.merge(PROFILES_VARIABLE, profile, (existing, added) -> existing + "," + added));
         return variables;
     }
 
     /** Returns all diagnostics for deploying the files as the given stack, or else as the stack that the files name. */
     Diagnostics check(Optional<String> stack) throws CommandException {
-        var loaded = ComposeLoader.load(names(), environment, files, reading);
-        var found = ofEnvironment.and(loaded.diagnostics());
+        var loaded = ComposeLoader.load(fileNames(), environment, files, reading);
+        var diagnostics = environmentDiagnostics.and(loaded.diagnostics());
         return loaded.file()
-                .map(file -> check(stack.orElseGet(() -> ownName(file)), file))
-                .map(found::and)
-                .orElse(found);
+                .map(file -> check(stack.orElseGet(() -> declaredName(file)), file))
+                .map(diagnostics::and)
+                .orElse(diagnostics);
     }
 
     private Diagnostics check(String stack, ComposeFile file) {
@@ -183,16 +187,16 @@ final class ComposeInput {
 
     /** The base of relative paths. For standard input, it is the working directory. */
     private Path directory() {
-        return Path.of(names.getFirst().split(",", -1)[0])
+        return Path.of(fileNames.getFirst().split(",", -1)[0])
                 .toAbsolutePath()
                 .resolve("..")
                 .normalize();
     }
 
     /** Replaces the binds of a project with what the nodes can mount, and groups the services that share a host. */
-    ProjectBinds.Result binds(ComposeFile file, StackSpec spec, DeployedBinds deployed) throws CommandException {
+    ProjectBinds.Result resolveBinds(ComposeFile file, StackSpec spec, DeployedBinds deployed) throws CommandException {
         var binds = ProjectBinds.resolve(file, spec, directory(), deployed);
-        var stack = sound(binds.stack(), binds.diagnostics());
+        var stack = requireValid(binds.stack(), binds.diagnostics());
         if (reading != Reading.PROJECT) {
             return binds;
         }
@@ -202,31 +206,31 @@ final class ComposeInput {
                 Optional.of(marked), binds.archives(), binds.large(), listing, binds.diagnostics());
     }
 
-    private static String ownName(ComposeFile file) {
+    private static String declaredName(ComposeFile file) {
         return file.name().map(Located::value).orElse(ANY_STACK);
     }
 
     /** Returns the merged files as one tree, for {@code config}. */
     Yaml.Mapping forDisplay(boolean interpolate) throws CommandException {
-        var shown = ComposeLoader.loadForDisplay(names(), environment, files, interpolate, reading);
-        return sound(shown.tree(), ofEnvironment.and(shown.diagnostics()));
+        var loaded = ComposeLoader.loadForDisplay(fileNames(), environment, files, interpolate, reading);
+        return requireValid(loaded.tree(), environmentDiagnostics.and(loaded.diagnostics()));
     }
 
     /** Returns the merged files as a deployable model. */
     ComposeFile forDeploy() throws CommandException {
-        var loaded = ComposeLoader.load(names(), environment, files, reading);
-        return sound(loaded.file(), ofEnvironment.and(loaded.diagnostics()));
+        var loaded = ComposeLoader.load(fileNames(), environment, files, reading);
+        return requireValid(loaded.file(), environmentDiagnostics.and(loaded.diagnostics()));
     }
 
     /** Converts the model to a stack spec and the contents of its secrets and configs. */
-    StackConverter.Converted converted(String stack, ComposeFile file) throws CommandException {
+    StackConverter.Converted convert(String stack, ComposeFile file) throws CommandException {
         var converted = StackConverter.convert(stack, file, files, reading);
-        sound(converted.stack(), converted.diagnostics());
+        requireValid(converted.stack(), converted.diagnostics());
         return converted;
     }
 
     /** Returns a line for each key read so far that Docker ignores but stackctl applies. */
-    List<String> nowHonored() {
+    List<String> honoredKeyNotes() {
         return notes.stream()
                 .filter(note -> note.code() == Code.NOW_HONOURED)
                 .map(note ->
@@ -235,11 +239,12 @@ final class ComposeInput {
                 .toList();
     }
 
-    private <T> T sound(Optional<T> result, Diagnostics found) throws CommandException {
-        DiagnosticAnnotations.report(context, found.withoutNotes());
-        String text = new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN).print(found.withoutNotes());
-        notes.addAll(found.notes());
-        if (result.isEmpty() || found.hasErrors()) {
+    private <T> T requireValid(Optional<T> result, Diagnostics diagnostics) throws CommandException {
+        DiagnosticAnnotations.report(context, diagnostics.withoutNotes());
+        String text =
+                new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN).print(diagnostics.withoutNotes());
+        notes.addAll(diagnostics.notes());
+        if (result.isEmpty() || diagnostics.hasErrors()) {
             throw CommandException.coloredError(text.stripTrailing());
         }
         if (!text.isEmpty()) {

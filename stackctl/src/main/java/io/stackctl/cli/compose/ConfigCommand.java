@@ -27,7 +27,7 @@ public final class ConfigCommand implements Callable<Integer> {
     private final ComposeFileOption compose = new ComposeFileOption();
 
     @Mixin
-    private final CompatOption reading = new CompatOption();
+    private final CompatOption compat = new CompatOption();
 
     @Mixin
     private final ProjectOption project = new ProjectOption();
@@ -47,9 +47,9 @@ public final class ConfigCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         ClassPreloading.loadForFiles();
-        var file = new ComposeInput(context, compose, project.chosen(reading)).forDisplay(!skipInterpolation);
-        boolean replaced = !skipInterpolation && reading.chosen() != Reading.PEER;
-        context.print(replaced ? ConfigPrinter.printReplaced(file) : ConfigPrinter.print(file));
+        var file = new ComposeInput(context, compose, project.reading(compat)).forDisplay(!skipInterpolation);
+        boolean interpolated = !skipInterpolation && compat.reading() != Reading.PEER;
+        context.print(interpolated ? ConfigPrinter.printReplaced(file) : ConfigPrinter.print(file));
         return ExitCode.SUCCESS.number();
     }
 }

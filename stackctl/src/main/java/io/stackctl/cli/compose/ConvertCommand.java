@@ -33,7 +33,7 @@ public final class ConvertCommand implements Callable<Integer> {
     private final ComposeFileOption compose = new ComposeFileOption();
 
     @Mixin
-    private final CompatOption reading = new CompatOption();
+    private final CompatOption compat = new CompatOption();
 
     public ConvertCommand(CommandContext context) {
         this.context = context;
@@ -42,11 +42,11 @@ public final class ConvertCommand implements Callable<Integer> {
     @Override
     public Integer call() throws CommandException {
         StackNames.check(stack);
-        var input = new ComposeInput(context, compose, reading.chosen());
+        var input = new ComposeInput(context, compose, compat.reading());
         var file = input.forDeploy();
-        var converted = input.converted(stack, file);
-        context.print(EngineRequests.print(converted, file, reading.chosen()));
-        if (reading.chosen() != Reading.PEER) {
+        var converted = input.convert(stack, file);
+        context.print(EngineRequests.print(converted, file, compat.reading()));
+        if (compat.reading() != Reading.PEER) {
             RequestOmissions.of(converted.stack().orElseThrow())
                     .forEach(line -> context.printNotice("warning: " + line));
         }

@@ -11,20 +11,20 @@ import io.stackctl.yaml.Span;
 final class DiagnosticAnnotations {
     private DiagnosticAnnotations() {}
 
-    static void report(CommandContext context, Diagnostics found) {
-        context.workflow().ifPresent(commands -> found.all().forEach(diagnostic -> report(commands, diagnostic)));
+    static void report(CommandContext context, Diagnostics diagnostics) {
+        context.workflow().ifPresent(commands -> diagnostics.all().forEach(diagnostic -> report(commands, diagnostic)));
     }
 
     private static void report(WorkflowCommands commands, Diagnostic diagnostic) {
         commands.annotate(
                 diagnostic.isError() ? "error" : "warning",
-                diagnostic.span().map(DiagnosticAnnotations::place),
+                diagnostic.span().map(DiagnosticAnnotations::location),
                 diagnostic.code().toString(),
                 diagnostic.message()
                         + diagnostic.label().map(label -> ": " + label).orElse(""));
     }
 
-    static SourceLocation place(Span span) {
+    static SourceLocation location(Span span) {
         return new SourceLocation(span.source().name(), span.line(), span.column());
     }
 }

@@ -35,14 +35,14 @@ public final class ExplainCommand implements Callable<Integer> {
             Explanations.codes().forEach(context::printLine);
             return ExitCode.SUCCESS.number();
         }
-        Optional<Code> known = Code.of(code);
-        if (known.isEmpty()) {
-            String near = Suggestion.didYouMean(code, Explanations.codes())
+        Optional<Code> parsed = Code.of(code);
+        if (parsed.isEmpty()) {
+            String hint = Suggestion.didYouMean(code, Explanations.codes())
                     .map(text -> "; " + text.replace("`", "\""))
                     .orElse("; run 'stackctl explain' to list all codes");
-            throw CommandException.error("unknown code \"" + code + "\"" + near);
+            throw CommandException.error("unknown code \"" + code + "\"" + hint);
         }
-        context.print(Explanations.of(known.get()));
+        context.print(Explanations.of(parsed.get()));
         return ExitCode.SUCCESS.number();
     }
 }

@@ -34,30 +34,32 @@ final class GitRevision {
     }
 
     private static Optional<String> commit(Path git) throws IOException {
-        var own = Files.isDirectory(git)
+        var gitDirectory = Files.isDirectory(git)
                 ? git
                 : git.resolveSibling(Files.readString(git).strip().replaceFirst("^gitdir: ", ""));
-        var head = Files.readString(own.resolve("HEAD")).strip();
+        var head = Files.readString(gitDirectory.resolve("HEAD")).strip();
         if (!head.startsWith("ref: ")) {
             return Optional.of(head).filter(text -> COMMIT.matcher(text).matches());
         }
         var name = head.substring("ref: ".length());
-        var shared = own.resolve("commondir");
-        var common = Files.exists(shared) ? own.resolve(Files.readString(shared).strip()) : own;
-        for (var place : List.of(own, common)) {
-            if (Files.exists(place.resolve(name))) {
-                return Optional.of(Files.readString(place.resolve(name)).strip())
+        var commonDirFile = gitDirectory.resolve("commondir");
+        var common = Files.exists(commonDirFile)
+                ? gitDirectory.resolve(Files.readString(commonDirFile).strip())
+                : gitDirectory;
+        for (var directory : List.of(gitDirectory, common)) {
+            if (Files.exists(directory.resolve(name))) {
+                return Optional.of(Files.readString(directory.resolve(name)).strip())
                         .filter(text -> COMMIT.matcher(text).matches());
             }
         }
-        return packed(common.resolve("packed-refs"), name);
+        return findPackedRef(common.resolve("packed-refs"), name);
     }
 
-    private static Optional<String> packed(Path packed, String name) throws IOException {
-        if (!Files.exists(packed)) {
+    private static Optional<String> findPackedRef(Path packedRefs, String name) throws IOException {
+        if (!Files.exists(packedRefs)) {
             return Optional.empty();
         }
-        return Files.readAllLines(packed).stream()
+        return Files.readAllLines(packedRefs).stream()
                 .filter(line -> line.endsWith(" " + name))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .findFirst();

@@ -50,11 +50,11 @@ final class HostSharing {
     /** {@code stack} must have its binds resolved. */
     static HostSharing of(StackSpec stack) {
         var sharing = new HostSharing(stack);
-        stack.services().forEach(sharing::declared);
-        sharing.hostNetwork();
-        sharing.dockerSocket();
-        sharing.hostPaths();
-        sharing.volumes();
+        stack.services().forEach(sharing::linkDeclared);
+        sharing.linkHostNetwork();
+        sharing.linkDockerSocket();
+        sharing.linkHostPaths();
+        sharing.linkVolumes();
         return sharing;
     }
 
@@ -66,7 +66,7 @@ final class HostSharing {
     StackSpec apply(boolean supported, Consumer<String> report) throws CommandException {
         if (supported) {
             notes().forEach(report);
-            return marked();
+            return withPeerLabels();
         }
         for (var service : stack.services()) {
             if (!SharedNamespaces.of(service).isEmpty()) {
@@ -83,7 +83,7 @@ final class HostSharing {
     }
 
     /** The stack with each grouped service's peers in its labels. */
-    StackSpec marked() {
+    StackSpec withPeerLabels() {
         return stack.withServices(stack.services().stream()
                 .map(service -> Optional.ofNullable(peers.get(name(service)))
                         .filter(_ -> !service.mode().onEachNode())
@@ -102,7 +102,7 @@ final class HostSharing {
                 .toList();
     }
 
-    private void declared(ServiceSpec service) {
+    private void linkDeclared(ServiceSpec service) {
         SharedNamespaces.of(service)
                 .forEach((kind, owner) -> link(
                         service,
@@ -116,7 +116,7 @@ final class HostSharing {
                 "label " + Colocation.LABEL);
     }
 
-    private void hostNetwork() {
+    private void linkHostNetwork() {
         Predicate<ServiceSpec> onHost = service -> service.networks().stream()
                 .anyMatch(network -> network.network().equals("host"));
         candidates.stream().filter(onHost).findFirst().ifPresent(first -> {
@@ -147,7 +147,7 @@ final class HostSharing {
                 .isPresent();
     }
 
-    private void dockerSocket() {
+    private void linkDockerSocket() {
         for (var service : candidates) {
             if (service.container().mounts().stream()
                     .anyMatch(mount ->
@@ -173,7 +173,7 @@ final class HostSharing {
     }
 
     /** Services that only read a path do not communicate through it. */
-    private void hostPaths() {
+    private void linkHostPaths() {
         var writers = new TreeMap<String, ServiceSpec>();
         for (var service : candidates) {
             service.container().mounts().stream()
@@ -198,7 +198,7 @@ final class HostSharing {
      * The scheduler keeps a volume's services together by itself. They join a member's group all the same, or one of
      * them could be placed first and create the volume on another node.
      */
-    private void volumes() {
+    private void linkVolumes() {
         var users = new TreeMap<String, List<ServiceSpec>>();
         for (var service : candidates) {
             for (var mount : service.container().mounts()) {
@@ -208,9 +208,9 @@ final class HostSharing {
                 }
             }
         }
-        int known = -1;
-        while (known < links.size()) {
-            known = links.size();
+        int linkCount = -1;
+        while (linkCount < links.size()) {
+            linkCount = links.size();
             users.forEach((volume, services) -> services.stream()
                     .filter(service -> peers.containsKey(name(service)))
                     .findFirst()
@@ -220,8 +220,9 @@ final class HostSharing {
 
     /** Only the first reason is reported for a pair of services. */
     private void link(ServiceSpec service, Stream<ServiceSpec> related, String reason) {
-        var known = peers.getOrDefault(name(service), new TreeSet<>());
-        var others = related.filter(other -> !other.name().equals(service.name()) && !known.contains(name(other)))
+        var existingPeers = peers.getOrDefault(name(service), new TreeSet<>());
+        var others = related.filter(
+                        other -> !other.name().equals(service.name()) && !existingPeers.contains(name(other)))
                 .distinct()
                 .toList();
         for (var other : others) {

@@ -24,17 +24,17 @@ final class LocalFiles implements Files {
     public Content read(String path) {
         try {
             if (path.equals(STANDARD_INPUT)) {
-                return bounded(standardInput);
+                return readBounded(standardInput);
             }
             try (InputStream in = java.nio.file.Files.newInputStream(Path.of(path))) {
-                return bounded(in);
+                return readBounded(in);
             }
         } catch (IOException failure) {
             return new Content.Failed(FileErrors.reason(failure));
         }
     }
 
-    private static Content bounded(InputStream in) throws IOException {
+    private static Content readBounded(InputStream in) throws IOException {
         byte[] bytes = in.readNBytes(Limits.FILE_BYTES + 1);
         return bytes.length > Limits.FILE_BYTES
                 ? new Content.Failed("it is larger than " + (Limits.FILE_BYTES >> 20) + " MiB")

@@ -23,9 +23,10 @@ public final class LocalProject {
     /** Fails unless the cluster has the project's stack, so that a service of the same name is not used in its place. */
     public static void requireDeployed(ClusterClient client, String stack)
             throws CommandException, ClusterException, InterruptedException {
-        if (client.stacks().stream().noneMatch(found -> found.stack().name().equals(stack))) {
+        if (client.stacks().stream()
+                .noneMatch(candidate -> candidate.stack().name().equals(stack))) {
             throw CommandException.error(
-                    "this project is not deployed as stack " + stack + StackNames.meant(client, stack)
+                    "this project is not deployed as stack " + stack + StackNames.didYouMean(client, stack)
                             + "; if its stack has another name, specify it, or set COMPOSE_PROJECT_NAME in .env");
         }
     }
@@ -55,28 +56,28 @@ public final class LocalProject {
         return resolved;
     }
 
-    private static String resolve(CommandContext context, ClusterClient client, String name, boolean stacks)
+    private static String resolve(CommandContext context, ClusterClient client, String name, boolean acceptsStacks)
             throws ClusterException, InterruptedException {
-        var full = expanded(context, client, name);
-        if (full.isEmpty()) {
+        var fullName = expand(context, client, name);
+        if (fullName.isEmpty()) {
             return name;
         }
         var service = beforeDot(name);
         boolean isService = client.services(Optional.empty(), List.of(service)).services().stream()
-                .anyMatch(found -> found.name().equals(service));
+                .anyMatch(candidate -> candidate.name().equals(service));
         if (isService
-                || (stacks
+                || (acceptsStacks
                         && client.stacks().stream()
-                                .anyMatch(found -> found.stack().name().equals(name)))) {
+                                .anyMatch(candidate -> candidate.stack().name().equals(name)))) {
             context.printNotice("Using the " + (isService ? "service " : "stack ") + name
-                    + "; for the project's service of that name, specify " + full.get());
+                    + "; for the project's service of that name, specify " + fullName.get());
             return name;
         }
-        return full.get();
+        return fullName.get();
     }
 
     /** Returns the full name if the project has a deployed service of this name, whatever else the name may mean. */
-    public static Optional<String> expanded(CommandContext context, ClusterClient client, String name)
+    public static Optional<String> expand(CommandContext context, ClusterClient client, String name)
             throws ClusterException, InterruptedException {
         Optional<String> stack;
         try {
@@ -96,8 +97,8 @@ public final class LocalProject {
                 .filter(service -> service.stackName().equals(stack))
                 .map(ServiceState::name)
                 .toList();
-        boolean task = deployed.contains(plain) && name.matches("[^.]+\\.\\d.*");
-        return deployed.contains(dotted) && !task
+        boolean isTaskName = deployed.contains(plain) && name.matches("[^.]+\\.\\d.*");
+        return deployed.contains(dotted) && !isTaskName
                 ? Optional.of(dotted)
                 : Optional.of(prefix + name).filter(_ -> deployed.contains(plain));
     }

@@ -12,15 +12,15 @@ final class ProjectOption {
                     + "with it; without -c, use compose.yaml and its override file")
     private boolean project;
 
-    Reading chosen() {
+    Reading reading() {
         return project ? Reading.PROJECT : Reading.OURS;
     }
 
     /** For commands that also have {@code --compat}. */
-    Reading chosen(CompatOption compat) throws CommandException {
-        if (project && compat.chosen() == Reading.PEER) {
+    Reading reading(CompatOption compat) throws CommandException {
+        if (project && compat.reading() == Reading.PEER) {
             throw CommandException.error("--project and --compat cannot be used together");
         }
-        return project ? Reading.PROJECT : compat.chosen();
+        return project ? Reading.PROJECT : compat.reading();
     }
 }

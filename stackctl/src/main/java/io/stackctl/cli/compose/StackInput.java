@@ -63,13 +63,13 @@ public final class StackInput {
     @Option(names = "--with-registry-auth", description = "Send registry authentication details to the nodes")
     private boolean registryAuth;
 
-    private final SortedMap<String, SourceLocation> places = new TreeMap<>();
-    private final List<String> nowHonored = new ArrayList<>();
+    private final SortedMap<String, SourceLocation> locations = new TreeMap<>();
+    private final List<String> notes = new ArrayList<>();
 
     /** The files that were read, if their images are built. */
-    private Optional<ComposeFile> building = Optional.empty();
+    private Optional<ComposeFile> fileToBuild = Optional.empty();
 
-    private List<LargeUpload> large = List.of();
+    private List<LargeUpload> largeUploads = List.of();
 
     private Optional<ViolationLocator> locator = Optional.empty();
 
@@ -79,13 +79,13 @@ public final class StackInput {
     }
 
     /** Returns notes for the plan about keys that Docker ignores but stackctl applies, and about a project's binds. */
-    public List<String> nowHonored() {
-        return nowHonored;
+    public List<String> notes() {
+        return notes;
     }
 
     /** With {@code --project}, returns the project's name. */
     public Optional<String> projectName(CommandContext context) throws CommandException {
-        return project.chosen() == Reading.PROJECT
+        return project.reading() == Reading.PROJECT
                 ? new ComposeInput(context, compose, Reading.PROJECT).projectName()
                 : Optional.empty();
     }
@@ -99,25 +99,25 @@ public final class StackInput {
             throws CommandException, ClusterException, InterruptedException {
         StackNames.check(stack);
         var resolve = resolveImage();
-        var reading = build && project.chosen() == Reading.OURS ? Reading.OURS_WITH_BUILDS : project.chosen();
+        var reading = build && project.reading() == Reading.OURS ? Reading.OURS_WITH_BUILDS : project.reading();
         var files = new ComposeInput(context, compose, reading, Optional.of(stack));
         var file = files.forDeploy();
-        building = Optional.of(file).filter(_ -> reading.builds());
-        file.services().forEach((name, service) -> places.put(name, DiagnosticAnnotations.place(service.span())));
+        fileToBuild = Optional.of(file).filter(_ -> reading.builds());
+        file.services().forEach((name, service) -> locations.put(name, DiagnosticAnnotations.location(service.span())));
         locator = Optional.of(new ViolationLocator(stack, file.tree()));
-        var converted = files.converted(stack, file);
-        nowHonored.addAll(files.nowHonored());
-        var deployed = reading == Reading.PROJECT ? deployed(context, stack, file) : DeployedBinds.NONE;
-        var binds = files.binds(file, converted.stack().orElseThrow(), deployed);
-        nowHonored.addAll(binds.listing());
-        large = binds.large();
+        var converted = files.convert(stack, file);
+        notes.addAll(files.honoredKeyNotes());
+        var deployed = reading == Reading.PROJECT ? fetchDeployedBinds(context, stack, file) : DeployedBinds.NONE;
+        var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
+        notes.addAll(binds.listing());
+        largeUploads = binds.large();
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.keepsWrites()) {
             spec = ProjectLifecycle.marked(keepingAnonymousVolumes(spec));
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
                         .anyMatch(service -> !AnonymousVolumes.declared(service).isEmpty())) {
-            nowHonored.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
+            notes.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
         }
         var configs = contents(converted.configs());
         configs.putAll(binds.archives());
@@ -130,7 +130,7 @@ public final class StackInput {
                 allowPending,
                 author(context),
                 message,
-                GitRevision.of(Path.of(files.names().getFirst())),
+                GitRevision.of(Path.of(files.fileNames().getFirst())),
                 registryAuth ? RegistryCredentials.of(context, images(spec)) : new TreeMap<>(),
                 settings.renewingAnonymousVolumes(renewAnonymousVolumes));
     }
@@ -140,11 +140,11 @@ public final class StackInput {
         return stack.withServices(stack.services().stream()
                 .map(service -> service.mode().job()
                         ? service
-                        : AnonymousVolumes.kept(service, AnonymousVolumes.FIRST, List.of()))
+                        : AnonymousVolumes.withGeneration(service, AnonymousVolumes.FIRST_GENERATION, List.of()))
                 .toList());
     }
 
-    private static DeployedBinds deployed(CommandContext context, String stack, ComposeFile file)
+    private static DeployedBinds fetchDeployedBinds(CommandContext context, String stack, ComposeFile file)
             throws CommandException, ClusterException, InterruptedException {
         try (var client = context.connect()) {
             int format = client.nodes().nodes().stream()
@@ -190,12 +190,12 @@ public final class StackInput {
             ProjectImages.Delivery delivery,
             boolean quiet)
             throws CommandException, ClusterException, InterruptedException {
-        if (building.isEmpty()) {
+        if (fileToBuild.isEmpty()) {
             return request;
         }
-        var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : large;
+        var uploads = delivery == ProjectImages.Delivery.NONE ? List.<LargeUpload>of() : largeUploads;
         var pinned = new ProjectImages(context, client, delivery, quiet)
-                .resolve(building.get(), request, !uploads.isEmpty());
+                .resolve(fileToBuild.get(), request, !uploads.isEmpty());
         for (var upload : uploads) {
             upload.send(context, client, request.stack().name(), quiet);
         }
@@ -203,12 +203,12 @@ public final class StackInput {
     }
 
     /** Returns each service's location in the files, by short name. Available once the files have been read. */
-    public SortedMap<String, SourceLocation> places() {
-        return places;
+    public SortedMap<String, SourceLocation> locations() {
+        return locations;
     }
 
     /** Adds the location in the compose files to each setting that the caller's role may not use. Returns any other failure unchanged. */
-    public ClusterException located(CommandContext context, ClusterException refused) {
+    public ClusterException withLocations(CommandContext context, ClusterException refused) {
         if (refused.violations().isEmpty()) {
             return refused;
         }
@@ -216,10 +216,10 @@ public final class StackInput {
         for (var violation : refused.violations()) {
             var span = locator.flatMap(files -> files.locate(violation));
             var text = violation.text();
-            span.ifPresent(place -> details.replaceAll(line -> line.equals(text) ? place + ": " + text : line));
+            span.ifPresent(location -> details.replaceAll(line -> line.equals(text) ? location + ": " + text : line));
             context.workflow()
-                    .ifPresent(commands ->
-                            commands.annotate("error", span.map(DiagnosticAnnotations::place), "not permitted", text));
+                    .ifPresent(commands -> commands.annotate(
+                            "error", span.map(DiagnosticAnnotations::location), "not permitted", text));
         }
         return new ClusterException(refused.reason(), String.valueOf(refused.getMessage()), details);
     }

@@ -39,7 +39,7 @@ public final class ValidateCommand implements Callable<Integer> {
     private final ComposeFileOption compose = new ComposeFileOption();
 
     @Mixin
-    private final CompatOption reading = new CompatOption();
+    private final CompatOption compat = new CompatOption();
 
     @Mixin
     private final ProjectOption project = new ProjectOption();
@@ -62,26 +62,27 @@ public final class ValidateCommand implements Callable<Integer> {
         if (!stack.isEmpty()) {
             StackNames.check(stack);
         }
-        Optional<String> name = Optional.of(stack).filter(given -> !given.isEmpty());
-        var input = new ComposeInput(context, compose, project.chosen(reading), name);
-        Diagnostics found = input.check(name);
-        DiagnosticAnnotations.report(context, found);
+        Optional<String> name = Optional.of(stack).filter(text -> !text.isEmpty());
+        var input = new ComposeInput(context, compose, project.reading(compat), name);
+        Diagnostics diagnostics = input.check(name);
+        DiagnosticAnnotations.report(context, diagnostics);
         switch (output) {
             case "text" -> {
                 input.checkedBinds().forEach(context::printNotice);
-                if (!found.all().isEmpty()) {
+                if (!diagnostics.all().isEmpty()) {
                     var printer = new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN);
-                    context.printColoredNotice(printer.print(found).stripTrailing());
+                    context.printColoredNotice(printer.print(diagnostics).stripTrailing());
                 }
             }
             case "lines" -> {
                 var printer = new DiagnosticPrinter(Palette.PLAIN);
-                found.all().forEach(diagnostic -> context.printLine(printer.printLine(diagnostic)));
+                diagnostics.all().forEach(diagnostic -> context.printLine(printer.printLine(diagnostic)));
             }
-            case "json" -> context.print(DiagnosticJson.print(found));
+            case "json" -> context.print(DiagnosticJson.print(diagnostics));
             default -> throw CommandException.error("invalid option " + output + " for flag --output");
         }
-        boolean refused = found.hasErrors() || (strict && !found.warnings().isEmpty());
-        return (refused ? ExitCode.ERROR : ExitCode.SUCCESS).number();
+        boolean failed =
+                diagnostics.hasErrors() || (strict && !diagnostics.warnings().isEmpty());
+        return (failed ? ExitCode.ERROR : ExitCode.SUCCESS).number();
     }
 }

@@ -25,7 +25,8 @@ record ViolationLocator(String stack, Yaml.Mapping tree) {
         // A service refers to a network, secret or config by its key, which may differ from its name in the cluster.
         var names = Stream.concat(
                         Stream.of(violation.item()),
-                        objects(key, violation.item()).map(named -> named.key().name()))
+                        objects(key, violation.item())
+                                .map(definition -> definition.key().name()))
                 .toList();
         return mode.or(() -> entry(object, key))
                 .or(() -> key.equals("gpus") ? entry(object, "deploy") : Optional.empty())
@@ -40,7 +41,7 @@ record ViolationLocator(String stack, Yaml.Mapping tree) {
                         .filter(item -> text(entry(item, identifier)
                                         .map(Yaml.Entry::value)
                                         .orElse(item))
-                                .filter(text -> names.stream().anyMatch(name -> isSpelling(text, name)))
+                                .filter(text -> names.stream().anyMatch(name -> matchesName(text, name)))
                                 .isPresent())
                         .findFirst()
                         .map(Yaml::span);
@@ -54,7 +55,7 @@ record ViolationLocator(String stack, Yaml.Mapping tree) {
     }
 
     /** Covers the short syntax of devices and the spellings of capabilities. */
-    private static boolean isSpelling(String text, String name) {
+    private static boolean matchesName(String text, String name) {
         return text.equals(name)
                 || text.startsWith(name + ":")
                 || text.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "").equals(name);
@@ -68,7 +69,7 @@ record ViolationLocator(String stack, Yaml.Mapping tree) {
                 .filter(object -> entry(object.value(), "name")
                         .or(() ->
                                 entry(object.value(), "external").flatMap(external -> entry(external.value(), "name")))
-                        .flatMap(given -> text(given.value()))
+                        .flatMap(nameEntry -> text(nameEntry.value()))
                         .map(name::equals)
                         .orElseGet(() -> name.equals(object.key().name())
                                 || name.equals(stack + "_" + object.key().name())));

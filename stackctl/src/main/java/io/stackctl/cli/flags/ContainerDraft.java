@@ -14,7 +14,7 @@ import java.util.TreeMap;
 
 /** A mutable container spec that flags edit. */
 final class ContainerDraft {
-    private static final Comparator<FileReference> FILES =
+    private static final Comparator<FileReference> FILE_ORDER =
             Comparator.comparing(FileReference::name).thenComparing(FileReference::target);
 
     String image;
@@ -37,15 +37,15 @@ final class ContainerDraft {
     final PrivilegeDraft privileges;
     String logDriver;
     final TreeMap<String, String> logOptions;
-    private final ContainerSpec before;
+    private final ContainerSpec original;
 
     ContainerDraft(ContainerSpec spec) {
-        before = spec;
+        original = spec;
         image = spec.image();
         var command = spec.command();
         entrypoint = command.entrypoint();
         arguments = command.arguments();
-        command.environment().forEach(this::variable);
+        command.environment().forEach(this::setVariable);
         workingDirectory = command.workingDirectory();
         user = command.user();
         groups = new ArrayList<>(command.groups());
@@ -65,15 +65,15 @@ final class ContainerDraft {
     }
 
     /** Sets {@code NAME=value}; a bare {@code NAME} unsets the variable. The last setting wins. */
-    void variable(String text) {
+    void setVariable(String text) {
         int equals = text.indexOf('=');
         environment.put(equals < 0 ? text : text.substring(0, equals), text);
     }
 
     ContainerSpec spec() {
-        secrets.sort(FILES);
-        configs.sort(FILES);
-        boolean logs = !logDriver.isEmpty() || !logOptions.isEmpty();
+        secrets.sort(FILE_ORDER);
+        configs.sort(FILE_ORDER);
+        boolean hasLogConfig = !logDriver.isEmpty() || !logOptions.isEmpty();
         return new ContainerSpec(
                 image,
                 new Command(
@@ -84,31 +84,31 @@ final class ContainerDraft {
                         user,
                         groups,
                         tty,
-                        before.command().openStdin(),
+                        original.command().openStdin(),
                         init,
-                        before.command().hooks()),
+                        original.command().hooks()),
                 naming.naming(),
                 labels,
                 mounts(),
                 secrets,
                 configs,
-                health.check(),
+                health.healthcheck(),
                 stopSignal,
                 stopGrace,
                 privileges.privileges(),
-                before.access(),
-                logs ? Optional.of(new LogDriver(logDriver, logOptions)) : Optional.empty(),
-                before.pull());
+                original.access(),
+                hasLogConfig ? Optional.of(new LogDriver(logDriver, logOptions)) : Optional.empty(),
+                original.pull());
     }
 
     /** Existing mounts keep their order, so that an unrelated edit does not replace tasks. */
     private List<MountSpec> mounts() {
-        var all = new ArrayList<MountSpec>();
-        before.mounts().stream()
+        var ordered = new ArrayList<MountSpec>();
+        original.mounts().stream()
                 .map(MountSpec::target)
                 .filter(mounts::containsKey)
-                .forEach(target -> all.add(mounts.remove(target)));
-        all.addAll(mounts.values());
-        return all;
+                .forEach(target -> ordered.add(mounts.remove(target)));
+        ordered.addAll(mounts.values());
+        return ordered;
     }
 }

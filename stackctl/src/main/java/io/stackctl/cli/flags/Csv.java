@@ -35,18 +35,18 @@ final class Csv {
         var field = new StringBuilder();
         boolean quoted = false;
         for (int i = 0; i < text.length(); i++) {
-            char letter = text.charAt(i);
-            boolean doubled = quoted && letter == '"' && i + 1 < text.length() && text.charAt(i + 1) == '"';
+            char character = text.charAt(i);
+            boolean doubled = quoted && character == '"' && i + 1 < text.length() && text.charAt(i + 1) == '"';
             if (doubled) {
                 field.append('"');
                 i++;
-            } else if (letter == '"') {
+            } else if (character == '"') {
                 quoted = !quoted;
-            } else if (letter == ',' && !quoted) {
+            } else if (character == ',' && !quoted) {
                 fields.add(field.toString());
                 field.setLength(0);
             } else {
-                field.append(letter);
+                field.append(character);
             }
         }
         if (quoted) {
@@ -69,7 +69,7 @@ final class Csv {
 
     boolean takeFlag(String... names) throws FlagException {
         var value = take(names);
-        return value.isPresent() && Values.flag(value.get());
+        return value.isPresent() && Values.parseBoolean(value.get());
     }
 
     List<String> takeAll(String name) {
@@ -88,9 +88,10 @@ final class Csv {
     }
 
     /** Fails if any field has not been consumed. */
-    void end(String known) throws FlagException {
+    void requireConsumed(String validKeys) throws FlagException {
         if (!fields.isEmpty()) {
-            throw new FlagException("unexpected key '" + fields.firstEntry().getKey() + "'; valid keys are " + known);
+            throw new FlagException(
+                    "unexpected key '" + fields.firstEntry().getKey() + "'; valid keys are " + validKeys);
         }
     }
 }

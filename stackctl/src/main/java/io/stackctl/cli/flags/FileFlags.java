@@ -8,11 +8,11 @@ import java.util.function.Function;
 /** The flags for mounts, secrets and configs. */
 final class FileFlags {
     private static final int OCTAL = 8;
-    private static final int READABLE = 0444;
+    private static final int DEFAULT_MODE = 0444;
 
     private FileFlags() {}
 
-    static List<ListSetting> pairs() {
+    static List<ListSetting> listSettings() {
         return List.of(
                 new ListSetting(
                                 "mount",
@@ -48,7 +48,7 @@ final class FileFlags {
     /** Parses a name, or {@code source=...,target=...,uid=...,gid=...,mode=0440}. */
     private static FileReference file(String text) throws FlagException {
         if (!text.contains("=")) {
-            return new FileReference(text, Optional.empty(), text, "0", "0", READABLE);
+            return new FileReference(text, Optional.empty(), text, "0", "0", DEFAULT_MODE);
         }
         var fields = Csv.parse(text);
         var source = fields.take("source", "src").orElseThrow(() -> new FlagException("source is required"));
@@ -56,9 +56,9 @@ final class FileFlags {
         var uid = fields.take("uid").orElse("0");
         var gid = fields.take("gid").orElse("0");
         var mode = fields.take("mode");
-        fields.end("source, target, uid, gid, mode");
+        fields.requireConsumed("source, target, uid, gid, mode");
         return new FileReference(
-                source, Optional.empty(), target, uid, gid, mode.isPresent() ? mode(mode.get()) : READABLE);
+                source, Optional.empty(), target, uid, gid, mode.isPresent() ? mode(mode.get()) : DEFAULT_MODE);
     }
 
     static int mode(String text) throws FlagException {

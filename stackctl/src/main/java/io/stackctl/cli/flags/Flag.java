@@ -43,7 +43,11 @@ public record Flag(List<String> names, Kind kind, String label, String descripti
 
     static Flag toggle(String name, String description, Switch edit) {
         return new Flag(
-                List.of(name), Kind.SWITCH, "", description, (draft, value) -> edit.apply(draft, Values.flag(value)));
+                List.of(name),
+                Kind.SWITCH,
+                "",
+                description,
+                (draft, value) -> edit.apply(draft, Values.parseBoolean(value)));
     }
 
     Flag alias(String shortName) {

@@ -13,27 +13,27 @@ final class HealthDraft {
     Optional<Duration> startPeriod = Optional.empty();
     Optional<Duration> startInterval = Optional.empty();
     Optional<Integer> retries = Optional.empty();
-    private boolean switchedOff;
+    private boolean disabled;
 
     HealthDraft(Optional<Healthcheck> check) {
-        check.ifPresent(given -> {
-            test = given.test();
-            interval = given.interval();
-            timeout = given.timeout();
-            startPeriod = given.startPeriod();
-            startInterval = given.startInterval();
-            retries = given.retries();
+        check.ifPresent(existing -> {
+            test = existing.test();
+            interval = existing.interval();
+            timeout = existing.timeout();
+            startPeriod = existing.startPeriod();
+            startInterval = existing.startInterval();
+            retries = existing.retries();
         });
     }
 
-    void off() {
+    void disable() {
         test = List.of("NONE");
-        switchedOff = true;
+        disabled = true;
     }
 
     /** Re-enables a health check that an earlier command disabled. One command cannot both disable and configure it. */
-    HealthDraft on() throws FlagException {
-        if (switchedOff) {
+    HealthDraft enable() throws FlagException {
+        if (disabled) {
             throw new FlagException("--no-healthcheck conflicts with --health-* options");
         }
         if (test.equals(List.of("NONE"))) {
@@ -42,9 +42,9 @@ final class HealthDraft {
         return this;
     }
 
-    Optional<Healthcheck> check() {
-        if (switchedOff) {
-            return new HealthDraft(Optional.empty()).with(test);
+    Optional<Healthcheck> healthcheck() {
+        if (disabled) {
+            return new HealthDraft(Optional.empty()).withTest(test);
         }
         boolean empty = test.isEmpty()
                 && interval.isEmpty()
@@ -52,10 +52,10 @@ final class HealthDraft {
                 && startPeriod.isEmpty()
                 && startInterval.isEmpty()
                 && retries.isEmpty();
-        return empty ? Optional.empty() : with(test);
+        return empty ? Optional.empty() : withTest(test);
     }
 
-    private Optional<Healthcheck> with(List<String> command) {
+    private Optional<Healthcheck> withTest(List<String> command) {
         return Optional.of(new Healthcheck(command, interval, timeout, startPeriod, startInterval, retries));
     }
 }

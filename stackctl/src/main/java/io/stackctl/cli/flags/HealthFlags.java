@@ -14,41 +14,43 @@ final class HealthFlags {
         return List.of(
                 toggle("--no-healthcheck", "Disable any container-specified HEALTHCHECK", (draft, on) -> {
                     if (on) {
-                        draft.container.health.off();
+                        draft.container.health.disable();
                     }
                 }),
                 single(
                         "--health-cmd",
                         "COMMAND",
                         "Command to run to check health",
-                        (draft, value) -> draft.container.health.on().test =
+                        (draft, value) -> draft.container.health.enable().test =
                                 value.isEmpty() ? List.of() : List.of("CMD-SHELL", value)),
                 single(
                         "--health-interval",
                         "DURATION",
                         "Time between health checks (ms|s|m|h)",
-                        (draft, value) -> draft.container.health.on().interval = Optional.of(Values.interval(value))),
+                        (draft, value) ->
+                                draft.container.health.enable().interval = Optional.of(Values.interval(value))),
                 single(
                         "--health-timeout",
                         "DURATION",
                         "Maximum time to allow one health check to run (ms|s|m|h)",
-                        (draft, value) -> draft.container.health.on().timeout = Optional.of(Values.interval(value))),
+                        (draft, value) ->
+                                draft.container.health.enable().timeout = Optional.of(Values.interval(value))),
                 single(
                         "--health-retries",
                         "N",
                         "Consecutive health check failures needed to report unhealthy",
-                        (draft, value) -> draft.container.health.on().retries = Optional.of(Values.count(value))),
+                        (draft, value) -> draft.container.health.enable().retries = Optional.of(Values.count(value))),
                 single(
                         "--health-start-period",
                         "DURATION",
                         "Time for the container to initialize before health check failures count (ms|s|m|h)",
                         (draft, value) ->
-                                draft.container.health.on().startPeriod = Optional.of(Values.interval(value))),
+                                draft.container.health.enable().startPeriod = Optional.of(Values.interval(value))),
                 single(
                         "--health-start-interval",
                         "DURATION",
                         "Time between health checks during the start period (ms|s|m|h)",
                         (draft, value) ->
-                                draft.container.health.on().startInterval = Optional.of(Values.interval(value))));
+                                draft.container.health.enable().startInterval = Optional.of(Values.interval(value))));
     }
 }

@@ -14,7 +14,7 @@ record KeyValue(String key, String value) {
     }
 
     /** Like {@link #of}, but requires the equals sign. */
-    static KeyValue whole(String text) throws FlagException {
+    static KeyValue parseStrict(String text) throws FlagException {
         if (text.indexOf('=') < 0) {
             throw new FlagException("expected key=value");
         }

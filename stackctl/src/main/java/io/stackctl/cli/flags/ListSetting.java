@@ -8,47 +8,53 @@ import java.util.List;
  *
  * @param name the flag's name, without dashes
  * @param shortName the short name of the {@code create} flag, or empty
- * @param what the list's contents, as a plural noun for help
+ * @param noun the list's contents, as a plural noun for help
  * @param example a sample value for help, or empty
  */
 record ListSetting(
         String name,
         String shortName,
         String label,
-        String what,
+        String noun,
         Flag.Edit add,
-        String removed,
+        String removeLabel,
         Flag.Edit remove,
         String example) {
     ListSetting(
-            String name, String shortName, String label, String what, Flag.Edit add, String removed, Flag.Edit remove) {
-        this(name, shortName, label, what, add, removed, remove, "");
+            String name,
+            String shortName,
+            String label,
+            String noun,
+            Flag.Edit add,
+            String removeLabel,
+            Flag.Edit remove) {
+        this(name, shortName, label, noun, add, removeLabel, remove, "");
     }
 
-    ListSetting(String name, String label, String what, Flag.Edit add, String removed, Flag.Edit remove) {
-        this(name, "", label, what, add, removed, remove);
+    ListSetting(String name, String label, String noun, Flag.Edit add, String removeLabel, Flag.Edit remove) {
+        this(name, "", label, noun, add, removeLabel, remove);
     }
 
     ListSetting withExample(String value) {
-        return new ListSetting(name, shortName, label, what, add, removed, remove, value);
+        return new ListSetting(name, shortName, label, noun, add, removeLabel, remove, value);
     }
 
-    Flag create() {
-        var flag = Flag.list("--" + name, label, capital(whatWithExample()), add);
+    Flag createFlag() {
+        var flag = Flag.list("--" + name, label, capitalize(nounWithExample()), add);
         return shortName.isEmpty() ? flag : flag.alias(shortName);
     }
 
-    List<Flag> update() {
+    List<Flag> updateFlags() {
         return List.of(
-                Flag.list("--" + name + "-rm", removed, "Remove " + what, remove),
-                Flag.list("--" + name + "-add", label, "Add or update " + whatWithExample(), add));
+                Flag.list("--" + name + "-rm", removeLabel, "Remove " + noun, remove),
+                Flag.list("--" + name + "-add", label, "Add or update " + nounWithExample(), add));
     }
 
-    private String whatWithExample() {
-        return example.isEmpty() ? what : what + ", e.g. " + example;
+    private String nounWithExample() {
+        return example.isEmpty() ? noun : noun + ", e.g. " + example;
     }
 
-    private static String capital(String text) {
+    private static String capitalize(String text) {
         return text.substring(0, 1).toUpperCase(java.util.Locale.ROOT) + text.substring(1);
     }
 }

@@ -5,15 +5,15 @@ import java.util.Optional;
 
 /** A mutable service mode and replica count that flags edit. */
 final class ModeDraft {
-    private static final String REPLICAS = "replicas can only be used with replicated or replicated-job mode";
+    private static final String REPLICAS_ERROR = "replicas can only be used with replicated or replicated-job mode";
 
     String kind;
     Optional<Integer> replicas = Optional.empty();
     Optional<Integer> concurrent = Optional.empty();
-    private final Mode before;
+    private final Mode original;
 
     ModeDraft(Mode mode) {
-        before = mode;
+        original = mode;
         kind = displayName(mode);
     }
 
@@ -32,26 +32,26 @@ final class ModeDraft {
             throw new FlagException("max-concurrent can only be used with replicated-job mode");
         }
         return switch (kind) {
-            case "replicated" -> new Mode.Replicated(replicas.orElseGet(this::count));
+            case "replicated" -> new Mode.Replicated(replicas.orElseGet(this::defaultReplicas));
             case "replicated-job" -> {
-                int completions = replicas.orElseGet(this::count);
-                yield new Mode.ReplicatedJob(concurrent.orElseGet(() -> atOnce(completions)), completions);
+                int completions = replicas.orElseGet(this::defaultReplicas);
+                yield new Mode.ReplicatedJob(concurrent.orElseGet(() -> defaultConcurrency(completions)), completions);
             }
-            case "global" -> each(new Mode.Global());
-            case "global-job" -> each(new Mode.GlobalJob());
+            case "global" -> requireNoReplicas(new Mode.Global());
+            case "global-job" -> requireNoReplicas(new Mode.GlobalJob());
             default -> throw new FlagException("must be one of replicated, global, replicated-job, global-job");
         };
     }
 
-    private Mode each(Mode mode) throws FlagException {
+    private Mode requireNoReplicas(Mode mode) throws FlagException {
         if (replicas.isPresent()) {
-            throw new FlagException(REPLICAS);
+            throw new FlagException(REPLICAS_ERROR);
         }
         return mode;
     }
 
-    private int count() {
-        return switch (before) {
+    private int defaultReplicas() {
+        return switch (original) {
             case Mode.Replicated(int count) -> count;
             case Mode.ReplicatedJob(int _, int completions) -> completions;
             case Mode.Global _, Mode.GlobalJob _ -> 1;
@@ -62,7 +62,10 @@ final class ModeDraft {
      * The default concurrency of a job: unchanged if its number of completions is unchanged, otherwise all tasks at
      * once.
      */
-    private int atOnce(int completions) {
-        return before instanceof Mode.ReplicatedJob(int several, int all) && all == completions ? several : completions;
+    private int defaultConcurrency(int completions) {
+        return original instanceof Mode.ReplicatedJob(int oldConcurrency, int oldCompletions)
+                        && oldCompletions == completions
+                ? oldConcurrency
+                : completions;
     }
 }

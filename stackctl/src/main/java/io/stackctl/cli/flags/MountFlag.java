@@ -8,7 +8,7 @@ import java.util.Optional;
 final class MountFlag {
     private static final List<String> PROPAGATIONS =
             List.of("rprivate", "private", "rshared", "shared", "rslave", "slave");
-    private static final String KNOWN = "type, source, target, readonly, bind-propagation, bind-create-src,"
+    private static final String VALID_KEYS = "type, source, target, readonly, bind-propagation, bind-create-src,"
             + " volume-nocopy, volume-subpath, volume-label, volume-driver, volume-opt, tmpfs-size, tmpfs-mode";
 
     private final Csv fields;
@@ -35,20 +35,20 @@ final class MountFlag {
             case "bind" -> flag.bind();
             case "volume" -> flag.volume();
             case "tmpfs" -> flag.tmpfs();
-            case "npipe" -> new MountSpec.NamedPipe(flag.required(), flag.target, flag.readOnly);
+            case "npipe" -> new MountSpec.NamedPipe(flag.requireSource(), flag.target, flag.readOnly);
             default ->
                 throw new FlagException("invalid mount type " + type + ": must be one of bind, volume, tmpfs, npipe");
         };
-        fields.end(KNOWN + "; some apply to only one mount type");
+        fields.requireConsumed(VALID_KEYS + "; some apply to only one mount type");
         return mount;
     }
 
-    private String required() throws FlagException {
+    private String requireSource() throws FlagException {
         return source.orElseThrow(() -> new FlagException("source is required"));
     }
 
     private MountSpec bind() throws FlagException {
-        var path = required();
+        var path = requireSource();
         if (!path.startsWith("/")) {
             throw new FlagException("invalid bind mount source, must be an absolute path: " + path);
         }

@@ -8,7 +8,7 @@ import java.util.function.Function;
 final class NamingFlags {
     private NamingFlags() {}
 
-    static List<ListSetting> pairs() {
+    static List<ListSetting> listSettings() {
         return List.of(
                 new ListSetting(
                         "dns",
@@ -24,8 +24,8 @@ final class NamingFlags {
                         },
                         "ADDRESS",
                         (draft, value) -> draft.container.naming.servers.remove(value)),
-                texts("dns-option", "OPTION", "DNS options", draft -> draft.container.naming.options),
-                texts("dns-search", "DOMAIN", "custom DNS search domains", draft -> draft.container.naming.search),
+                stringList("dns-option", "OPTION", "DNS options", draft -> draft.container.naming.options),
+                stringList("dns-search", "DOMAIN", "custom DNS search domains", draft -> draft.container.naming.search),
                 new ListSetting(
                         "host",
                         "NAME:ADDRESS",
@@ -41,12 +41,12 @@ final class NamingFlags {
                                 host.name().equals(value) || (host.name() + ":" + host.address()).equals(value))));
     }
 
-    private static ListSetting texts(
-            String name, String label, String what, Function<ServiceDraft, List<String>> list) {
+    private static ListSetting stringList(
+            String name, String label, String noun, Function<ServiceDraft, List<String>> list) {
         return new ListSetting(
                 name,
                 label,
-                what,
+                noun,
                 (draft, value) -> {
                     if (!list.apply(draft).contains(value)) {
                         list.apply(draft).add(value);
@@ -57,10 +57,10 @@ final class NamingFlags {
     }
 
     private static Naming.Host host(String text) throws FlagException {
-        int sign = text.indexOf('=') > 0 ? text.indexOf('=') : text.indexOf(':');
-        if (sign < 1 || sign == text.length() - 1) {
+        int separator = text.indexOf('=') > 0 ? text.indexOf('=') : text.indexOf(':');
+        if (separator < 1 || separator == text.length() - 1) {
             throw new FlagException("bad format for add-host: expected name:address");
         }
-        return new Naming.Host(text.substring(0, sign), text.substring(sign + 1));
+        return new Naming.Host(text.substring(0, separator), text.substring(separator + 1));
     }
 }

@@ -57,7 +57,7 @@ public final class NetworkDraft {
     }
 
     /** Returns the subnets that are not IPv6. */
-    public static List<String> ofIpv4(List<String> subnets) {
+    public static List<String> ipv4Subnets(List<String> subnets) {
         return subnets.stream().filter(subnet -> !isIpv6(subnet)).toList();
     }
 
@@ -65,20 +65,20 @@ public final class NetworkDraft {
         return subnet.contains(":");
     }
 
-    /** {@code wanted} is true if the user passed {@code --ipv6}. */
-    public static Optional<NetworkSpec.Ipv6Pool> ipv6(boolean wanted, List<String> subnets) throws FlagException {
-        var own = subnets.stream().filter(NetworkDraft::isIpv6).toList();
-        if (!own.isEmpty() && !wanted) {
-            throw new FlagException("--subnet " + own.getFirst() + " requires --ipv6");
+    /** {@code enabled} is true if the user passed {@code --ipv6}. */
+    public static Optional<NetworkSpec.Ipv6Pool> ipv6(boolean enabled, List<String> subnets) throws FlagException {
+        var ipv6Subnets = subnets.stream().filter(NetworkDraft::isIpv6).toList();
+        if (!ipv6Subnets.isEmpty() && !enabled) {
+            throw new FlagException("--subnet " + ipv6Subnets.getFirst() + " requires --ipv6");
         }
-        if (own.size() > 1) {
+        if (ipv6Subnets.size() > 1) {
             throw new FlagException("a network can have only one IPv6 subnet: remove --subnet "
-                    + String.join(", ", own.subList(1, own.size())));
+                    + String.join(", ", ipv6Subnets.subList(1, ipv6Subnets.size())));
         }
-        if (own.isEmpty()) {
-            return wanted ? Optional.of(NetworkSpec.Ipv6Pool.ANY) : Optional.empty();
+        if (ipv6Subnets.isEmpty()) {
+            return enabled ? Optional.of(NetworkSpec.Ipv6Pool.ANY) : Optional.empty();
         }
-        var text = own.getFirst();
+        var text = ipv6Subnets.getFirst();
         var subnet = Ipv6Subnet.parse(text)
                 .orElseThrow(() ->
                         new FlagException("invalid subnet " + text + ": expected a subnet such as fd00:1:2:3::/64"));

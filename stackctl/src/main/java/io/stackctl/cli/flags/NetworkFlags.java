@@ -25,7 +25,7 @@ final class NetworkFlags {
                         "--hostname",
                         "NAME",
                         "Container hostname",
-                        (draft, value) -> draft.container.naming.hostname = ProcessFlags.text(value)),
+                        (draft, value) -> draft.container.naming.hostname = ProcessFlags.nonEmpty(value)),
                 single(
                         "--endpoint-mode",
                         "MODE",
@@ -33,7 +33,7 @@ final class NetworkFlags {
                         (draft, value) -> draft.endpointMode = Values.keyword(value, List.of(EndpointMode.values()))));
     }
 
-    static List<ListSetting> pairs() {
+    static List<ListSetting> listSettings() {
         return List.of(
                 new ListSetting(
                                 "network",
@@ -61,10 +61,10 @@ final class NetworkFlags {
                                 },
                                 "TARGET[/PROTOCOL]",
                                 (draft, value) -> {
-                                    var gone = PortFlag.parse(value).stream()
+                                    var removedTargets = PortFlag.parse(value).stream()
                                             .map(NetworkFlags::target)
                                             .collect(Collectors.toSet());
-                                    draft.ports.removeIf(port -> gone.contains(target(port)));
+                                    draft.ports.removeIf(port -> removedTargets.contains(target(port)));
                                 })
                         .withExample("8080:80 or published=8080,target=80,mode=host"));
     }
@@ -78,7 +78,7 @@ final class NetworkFlags {
         var name = fields.take("name").orElseThrow(() -> new FlagException("network name is required: add name=..."));
         var aliases = fields.takeAll("alias");
         var options = fields.takePairs("driver-opt");
-        fields.end("name, alias, driver-opt");
+        fields.requireConsumed("name, alias, driver-opt");
         return new NetworkAttachment(name, aliases, options, Optional.empty());
     }
 }

@@ -8,7 +8,7 @@ import java.util.List;
 final class PlacementFlags {
     private PlacementFlags() {}
 
-    static List<ListSetting> pairs() {
+    static List<ListSetting> listSettings() {
         return List.of(
                 new ListSetting(
                                 "constraint",
@@ -37,8 +37,8 @@ final class PlacementFlags {
     private static Constraint constraint(String text) throws FlagException {
         return switch (Constraint.parse(text)) {
             case Constraint.Parsed.Valid(var constraint) -> constraint;
-            case Constraint.Parsed.Invalid(var why) ->
-                throw new FlagException(why + "; expected a constraint such as node.labels.zone==a");
+            case Constraint.Parsed.Invalid(var reason) ->
+                throw new FlagException(reason + "; expected a constraint such as node.labels.zone==a");
         };
     }
 

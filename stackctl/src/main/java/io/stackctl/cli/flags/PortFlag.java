@@ -7,12 +7,12 @@ import java.util.Optional;
 
 /** Parses a published port: {@code 8080:80/tcp}, or {@code published=8080,target=80,protocol=tcp,mode=host}. */
 final class PortFlag {
-    private static final int LARGEST = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private PortFlag() {}
 
     static List<PortSpec> parse(String text) throws FlagException {
-        return text.contains("=") ? List.of(fields(Csv.parse(text))) : shortForm(text);
+        return text.contains("=") ? List.of(longForm(Csv.parse(text))) : shortForm(text);
     }
 
     private static List<PortSpec> shortForm(String text) throws FlagException {
@@ -33,8 +33,8 @@ final class PortFlag {
                 port.address().filter(address -> !address.equals("0.0.0.0") && !address.equals("::")));
     }
 
-    private static PortSpec.Protocol protocolOf(String checked) {
-        return switch (checked) {
+    private static PortSpec.Protocol protocolOf(String protocol) {
+        return switch (protocol) {
             case "udp" -> PortSpec.Protocol.UDP;
             case "sctp" -> PortSpec.Protocol.SCTP;
             default -> PortSpec.Protocol.TCP;
@@ -45,7 +45,7 @@ final class PortFlag {
         return number == 0 ? Optional.empty() : Optional.of(number);
     }
 
-    private static PortSpec fields(Csv fields) throws FlagException {
+    private static PortSpec longForm(Csv fields) throws FlagException {
         var target = fields.take("target");
         if (target.isEmpty()) {
             throw new FlagException("missing mandatory field 'target'");
@@ -53,7 +53,7 @@ final class PortFlag {
         var published = fields.take("published");
         var protocol = fields.take("protocol").orElse("tcp");
         var mode = fields.take("mode").orElse("ingress");
-        fields.end("target, published, protocol, mode");
+        fields.requireConsumed("target, published, protocol, mode");
         return new PortSpec(
                 number("target", target.get()),
                 published(published.isPresent() ? number("published", published.get()) : 0),
@@ -63,7 +63,7 @@ final class PortFlag {
     }
 
     private static int number(String field, String text) throws FlagException {
-        if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > LARGEST) {
+        if (!text.matches("\\d{1,5}") || Integer.parseInt(text) > MAX_PORT) {
             throw new FlagException("invalid " + field + " port (" + text + "): expected a number up to 65535");
         }
         return Integer.parseInt(text);

@@ -22,10 +22,10 @@ final class PrivilegeDraft {
     boolean readOnlyRoot;
     Optional<Integer> oomScoreAdjustment;
     Optional<String> isolation;
-    private final Privileges before;
+    private final Privileges original;
 
     PrivilegeDraft(Privileges privileges) {
-        before = privileges;
+        original = privileges;
         sysctls = new TreeMap<>(privileges.sysctls());
         privileges.ulimits().forEach(limit -> ulimits.put(limit.name(), limit));
         readOnlyRoot = privileges.readOnlyRoot();
@@ -39,8 +39,8 @@ final class PrivilegeDraft {
      */
     private Capabilities capabilities() {
         var requested = Capabilities.of(toAdd, toDrop);
-        var added = new TreeSet<>(requested.added().contains(RESET) ? List.of() : before.capabilitiesAdded());
-        var dropped = new TreeSet<>(requested.dropped().contains(RESET) ? List.of() : before.capabilitiesDropped());
+        var added = new TreeSet<>(requested.added().contains(RESET) ? List.of() : original.capabilitiesAdded());
+        var dropped = new TreeSet<>(requested.dropped().contains(RESET) ? List.of() : original.capabilitiesDropped());
         move(requested.dropped(), dropped, added);
         move(requested.added(), added, dropped);
         return Capabilities.of(List.copyOf(added), List.copyOf(dropped));
@@ -62,8 +62,8 @@ final class PrivilegeDraft {
                 sysctls,
                 List.copyOf(ulimits.values()),
                 readOnlyRoot,
-                before.privileged(),
-                before.securityOptions(),
+                original.privileged(),
+                original.securityOptions(),
                 oomScoreAdjustment,
                 isolation);
     }

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** The flags for a container's privileges. */
 final class PrivilegeFlags {
-    private static final int LARGEST_SCORE = 1000;
+    private static final int MAX_OOM_SCORE = 1000;
 
     private PrivilegeFlags() {}
 
@@ -39,20 +39,20 @@ final class PrivilegeFlags {
                         "--isolation",
                         "ISOLATION",
                         "Service container isolation mode",
-                        (draft, value) -> draft.container.privileges.isolation = ProcessFlags.text(value)),
+                        (draft, value) -> draft.container.privileges.isolation = ProcessFlags.nonEmpty(value)),
                 single("--credential-spec", "SPEC", "Credential spec for Windows nodes (not supported)", (_, _) -> {
                     throw new FlagException("credential specs are for Windows nodes, which are not supported");
                 }));
     }
 
-    static List<ListSetting> pairs() {
+    static List<ListSetting> listSettings() {
         return List.of(
                 new ListSetting(
                         "sysctl",
                         "KEY=VALUE",
                         "sysctl options",
                         (draft, value) -> {
-                            var option = KeyValue.whole(value);
+                            var option = KeyValue.parseStrict(value);
                             draft.container.privileges.sysctls.put(option.key(), option.value());
                         },
                         "KEY",
@@ -62,7 +62,7 @@ final class PrivilegeFlags {
                         "NAME=SOFT[:HARD]",
                         "ulimit options",
                         (draft, value) -> {
-                            var limit = ulimit(KeyValue.whole(value));
+                            var limit = ulimit(KeyValue.parseStrict(value));
                             draft.container.privileges.ulimits.put(limit.name(), limit);
                         },
                         "NAME",
@@ -71,7 +71,7 @@ final class PrivilegeFlags {
 
     /** Zero is the engine's default, so it is stored as absent. */
     private static Optional<Integer> score(String text) throws FlagException {
-        if (!text.matches("-?\\d{1,4}") || Math.abs(Integer.parseInt(text)) > LARGEST_SCORE) {
+        if (!text.matches("-?\\d{1,4}") || Math.abs(Integer.parseInt(text)) > MAX_OOM_SCORE) {
             throw new FlagException("expected a whole number from -1000 to 1000");
         }
         return Optional.of(Integer.parseInt(text)).filter(score -> score != 0);
@@ -79,15 +79,15 @@ final class PrivilegeFlags {
 
     private static Privileges.Ulimit ulimit(KeyValue text) throws FlagException {
         var parts = text.value().split(":", 2);
-        long soft = bound(parts[0]);
-        long hard = parts.length > 1 ? bound(parts[1]) : soft;
+        long soft = parseLimit(parts[0]);
+        long hard = parts.length > 1 ? parseLimit(parts[1]) : soft;
         if (hard != -1 && (soft > hard || soft == -1)) {
             throw new FlagException("the soft limit must not exceed the hard limit");
         }
         return new Privileges.Ulimit(text.key(), soft, hard);
     }
 
-    private static long bound(String text) throws FlagException {
-        return text.equals("-1") || text.equals("unlimited") ? -1 : Values.whole(text, Long.MAX_VALUE);
+    private static long parseLimit(String text) throws FlagException {
+        return text.equals("-1") || text.equals("unlimited") ? -1 : Values.nonNegativeLong(text, Long.MAX_VALUE);
     }
 }

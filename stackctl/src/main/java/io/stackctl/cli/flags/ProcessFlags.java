@@ -21,11 +21,11 @@ final class ProcessFlags {
 
     private ProcessFlags() {}
 
-    static List<Flag> ofCreate() {
+    static List<Flag> createFlags() {
         return List.of(list("--env-file", "FILE", "Read in a file of environment variables", ProcessFlags::envFile));
     }
 
-    static List<Flag> ofUpdate() {
+    static List<Flag> updateFlags() {
         return List.of(
                 single("--image", "IMAGE", "Service image tag", ProcessFlags::image),
                 single(
@@ -50,13 +50,13 @@ final class ProcessFlags {
                                 "--user",
                                 "USER",
                                 "Username or UID (format: <name|uid>[:<group|gid>])",
-                                (draft, value) -> draft.container.user = text(value))
+                                (draft, value) -> draft.container.user = nonEmpty(value))
                         .alias("-u"),
                 single(
                                 "--workdir",
                                 "DIRECTORY",
                                 "Working directory inside the container",
-                                (draft, value) -> draft.container.workingDirectory = text(value))
+                                (draft, value) -> draft.container.workingDirectory = nonEmpty(value))
                         .alias("-w"),
                 toggle("--tty", "Allocate a pseudo-TTY", (draft, on) -> draft.container.tty = on)
                         .alias("-t"),
@@ -68,7 +68,7 @@ final class ProcessFlags {
                         "--stop-signal",
                         "SIGNAL",
                         "Signal to stop the container",
-                        (draft, value) -> draft.container.stopSignal = text(value)),
+                        (draft, value) -> draft.container.stopSignal = nonEmpty(value)),
                 single(
                         "--stop-grace-period",
                         "DURATION",
@@ -80,12 +80,12 @@ final class ProcessFlags {
                         "Logging driver for service",
                         (draft, value) -> draft.container.logDriver = value),
                 list("--log-opt", "KEY=VALUE", "Logging driver options", (draft, value) -> {
-                    var option = KeyValue.whole(value);
+                    var option = KeyValue.parseStrict(value);
                     draft.container.logOptions.put(option.key(), option.value());
                 }));
     }
 
-    static List<ListSetting> pairs() {
+    static List<ListSetting> listSettings() {
         return List.of(
                 new ListSetting(
                         "env",
@@ -115,12 +115,12 @@ final class ProcessFlags {
         SortedMap<String, String> of(ServiceDraft draft);
     }
 
-    private static ListSetting labels(String name, String shortName, String what, Labels labels) {
+    private static ListSetting labels(String name, String shortName, String noun, Labels labels) {
         return new ListSetting(
                 name,
                 shortName,
                 "KEY=VALUE",
-                what,
+                noun,
                 (draft, value) -> {
                     var label = KeyValue.of(value);
                     labels.of(draft).put(label.key(), label.value());
@@ -146,8 +146,8 @@ final class ProcessFlags {
         if (text.isEmpty() || text.startsWith("=")) {
             throw new FlagException("invalid environment variable: expected NAME=value");
         }
-        boolean known = !text.contains("=") && draft.ofUser.containsKey(text);
-        draft.container.variable(known ? text + "=" + draft.ofUser.get(text) : text);
+        boolean inherited = !text.contains("=") && draft.userEnvironment.containsKey(text);
+        draft.container.setVariable(inherited ? text + "=" + draft.userEnvironment.get(text) : text);
     }
 
     /** A bare name takes its value from the user's environment, if it is set there. */
@@ -157,8 +157,8 @@ final class ProcessFlags {
                 throw new FlagException("line " + line + ": " + reason.replace('`', '\''));
             case EnvFile.Parsed(var lines) ->
                 lines.forEach(line -> line.value()
-                        .or(() -> Optional.ofNullable(draft.ofUser.get(line.name())))
-                        .ifPresent(value -> draft.container.variable(line.name() + "=" + value)));
+                        .or(() -> Optional.ofNullable(draft.userEnvironment.get(line.name())))
+                        .ifPresent(value -> draft.container.setVariable(line.name() + "=" + value)));
         }
     }
 
@@ -175,7 +175,7 @@ final class ProcessFlags {
     }
 
     /** An empty string clears the setting. */
-    static Optional<String> text(String value) {
+    static Optional<String> nonEmpty(String value) {
         return value.isEmpty() ? Optional.empty() : Optional.of(value);
     }
 }

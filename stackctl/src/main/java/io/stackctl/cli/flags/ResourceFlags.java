@@ -24,7 +24,7 @@ final class ResourceFlags {
                         "--limit-pids",
                         "N",
                         "Maximum number of processes per task (default: 0, unlimited)",
-                        (draft, value) -> draft.limitPids = Values.whole(value, Long.MAX_VALUE)),
+                        (draft, value) -> draft.limitPids = Values.nonNegativeLong(value, Long.MAX_VALUE)),
                 single(
                         "--reserve-cpu",
                         "CPUS",
@@ -37,18 +37,19 @@ final class ResourceFlags {
                         (draft, value) -> draft.reservedMemory = Values.memory(value)));
     }
 
-    static List<ListSetting> pairs() {
+    static List<ListSetting> listSettings() {
         return List.of(new ListSetting(
                 "generic-resource",
                 "KIND=N",
                 "user-defined resources",
                 (draft, value) -> {
-                    var resource = KeyValue.whole(value);
-                    draft.generic.put(resource.key(), Values.whole(resource.value(), Long.MAX_VALUE));
+                    var resource = KeyValue.parseStrict(value);
+                    draft.genericResources.put(
+                            resource.key(), Values.nonNegativeLong(resource.value(), Long.MAX_VALUE));
                 },
                 "KIND",
                 (draft, kind) -> {
-                    if (draft.generic.remove(kind) == null) {
+                    if (draft.genericResources.remove(kind) == null) {
                         throw new FlagException("could not find generic-resource \"" + kind + "\" to remove it");
                     }
                 }));

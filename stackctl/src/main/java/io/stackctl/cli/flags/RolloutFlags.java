@@ -10,48 +10,49 @@ import java.util.function.Function;
 final class RolloutFlags {
     private RolloutFlags() {}
 
-    /** {@code prefix} starts each flag's name; {@code what} names the operation in help, with its article. */
-    static List<Flag> of(String prefix, String what, Function<ServiceDraft, RolloutDraft> rollout) {
-        String start = "--" + prefix + "-";
+    /** {@code prefix} starts each flag's name; {@code operation} names the operation in help, with its article. */
+    static List<Flag> of(String prefix, String operation, Function<ServiceDraft, RolloutDraft> rollout) {
+        String flagPrefix = "--" + prefix + "-";
         return List.of(
                 single(
-                        start + "parallelism",
+                        flagPrefix + "parallelism",
                         "N",
-                        "Maximum number of tasks replaced at once during " + what + ", or 0 for all (default: 1)",
+                        "Maximum number of tasks replaced at once during " + operation + ", or 0 for all (default: 1)",
                         (draft, value) -> rollout.apply(draft).parallelism = Values.count(value)),
                 single(
-                        start + "delay",
+                        flagPrefix + "delay",
                         "DURATION",
-                        "Delay between task replacements during " + what + " (ns|us|ms|s|m|h) (default: 0s)",
+                        "Delay between task replacements during " + operation + " (ns|us|ms|s|m|h) (default: 0s)",
                         (draft, value) -> rollout.apply(draft).delay = Values.duration(value)),
                 single(
-                        start + "monitor",
+                        flagPrefix + "monitor",
                         "DURATION",
-                        "Time to monitor each new task for failure during " + what + " (ns|us|ms|s|m|h) (default: 5s)",
+                        "Time to monitor each new task for failure during " + operation
+                                + " (ns|us|ms|s|m|h) (default: 5s)",
                         (draft, value) -> rollout.apply(draft).monitor = Values.duration(value)),
                 single(
-                        start + "failure-action",
+                        flagPrefix + "failure-action",
                         "ACTION",
-                        "Action if " + what + " fails: "
+                        "Action if " + operation + " fails: "
                                 + (prefix.equals("rollback") ? "pause or continue" : "pause, continue or rollback")
                                 + " (default: pause)",
                         (draft, value) -> rollout.apply(draft).onFailure = action(prefix, value)),
                 single(
-                        start + "max-failure-ratio",
+                        flagPrefix + "max-failure-ratio",
                         "RATIO",
-                        "Fraction of tasks that may fail during " + what + ", from 0 to 1 (default: 0)",
+                        "Fraction of tasks that may fail during " + operation + ", from 0 to 1 (default: 0)",
                         (draft, value) -> rollout.apply(draft).maxFailureRatio = Values.ratio(value)),
                 single(
-                        start + "order",
+                        flagPrefix + "order",
                         "ORDER",
-                        "Order of task replacement during " + what
+                        "Order of task replacement during " + operation
                                 + ": start-first or stop-first (default: stop-first)",
                         (draft, value) ->
                                 rollout.apply(draft).order = Values.keyword(value, List.of(Rollout.Order.values()))));
     }
 
     private static Rollout.OnFailure action(String prefix, String value) throws FlagException {
-        var all = List.of(Rollout.OnFailure.values());
-        return Values.keyword(value, prefix.equals("rollback") ? all.subList(0, 2) : all);
+        var actions = List.of(Rollout.OnFailure.values());
+        return Values.keyword(value, prefix.equals("rollback") ? actions.subList(0, 2) : actions);
     }
 }

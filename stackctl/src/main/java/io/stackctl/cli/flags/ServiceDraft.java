@@ -19,13 +19,13 @@ import java.util.TreeMap;
 
 /** A mutable service spec that the flags of one command edit in turn. */
 final class ServiceDraft {
-    private static final Comparator<PortSpec> PORTS = Comparator.comparingInt(
+    private static final Comparator<PortSpec> PORT_ORDER = Comparator.comparingInt(
                     (PortSpec port) -> port.published().orElse(0))
             .thenComparingInt(PortSpec::target)
             .thenComparing(PortSpec::protocol);
 
     /** The user's environment, for {@code --env NAME}. */
-    final Map<String, String> ofUser;
+    final Map<String, String> userEnvironment;
 
     final TreeMap<String, String> labels;
     final ContainerDraft container;
@@ -35,7 +35,7 @@ final class ServiceDraft {
     long limitPids;
     long reservedCpus;
     long reservedMemory;
-    final TreeMap<String, Long> generic;
+    final TreeMap<String, Long> genericResources;
     Restart.Condition restartCondition;
     Duration restartDelay;
     int restartAttempts;
@@ -49,11 +49,11 @@ final class ServiceDraft {
     final Set<PortSpec> ports;
     EndpointMode endpointMode;
     long forceUpdate;
-    private final ServiceSpec before;
+    private final ServiceSpec original;
 
-    ServiceDraft(ServiceSpec spec, Map<String, String> ofUser) {
-        this.ofUser = ofUser;
-        before = spec;
+    ServiceDraft(ServiceSpec spec, Map<String, String> userEnvironment) {
+        this.userEnvironment = userEnvironment;
+        original = spec;
         labels = new TreeMap<>(spec.labels());
         container = new ContainerDraft(spec.container());
         mode = new ModeDraft(spec.mode());
@@ -64,7 +64,7 @@ final class ServiceDraft {
         var reservation = spec.resources().reservation();
         reservedCpus = reservation.nanoCpus();
         reservedMemory = reservation.memoryBytes();
-        generic = new TreeMap<>(reservation.generic());
+        genericResources = new TreeMap<>(reservation.generic());
         restartCondition = spec.restart().condition();
         restartDelay = spec.restart().delay();
         restartAttempts = spec.restart().maxAttempts();
@@ -81,20 +81,20 @@ final class ServiceDraft {
     }
 
     /** Returns the image before any flag was applied. */
-    String imageBefore() {
-        return before.container().image();
+    String originalImage() {
+        return original.container().image();
     }
 
     ServiceSpec spec() throws FlagException {
 
         return new ServiceSpec(
-                before.name(),
+                original.name(),
                 labels,
                 container.spec(),
                 mode.mode(),
                 new Resources(
                         new Resources.Limit(limitCpus, limitMemory, limitPids),
-                        new Resources.Reservation(reservedCpus, reservedMemory, generic)),
+                        new Resources.Reservation(reservedCpus, reservedMemory, genericResources)),
                 new Restart(restartCondition, restartDelay, restartAttempts, restartWindow),
                 update.rollout(),
                 rollback.rollout(),
@@ -102,16 +102,16 @@ final class ServiceDraft {
                         constraints,
                         preferences,
                         maxReplicasPerNode,
-                        before.placement().platforms(),
-                        before.placement().imagePlatforms()),
+                        original.placement().platforms(),
+                        original.placement().imagePlatforms()),
                 List.copyOf(networks.values()),
-                ports.stream().sorted(PORTS).toList(),
+                ports.stream().sorted(PORT_ORDER).toList(),
                 endpointMode,
-                before.pace(),
-                before.dependencies(),
+                original.pace(),
+                original.dependencies(),
                 forceUpdate,
-                before.preDeploy(),
-                before.schedule(),
-                before.submitted());
+                original.preDeploy(),
+                original.schedule(),
+                original.submitted());
     }
 }

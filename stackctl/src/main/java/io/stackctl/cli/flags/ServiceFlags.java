@@ -12,19 +12,19 @@ public final class ServiceFlags {
     private ServiceFlags() {}
 
     /** Returns the flags of {@code service create}. */
-    public static List<Flag> ofCreate() {
-        var flags = new ArrayList<Flag>(ProcessFlags.ofCreate());
+    public static List<Flag> createFlags() {
+        var flags = new ArrayList<Flag>(ProcessFlags.createFlags());
         flags.add(SizeFlags.mode());
         flags.addAll(common());
-        pairs().map(ListSetting::create).forEach(flags::add);
+        listSettings().map(ListSetting::createFlag).forEach(flags::add);
         return flags;
     }
 
     /** Returns the flags of {@code service update}. */
-    public static List<Flag> ofUpdate() {
-        var flags = new ArrayList<Flag>(ProcessFlags.ofUpdate());
+    public static List<Flag> updateFlags() {
+        var flags = new ArrayList<Flag>(ProcessFlags.updateFlags());
         flags.addAll(common());
-        pairs().map(ListSetting::update).forEach(flags::addAll);
+        listSettings().map(ListSetting::updateFlags).forEach(flags::addAll);
         return flags;
     }
 
@@ -43,44 +43,47 @@ public final class ServiceFlags {
                 .toList();
     }
 
-    private static Stream<ListSetting> pairs() {
+    private static Stream<ListSetting> listSettings() {
         return Stream.of(
-                        ProcessFlags.pairs(),
-                        NamingFlags.pairs(),
-                        FileFlags.pairs(),
-                        PlacementFlags.pairs(),
-                        ResourceFlags.pairs(),
-                        PrivilegeFlags.pairs(),
-                        NetworkFlags.pairs())
+                        ProcessFlags.listSettings(),
+                        NamingFlags.listSettings(),
+                        FileFlags.listSettings(),
+                        PlacementFlags.listSettings(),
+                        ResourceFlags.listSettings(),
+                        PrivilegeFlags.listSettings(),
+                        NetworkFlags.listSettings())
                 .flatMap(List::stream);
     }
 
     /**
      * Returns the spec with the given flags applied.
      *
-     * @param given returns a flag's values, or none if the flag was not given
-     * @param ofUser the user's environment, for {@code --env NAME}
+     * @param valuesOf returns a flag's values, or none if the flag was not given
+     * @param userEnvironment the user's environment, for {@code --env NAME}
      */
-    public static ServiceSpec edited(
-            ServiceSpec spec, List<Flag> flags, Function<Flag, List<String>> given, Map<String, String> ofUser)
+    public static ServiceSpec applyAll(
+            ServiceSpec spec,
+            List<Flag> flags,
+            Function<Flag, List<String>> valuesOf,
+            Map<String, String> userEnvironment)
             throws FlagException {
-        var draft = new ServiceDraft(spec, ofUser);
+        var draft = new ServiceDraft(spec, userEnvironment);
         for (var flag : flags) {
-            var values = given.apply(flag);
-            boolean last = flag.kind() != Flag.Kind.LIST && values.size() > 1;
-            for (var value : last ? List.of(values.getLast()) : values) {
+            var values = valuesOf.apply(flag);
+            boolean lastWins = flag.kind() != Flag.Kind.LIST && values.size() > 1;
+            for (var value : lastWins ? List.of(values.getLast()) : values) {
                 apply(flag, draft, value);
             }
         }
         var edited = draft.spec();
-        boolean rollout = flags.stream()
-                .filter(flag -> !given.apply(flag).isEmpty())
+        boolean hasRolloutFlags = flags.stream()
+                .filter(flag -> !valuesOf.apply(flag).isEmpty())
                 .map(flag -> flag.names().getFirst())
                 .anyMatch(name -> name.startsWith("--update-") || name.startsWith("--rollback-"));
-        if (rollout && edited.mode().job()) {
+        if (hasRolloutFlags && edited.mode().job()) {
             throw new FlagException("update and rollback configuration is not supported for jobs");
         }
-        SpecCheck.limits(edited, spec);
+        SpecCheck.checkLimits(edited, spec);
         SpecCheck.check(edited);
         return edited;
     }

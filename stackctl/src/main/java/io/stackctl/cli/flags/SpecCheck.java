@@ -16,25 +16,25 @@ final class SpecCheck {
     private SpecCheck() {}
 
     static void check(ServiceSpec spec) throws FlagException {
-        ports(spec);
-        lease(spec);
-        files("secret", spec.container().secrets());
-        files("config", spec.container().configs());
+        checkPorts(spec);
+        checkLease(spec);
+        checkTargets("secret", spec.container().secrets());
+        checkTargets("config", spec.container().configs());
     }
 
-    static void limits(ServiceSpec edited, ServiceSpec before) throws FlagException {
+    static void checkLimits(ServiceSpec edited, ServiceSpec before) throws FlagException {
         var violations = SpecLimits.check(edited, Optional.of(before));
         if (!violations.isEmpty()) {
             throw new FlagException(violations.getFirst().message());
         }
     }
 
-    private static void ports(ServiceSpec spec) throws FlagException {
+    private static void checkPorts(ServiceSpec spec) throws FlagException {
         var published = new TreeSet<String>();
         for (var port : spec.ports()) {
-            boolean fresh =
+            boolean unique =
                     port.published().isEmpty() || published.add(port.published().get() + "/" + port.protocol());
-            if (!fresh) {
+            if (!unique) {
                 throw new FlagException("duplicate published ports provided: "
                         + port.published().get() + "/" + port.protocol().text() + "; remove one with --publish-rm");
             }
@@ -45,17 +45,17 @@ final class SpecCheck {
         }
     }
 
-    private static void lease(ServiceSpec spec) throws FlagException {
-        boolean beside = spec.update().order() == Rollout.Order.START_FIRST
+    private static void checkLease(ServiceSpec spec) throws FlagException {
+        boolean startFirst = spec.update().order() == Rollout.Order.START_FIRST
                 || spec.rollback().order() == Rollout.Order.START_FIRST;
-        if (beside && spec.pace().lease().isPresent()) {
+        if (startFirst && spec.pace().lease().isPresent()) {
             throw new FlagException(
                     "the service has a lease (x-lease), so its order must be stop-first: start-first would run "
                             + "two tasks of a slot at the same time");
         }
     }
 
-    private static void files(String kind, List<FileReference> files) throws FlagException {
+    private static void checkTargets(String kind, List<FileReference> files) throws FlagException {
         var targets = new TreeMap<String, String>();
         for (var file : files) {
             var other = targets.put(file.target(), file.name());

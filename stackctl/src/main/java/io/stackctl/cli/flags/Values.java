@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 
 /** Parses flag values. Each error says what is expected. */
 final class Values {
-    private static final long LEAST_MEMORY = 4L << 20;
-    private static final long LEAST_CPU = 1_000_000;
+    private static final long MIN_MEMORY_BYTES = 4L << 20;
+    private static final long MIN_NANO_CPUS = 1_000_000;
 
     private Values() {}
 
-    static boolean flag(String text) throws FlagException {
+    static boolean parseBoolean(String text) throws FlagException {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "t", "1" -> true;
             case "false", "f", "0" -> false;
@@ -42,11 +42,11 @@ final class Values {
     }
 
     static int count(String text) throws FlagException {
-        return (int) whole(text, Integer.MAX_VALUE);
+        return (int) nonNegativeLong(text, Integer.MAX_VALUE);
     }
 
-    static long whole(String text, long most) throws FlagException {
-        if (!text.matches("\\d{1,18}") || Long.parseLong(text) > most) {
+    static long nonNegativeLong(String text, long max) throws FlagException {
+        if (!text.matches("\\d{1,18}") || Long.parseLong(text) > max) {
             throw new FlagException("expected a whole number, 0 or more");
         }
         return Long.parseLong(text);
@@ -61,7 +61,7 @@ final class Values {
 
     static long memory(String text) throws FlagException {
         long bytes = bytes(text);
-        if (bytes != 0 && bytes < LEAST_MEMORY) {
+        if (bytes != 0 && bytes < MIN_MEMORY_BYTES) {
             throw new FlagException("must be at least 4MiB");
         }
         return bytes;
@@ -76,7 +76,7 @@ final class Values {
             throw new FlagException("expected a number of CPUs such as 0.5");
         }
         long nanos = Cpus.nanos(text);
-        if (nanos != 0 && nanos < LEAST_CPU) {
+        if (nanos != 0 && nanos < MIN_NANO_CPUS) {
             throw new FlagException("must be at least 0.001");
         }
         return nanos;

@@ -16,32 +16,32 @@ import java.util.Set;
  * written to a temporary file in the same directory.
  */
 public final class AtomicNewFile implements AutoCloseable {
-    private final Path place;
-    private final Path unfinished;
+    private final Path target;
+    private final Path temporary;
     private final FileChannel channel;
 
-    private AtomicNewFile(Path place, Path unfinished, FileChannel channel) {
-        this.place = place;
-        this.unfinished = unfinished;
+    private AtomicNewFile(Path target, Path temporary, FileChannel channel) {
+        this.target = target;
+        this.temporary = temporary;
         this.channel = channel;
     }
 
     /** Fails if the target already exists. */
-    public static AtomicNewFile at(Path place) throws IOException {
-        if (Files.exists(place)) {
-            throw new FileAlreadyExistsException(place.toString());
+    public static AtomicNewFile create(Path target) throws IOException {
+        if (Files.exists(target)) {
+            throw new FileAlreadyExistsException(target.toString());
         }
-        var whole = place.toAbsolutePath();
-        var unfinished = whole.resolveSibling(
-                "." + whole.getFileName() + "." + ProcessHandle.current().pid() + ".part");
+        var absolute = target.toAbsolutePath();
+        var temporary = absolute.resolveSibling(
+                "." + absolute.getFileName() + "." + ProcessHandle.current().pid() + ".part");
         // A killed process may have left this file behind; PIDs often repeat in containers.
-        Files.deleteIfExists(unfinished);
-        unfinished.toFile().deleteOnExit();
+        Files.deleteIfExists(temporary);
+        temporary.toFile().deleteOnExit();
         var channel = FileChannel.open(
-                unfinished,
+                temporary,
                 Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        return new AtomicNewFile(whole, unfinished, channel);
+        return new AtomicNewFile(absolute, temporary, channel);
     }
 
     public OutputStream output() {
@@ -49,21 +49,21 @@ public final class AtomicNewFile implements AutoCloseable {
     }
 
     /** Publishes the file under its final name and syncs it to disk. */
-    public void keep() throws IOException {
+    public void commit() throws IOException {
         channel.force(true);
         channel.close();
         // Use a link, because a move would replace a file created in the meantime.
-        Files.createLink(place, unfinished);
-        Files.delete(unfinished);
-        try (var directory = FileChannel.open(place.resolveSibling("."), StandardOpenOption.READ)) {
+        Files.createLink(target, temporary);
+        Files.delete(temporary);
+        try (var directory = FileChannel.open(target.resolveSibling("."), StandardOpenOption.READ)) {
             directory.force(true);
         }
     }
 
-    /** Deletes the temporary file if {@link #keep} was not called. */
+    /** Deletes the temporary file if {@link #commit} was not called. */
     @Override
     public void close() throws IOException {
         channel.close();
-        Files.deleteIfExists(unfinished);
+        Files.deleteIfExists(temporary);
     }
 }

@@ -42,8 +42,8 @@ public record CommandContext(
     }
 
     /** Returns the active context; empty if a host was specified instead. */
-    public Optional<String> named() throws CommandException {
-        return globals.named(environment, contexts());
+    public Optional<String> contextName() throws CommandException {
+        return globals.contextName(environment, contexts());
     }
 
     /** Returns the user's saved contexts. */
@@ -57,7 +57,7 @@ public record CommandContext(
 
     /** Returns a writer for workflow commands if the CLI runs under a CI runner that reads them. */
     public Optional<WorkflowCommands> workflow() {
-        return WorkflowCommands.wanted(environment)
+        return WorkflowCommands.isGitHubActions(environment)
                 ? Optional.of(new WorkflowCommands(
                         terminal.err(), environment, () -> UUID.randomUUID().toString()))
                 : Optional.empty();

@@ -6,7 +6,7 @@ import java.util.Locale;
 
 /** Asks before data is deleted or given up. */
 public final class Confirmation {
-    private static final int RESPONSE_BYTES = 64;
+    private static final int MAX_RESPONSE_BYTES = 64;
 
     private Confirmation() {}
 
@@ -18,7 +18,9 @@ public final class Confirmation {
         var input = new StringBuilder();
         try {
             var in = context.terminal().in();
-            for (int next = in.read(); next >= 0 && next != '\n' && input.length() < RESPONSE_BYTES; next = in.read()) {
+            for (int next = in.read();
+                    next >= 0 && next != '\n' && input.length() < MAX_RESPONSE_BYTES;
+                    next = in.read()) {
                 input.append((char) next);
             }
         } catch (IOException _) {

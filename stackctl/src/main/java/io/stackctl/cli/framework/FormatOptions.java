@@ -22,7 +22,7 @@ public final class FormatOptions {
     OutputChoice output;
 
     /** Whether the user chose a format. */
-    public boolean specified() {
+    public boolean isSpecified() {
         return output != null || !format.isEmpty();
     }
 

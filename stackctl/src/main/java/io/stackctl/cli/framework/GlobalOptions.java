@@ -64,37 +64,37 @@ public final class GlobalOptions {
             return address;
         }
         if (!certificate.isEmpty()) {
-            return tcp.with(Path.of(certificate));
+            return tcp.withCertificate(Path.of(certificate));
         }
         var variable = environment.getOrDefault(CERTIFICATE_VARIABLE, "");
-        return tcp.certificate().isPresent() || variable.isEmpty() ? tcp : tcp.with(Path.of(variable));
+        return tcp.certificate().isPresent() || variable.isEmpty() ? tcp : tcp.withCertificate(Path.of(variable));
     }
 
     private HostAddress host(Map<String, String> environment, NamedContexts contexts) throws CommandException {
         if (!host.isEmpty() && !context.isEmpty()) {
             throw CommandException.error("conflicting options: cannot specify both --host and --context");
         }
-        var named = named(environment, contexts);
-        return named.isPresent()
-                ? contexts.host(named.get())
-                : parsed(host.isEmpty() ? environment.getOrDefault(HOST_VARIABLE, "") : host);
+        var name = contextName(environment, contexts);
+        return name.isPresent()
+                ? contexts.host(name.get())
+                : parseHost(host.isEmpty() ? environment.getOrDefault(HOST_VARIABLE, "") : host);
     }
 
     /** Returns the context that provides the daemon's address; empty if a host was specified instead. */
-    Optional<String> named(Map<String, String> environment, NamedContexts contexts) throws CommandException {
+    Optional<String> contextName(Map<String, String> environment, NamedContexts contexts) throws CommandException {
         if (!host.isEmpty()) {
             return Optional.empty();
         }
-        var named = context.isEmpty() ? environment.getOrDefault(CONTEXT_VARIABLE, "") : context;
-        if (!named.isEmpty()) {
-            return Optional.of(named);
+        var name = context.isEmpty() ? environment.getOrDefault(CONTEXT_VARIABLE, "") : context;
+        if (!name.isEmpty()) {
+            return Optional.of(name);
         }
         return environment.getOrDefault(HOST_VARIABLE, "").isEmpty()
                 ? Optional.of(contexts.current())
                 : Optional.empty();
     }
 
-    public static HostAddress parsed(String text) throws CommandException {
+    public static HostAddress parseHost(String text) throws CommandException {
         return HostAddress.parse(text)
                 .orElseThrow(() -> CommandException.error("invalid host " + text
                         + ": expected unix:///path/to/daemon.sock, ssh://[USER@]HOST[:PORT] or tcp://HOST[:PORT]"));

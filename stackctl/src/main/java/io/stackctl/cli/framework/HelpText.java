@@ -37,14 +37,14 @@ public final class HelpText {
             var label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
             words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
         }
-        var own = String.join(" ", words);
+        var synopsis = String.join(" ", words);
         if (spec.parent() == null) {
-            return List.of(own + " COMMAND");
+            return List.of(synopsis + " COMMAND");
         }
         if (spec.subcommands().isEmpty()) {
-            return List.of(own);
+            return List.of(synopsis);
         }
-        return own.equals(name) ? List.of(name + " COMMAND") : List.of(own, name + " COMMAND");
+        return synopsis.equals(name) ? List.of(name + " COMMAND") : List.of(synopsis, name + " COMMAND");
     }
 
     public static List<PositionalParamSpec> arguments(CommandSpec spec) {

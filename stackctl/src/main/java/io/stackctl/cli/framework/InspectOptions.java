@@ -30,23 +30,23 @@ public final class InspectOptions {
         format.output();
     }
 
-    /** {@code details} converts an object to a value tree; {@code prettily} renders it for {@code --pretty}. */
-    public <T> String print(List<T> objects, Function<T, Value.Struct> details, Function<T, String> prettily)
+    /** {@code details} converts an object to a value tree; {@code prettyPrinter} renders it for {@code --pretty}. */
+    public <T> String print(List<T> objects, Function<T, Value.Struct> details, Function<T, String> prettyPrinter)
             throws CommandException {
         if (pretty || format.format.equals("pretty")) {
-            return String.join("\n", objects.stream().map(prettily).toList());
+            return String.join("\n", objects.stream().map(prettyPrinter).toList());
         }
         var values = new Value.Items(
                 objects.stream().map(object -> (Value) details.apply(object)).toList());
         return switch (format.output()) {
             case Output.Yaml _ -> Yaml.write(values);
             case Output.JsonLines _ -> Json.compact(values) + "\n";
-            case Output.Template(var text) -> templated(text, values);
+            case Output.Template(var text) -> applyTemplate(text, values);
             case Output.Table _, Output.Json _, Output.Raw _ -> Json.indented(values) + "\n";
         };
     }
 
-    private static String templated(String text, Value.Items values) {
+    private static String applyTemplate(String text, Value.Items values) {
         var template = GoTemplate.parse(text);
         var out = new StringBuilder();
         values.items().forEach(value -> out.append(template.apply(value)).append('\n'));

@@ -7,14 +7,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * the message is printed from a shutdown hook.
  */
 public final class Interruption implements AutoCloseable {
-    private final AtomicBoolean over = new AtomicBoolean();
+    private final AtomicBoolean finished = new AtomicBoolean();
 
     /** Runs {@code report} on another thread if the process is terminated before {@link #close}. */
     public Interruption(Runnable report) {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(
                         () -> {
-                            if (over.compareAndSet(false, true)) {
+                            if (finished.compareAndSet(false, true)) {
                                 report.run();
                             }
                         },
@@ -24,6 +24,6 @@ public final class Interruption implements AutoCloseable {
     /** Marks the wait as finished, so that nothing is printed at shutdown. */
     @Override
     public void close() {
-        over.set(true);
+        finished.set(true);
     }
 }

@@ -10,46 +10,46 @@ public final class Limits {
     public static final Duration DIAGNOSIS_SAMPLE_INTERVAL = Duration.ofSeconds(1);
 
     /** The poll interval during a root CA rotation. */
-    public static final Duration ROTATION_POLL = Duration.ofMillis(500);
+    public static final Duration ROTATION_POLL_INTERVAL = Duration.ofMillis(500);
 
     /** The default timeout for a deploy or a removal. */
-    public static final Duration WAIT = Duration.ofMinutes(10);
+    public static final Duration WAIT_TIMEOUT = Duration.ofMinutes(10);
 
     /** The delay before {@code swarm join} reports that it is still waiting. */
-    public static final Duration JOIN_NOTICE = Duration.ofSeconds(3);
+    public static final Duration JOIN_NOTICE_DELAY = Duration.ofSeconds(3);
 
     /** The delay before {@code swarm leave} reports what it is waiting for. */
-    public static final Duration LEAVE_NOTICE = Duration.ofSeconds(5);
+    public static final Duration LEAVE_NOTICE_DELAY = Duration.ofSeconds(5);
 
     /** The poll interval while a node drains. */
-    public static final Duration DRAIN_POLL = Duration.ofMillis(500);
+    public static final Duration DRAIN_POLL_INTERVAL = Duration.ofMillis(500);
 
     /** The default wait for a stack's lock, which matches the lock holder's default timeout. */
-    public static final Duration LOCK_WAIT = WAIT;
+    public static final Duration LOCK_TIMEOUT = WAIT_TIMEOUT;
 
     /** A secret must be smaller than this many bytes, as in Docker. */
-    public static final int SECRET_BYTES = 512_000;
+    public static final int SECRET_SIZE_LIMIT = 512_000;
 
     /** A config must be smaller than this many bytes, as in Docker. */
-    public static final int CONFIG_BYTES = 1_024_000;
+    public static final int CONFIG_SIZE_LIMIT = 1_024_000;
 
     /** The buffer size for copying between the daemon and the standard streams. */
-    public static final int COPY_BYTES = 32 << 10;
+    public static final int COPY_BUFFER_SIZE = 32 << 10;
 
     /** The maximum number of contexts per user. */
-    static final int CONTEXTS = 1_000;
+    static final int MAX_CONTEXTS = 1_000;
 
     /** The minimum length of a backup passphrase, which the daemon also enforces. */
-    public static final int PASSPHRASE_LEAST = 12;
+    public static final int MIN_PASSPHRASE_LENGTH = 12;
 
     /** The maximum number of bytes read for a passphrase. */
-    public static final int PASSPHRASE_BYTES = 4096;
+    public static final int MAX_PASSPHRASE_BYTES = 4096;
 
     /** The interval at which a task's state is polled while it produces no output. */
-    public static final Duration TASK_POLL = Duration.ofMillis(500);
+    public static final Duration TASK_POLL_INTERVAL = Duration.ofMillis(500);
 
     /** How long the terminal width is cached. */
-    static final Duration WIDTH_AGE = Duration.ofSeconds(1);
+    static final Duration WIDTH_REFRESH_INTERVAL = Duration.ofSeconds(1);
 
     /** The timeout for {@code stty} to report the terminal size. */
     static final Duration STTY_TIMEOUT = Duration.ofSeconds(1);
@@ -58,11 +58,11 @@ public final class Limits {
      * The timeout for {@code stty} to change terminal modes. It is generous so that a busy host does not leave the
      * terminal half configured.
      */
-    static final Duration TERMINAL_CHANGE = Duration.ofSeconds(10);
+    static final Duration TERMINAL_MODE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The timeout for a Docker credential helper, which may wait for the user to unlock a keyring. */
-    public static final Duration CREDENTIAL_HELPER = Duration.ofSeconds(60);
+    public static final Duration CREDENTIAL_HELPER_TIMEOUT = Duration.ofSeconds(60);
 
     /** The maximum size of a credential helper's response. */
-    public static final int CREDENTIAL_BYTES = 64 << 10;
+    public static final int MAX_CREDENTIAL_BYTES = 64 << 10;
 }

@@ -23,9 +23,9 @@ public final class ListOptions {
      * format.
      */
     public Listing listing(Layout layout, String row) throws CommandException {
-        var wanted = format.output();
-        boolean usual = wanted.equals(new Output.Table(Optional.empty())) && !quiet.quiet;
-        return new Listing(layout, usual ? new Output.Template(row) : wanted, quiet.quiet);
+        var requested = format.output();
+        boolean isDefault = requested.equals(new Output.Table(Optional.empty())) && !quiet.quiet;
+        return new Listing(layout, isDefault ? new Output.Template(row) : requested, quiet.quiet);
     }
 
     /** Whether the user asked for {@code --quiet} without a template. */

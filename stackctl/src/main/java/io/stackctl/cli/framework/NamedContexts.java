@@ -22,9 +22,9 @@ import java.util.stream.Stream;
  */
 public final class NamedContexts {
     public static final String DEFAULT = "default";
-    private static final String SHAPE = "[a-zA-Z0-9][a-zA-Z0-9_.+-]+";
+    private static final String NAME_PATTERN = "[a-zA-Z0-9][a-zA-Z0-9_.+-]+";
     private static final String SUFFIX = ".properties";
-    private static final String CURRENT = "current";
+    private static final String CURRENT_FILE = "current";
 
     private final Path directory;
 
@@ -37,13 +37,14 @@ public final class NamedContexts {
 
     /** Uses {@code STACKCTL_CONFIG} if it is set, otherwise the XDG configuration directory. */
     static NamedContexts of(Map<String, String> environment) {
-        var own = environment.getOrDefault("STACKCTL_CONFIG", "");
-        if (!own.isEmpty()) {
-            return new NamedContexts(Path.of(own));
+        var configDirectory = environment.getOrDefault("STACKCTL_CONFIG", "");
+        if (!configDirectory.isEmpty()) {
+            return new NamedContexts(Path.of(configDirectory));
         }
-        var general = environment.getOrDefault("XDG_CONFIG_HOME", "");
+        var xdgConfigHome = environment.getOrDefault("XDG_CONFIG_HOME", "");
         var home = environment.getOrDefault("HOME", "/");
-        return new NamedContexts((general.isEmpty() ? Path.of(home, ".config") : Path.of(general)).resolve("stackctl"));
+        return new NamedContexts(
+                (xdgConfigHome.isEmpty() ? Path.of(home, ".config") : Path.of(xdgConfigHome)).resolve("stackctl"));
     }
 
     public HostAddress host(String name) throws CommandException {
@@ -58,7 +59,7 @@ public final class NamedContexts {
         var properties = new Properties();
         try {
             properties.load(new StringReader(Files.readString(file(name))));
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException missing) {
             throw CommandException.error(
                     "context \"" + name + "\" does not exist; list contexts with stackctl context ls");
         } catch (IOException | IllegalArgumentException damaged) {
@@ -74,8 +75,8 @@ public final class NamedContexts {
         if (!(host instanceof HostAddress.Tcp tcp)) {
             return host;
         }
-        var known = tcp.withManagers(managers(name));
-        return Files.exists(certificate(name)) ? known.with(certificate(name)) : known;
+        var withManagers = tcp.withManagers(managersFile(name));
+        return Files.exists(certificateFile(name)) ? withManagers.withCertificate(certificateFile(name)) : withManagers;
     }
 
     /** Returns all contexts, including {@code default}, sorted by name. */
@@ -107,20 +108,20 @@ public final class NamedContexts {
     }
 
     /** Fails if the name is invalid or taken, or if the context limit has been reached. */
-    public void checkFree(String name) throws CommandException {
+    public void checkAvailable(String name) throws CommandException {
         check(name);
         if (exists(name)) {
             throw CommandException.error("context \"" + name + "\" already exists");
         }
-        if (names().size() >= Limits.CONTEXTS) {
-            throw CommandException.error("the limit of " + Limits.CONTEXTS
+        if (names().size() >= Limits.MAX_CONTEXTS) {
+            throw CommandException.error("the limit of " + Limits.MAX_CONTEXTS
                     + " contexts has been reached; remove some with stackctl context rm");
         }
     }
 
     /** {@code certificate} is the PEM text of a client certificate and its key, for a host that needs one. */
     public void create(NamedContext context, Optional<String> certificate) throws CommandException {
-        checkFree(context.name());
+        checkAvailable(context.name());
         put(context, certificate);
     }
 
@@ -135,12 +136,12 @@ public final class NamedContexts {
     private void put(NamedContext context, Optional<String> certificate) throws CommandException {
         if (certificate.isPresent()) {
             // Write the certificate first, so that the context never exists without it.
-            write(certificate(context.name()), certificate.get());
+            write(certificateFile(context.name()), certificate.get());
         } else if (!(context.host() instanceof HostAddress.Tcp)) {
-            delete(certificate(context.name()));
+            delete(certificateFile(context.name()));
         }
         // The new host may belong to a different cluster.
-        delete(managers(context.name()));
+        delete(managersFile(context.name()));
         var properties = new Properties();
         properties.setProperty("host", context.host().toString());
         properties.setProperty("description", context.description());
@@ -158,8 +159,8 @@ public final class NamedContexts {
         if (!exists(name)) {
             throw CommandException.error("context \"" + name + "\" does not exist");
         }
-        delete(certificate(name));
-        delete(managers(name));
+        delete(certificateFile(name));
+        delete(managersFile(name));
         delete(file(name));
     }
 
@@ -173,11 +174,11 @@ public final class NamedContexts {
 
     /** Returns the name selected with {@code context use}, even if that context no longer exists. */
     public String current() throws CommandException {
-        var file = directory.resolve(CURRENT);
+        var file = directory.resolve(CURRENT_FILE);
         try {
             var name = Optional.of(Files.readString(file).strip()).filter(text -> !text.isEmpty());
             return name.orElse(DEFAULT);
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException missing) {
             return DEFAULT;
         } catch (IOException failure) {
             throw CommandException.error("cannot read " + file + ": " + FileErrors.reason(failure));
@@ -186,16 +187,16 @@ public final class NamedContexts {
 
     public void use(String name) throws CommandException {
         find(name);
-        write(directory.resolve(CURRENT), name + "\n");
+        write(directory.resolve(CURRENT_FILE), name + "\n");
     }
 
     public static void check(String name) throws CommandException {
         if (name.equals(DEFAULT)) {
             throw CommandException.error("\"default\" is a reserved context name");
         }
-        if (!name.matches(SHAPE)) {
-            throw CommandException.error(
-                    "context name \"" + name + "\" is invalid, names are validated against regexp \"^" + SHAPE + "$\"");
+        if (!name.matches(NAME_PATTERN)) {
+            throw CommandException.error("context name \"" + name
+                    + "\" is invalid, names are validated against regexp \"^" + NAME_PATTERN + "$\"");
         }
     }
 
@@ -203,12 +204,12 @@ public final class NamedContexts {
         return directory.resolve("contexts").resolve(name + SUFFIX);
     }
 
-    private Path certificate(String name) {
+    private Path certificateFile(String name) {
         return directory.resolve("contexts").resolve(name + ".pem");
     }
 
     /** The file that caches the manager addresses last reported by the cluster. */
-    private Path managers(String name) {
+    private Path managersFile(String name) {
         return directory.resolve("contexts").resolve(name + ".managers");
     }
 
@@ -216,11 +217,12 @@ public final class NamedContexts {
     private static void write(Path file, String text) throws CommandException {
         try {
             Files.createDirectories(file.resolveSibling("."));
-            var fresh = file.resolveSibling(file.getFileName() + ".new");
-            Files.deleteIfExists(fresh);
-            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            Files.write(fresh, text.getBytes(StandardCharsets.UTF_8));
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            var temporary = file.resolveSibling(file.getFileName() + ".new");
+            Files.deleteIfExists(temporary);
+            Files.createFile(
+                    temporary, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            Files.write(temporary, text.getBytes(StandardCharsets.UTF_8));
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
         }

@@ -26,10 +26,10 @@ public record NodeNames(List<Node> found, List<String> problems) {
         var found = new ArrayList<Node>();
         var problems = new ArrayList<String>();
         for (var name : names) {
-            var named = find(nodes, name);
-            named.only()
+            var matches = find(nodes, name);
+            matches.only()
                     .ifPresentOrElse(
-                            found::add, () -> problems.add(named.ambiguity().orElse("no such node: " + name)));
+                            found::add, () -> problems.add(matches.ambiguity().orElse("no such node: " + name)));
         }
         return new NodeNames(found, problems);
     }

@@ -11,14 +11,14 @@ public final class PeriodicNotice implements AutoCloseable {
     /**
      * Starts printing.
      *
-     * @param first the delay before the first message; each later delay is twice the previous one
+     * @param initialDelay the delay before the first message; each later delay is twice the previous one
      * @param message builds the message from the elapsed time
      */
-    public PeriodicNotice(CommandContext context, Duration first, Function<Duration, String> message) {
+    public PeriodicNotice(CommandContext context, Duration initialDelay, Function<Duration, String> message) {
         this.thread = Thread.ofVirtual().name("wait-words").start(() -> {
             try {
                 var waited = Duration.ZERO;
-                for (var pause = first; true; pause = pause.multipliedBy(2)) {
+                for (var pause = initialDelay; true; pause = pause.multipliedBy(2)) {
                     TimeUnit.NANOSECONDS.sleep(pause.toNanos());
                     waited = waited.plus(pause);
                     context.printNotice(message.apply(waited));

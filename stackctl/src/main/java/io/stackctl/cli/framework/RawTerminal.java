@@ -16,22 +16,22 @@ import java.util.concurrent.TimeUnit;
  * local echo is off. The terminal is restored on close, or by a shutdown hook if the CLI is terminated.
  */
 public final class RawTerminal implements AutoCloseable {
-    private final String before;
-    private final Thread atEnd = new Thread(this::restore, "terminal");
+    private final String savedSettings;
+    private final Thread shutdownHook = new Thread(this::restore, "terminal");
 
-    private RawTerminal(String before) {
-        this.before = before;
+    private RawTerminal(String savedSettings) {
+        this.savedSettings = savedSettings;
     }
 
     /** Returns empty if there is no terminal. */
     public static Optional<RawTerminal> enter() {
-        var before = stty(Limits.TERMINAL_CHANGE, "-g");
-        if (before.isEmpty()) {
+        var savedSettings = stty(Limits.TERMINAL_MODE_TIMEOUT, "-g");
+        if (savedSettings.isEmpty()) {
             return Optional.empty();
         }
-        var raw = new RawTerminal(before.get());
-        Runtime.getRuntime().addShutdownHook(raw.atEnd);
-        if (stty(Limits.TERMINAL_CHANGE, "raw", "-echo").isEmpty()) {
+        var raw = new RawTerminal(savedSettings.get());
+        Runtime.getRuntime().addShutdownHook(raw.shutdownHook);
+        if (stty(Limits.TERMINAL_MODE_TIMEOUT, "raw", "-echo").isEmpty()) {
             raw.close();
             return Optional.empty();
         }
@@ -59,27 +59,27 @@ public final class RawTerminal implements AutoCloseable {
                     });
             signal.getMethod("handle", signal, handler)
                     .invoke(null, signal.getConstructor(String.class).newInstance("WINCH"), proxy);
-        } catch (ReflectiveOperationException unknown) {
+        } catch (ReflectiveOperationException unsupported) {
             // Without SIGWINCH, the window keeps its initial size.
         }
     }
 
     private void restore() {
-        var _ = stty(Limits.TERMINAL_CHANGE, before);
+        var _ = stty(Limits.TERMINAL_MODE_TIMEOUT, savedSettings);
     }
 
     @Override
     public void close() {
         restore();
         try {
-            Runtime.getRuntime().removeShutdownHook(atEnd);
-        } catch (IllegalStateException ending) {
+            Runtime.getRuntime().removeShutdownHook(shutdownHook);
+        } catch (IllegalStateException shuttingDown) {
             // The JVM is already shutting down, so the hook runs anyway.
         }
     }
 
     /** Returns the output of {@code stty}; empty if there is no terminal or no {@code stty}. */
-    private static Optional<String> stty(Duration limit, String... arguments) {
+    private static Optional<String> stty(Duration timeout, String... arguments) {
         var command = new ArrayList<>(List.of("stty"));
         command.addAll(List.of(arguments));
         try {
@@ -87,13 +87,13 @@ public final class RawTerminal implements AutoCloseable {
                     .redirectInput(new File("/dev/tty"))
                     .redirectError(ProcessBuilder.Redirect.DISCARD)
                     .start();
-            if (!stty.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!stty.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 stty.destroyForcibly();
                 return Optional.empty();
             }
             var text = new String(stty.getInputStream().readAllBytes(), StandardCharsets.US_ASCII).strip();
             return stty.exitValue() == 0 ? Optional.of(text) : Optional.empty();
-        } catch (IOException none) {
+        } catch (IOException unavailable) {
             return Optional.empty();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

@@ -6,14 +6,14 @@ import io.stackctl.diagnostic.Suggestion;
 
 /** Validates stack names and suggests corrections. */
 public final class StackNames {
-    private static final String BLANKS_AND_QUOTES = " \t\n\u000B\f\r'\"";
+    private static final String WHITESPACE_AND_QUOTES = " \t\n\u000B\f\r'\"";
 
     private StackNames() {}
 
     /** Like Docker, rejects only a name that consists entirely of whitespace and quotes. */
     public static void check(String name) throws CommandException {
-        for (int at = 0; at < name.length(); at++) {
-            if (BLANKS_AND_QUOTES.indexOf(name.charAt(at)) < 0) {
+        for (int index = 0; index < name.length(); index++) {
+            if (WHITESPACE_AND_QUOTES.indexOf(name.charAt(index)) < 0) {
                 return;
             }
         }
@@ -21,11 +21,11 @@ public final class StackNames {
     }
 
     /** Returns a hint such as {@code (did you mean demo?)} if a stack has a similar name. */
-    public static String meant(ClusterClient client, String name) throws ClusterException, InterruptedException {
+    public static String didYouMean(ClusterClient client, String name) throws ClusterException, InterruptedException {
         var names =
                 client.stacks().stream().map(summary -> summary.stack().name()).toList();
         return Suggestion.nearest(name, names)
-                .map(near -> " (did you mean " + near + "?)")
+                .map(suggestion -> " (did you mean " + suggestion + "?)")
                 .orElse("");
     }
 }

@@ -48,15 +48,15 @@ public final class TaskListOptions {
                 output instanceof Output.Table,
                 context.clock().instant());
         return (client, tasks) -> {
-            var exact = filters.has("node", NodeNames.SELF)
-                    ? filters.with("node", NodeNames.SELF, client.nodes().self())
+            var resolvedFilters = filters.has("node", NodeNames.SELF)
+                    ? filters.replace("node", NodeNames.SELF, client.nodes().self())
                     : filters;
-            var rows = TaskRows.of(tasks, exact, options);
+            var rows = TaskRows.of(tasks, resolvedFilters, options);
             // With every output format: the listed states are not being acted on.
             ServiceState.quarantines(tasks.services())
                     .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));
             if (output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet) {
-                TaskRows.warnings(tasks, exact, options)
+                TaskRows.warnings(tasks, resolvedFilters, options)
                         .forEach(warning -> context.printNotice("WARNING: " + warning.names() + ": " + warning.text()));
                 OutOfSyncNodes.warnings(tasks.nodes()).forEach(context::printNotice);
                 NodeConditions.warnings(tasks.nodes(), tasks.services()).forEach(context::printNotice);

@@ -16,11 +16,12 @@ public final class TemplateOutput {
     public static CommandContext adjust(CommandContext context, List<String> arguments) {
         boolean inspect = arguments.contains("inspect");
         var template = template(arguments, inspect);
-        boolean script = !context.terminal().outIsTerminal() && !WorkflowCommands.wanted(context.environment());
+        boolean script =
+                !context.terminal().outIsTerminal() && !WorkflowCommands.isGitHubActions(context.environment());
         if (inspect && script && template.contains("{{")) {
-            return with(context, UnaryOperator.identity());
+            return withEscape(context, UnaryOperator.identity());
         }
-        return template.indexOf(0x1b) >= 0 ? with(context, TerminalText::escapeKeepingColours) : context;
+        return template.indexOf(0x1b) >= 0 ? withEscape(context, TerminalText::escapeKeepingColours) : context;
     }
 
     private static String template(List<String> arguments, boolean inspect) {
@@ -39,7 +40,7 @@ public final class TemplateOutput {
         return name.equals("--format") || (inspect && name.equals("-f"));
     }
 
-    private static CommandContext with(CommandContext context, UnaryOperator<String> escape) {
+    private static CommandContext withEscape(CommandContext context, UnaryOperator<String> escape) {
         return new CommandContext(
                 context.terminal().withOutEscape(escape),
                 context.environment(),

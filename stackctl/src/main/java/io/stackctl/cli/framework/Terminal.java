@@ -18,7 +18,7 @@ import java.util.function.UnaryOperator;
  * @param errIsTerminal whether stderr is a terminal
  */
 public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean outIsTerminal, boolean errIsTerminal) {
-    private static final int BUFFER = 16 << 10;
+    private static final int BUFFER_SIZE = 16 << 10;
 
     public Terminal {
         out = escaping(out);
@@ -38,7 +38,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
     static Terminal ofProcess() {
         return new Terminal(
                 new PrintStream(
-                        new java.io.BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER),
+                        new java.io.BufferedOutputStream(new FileOutputStream(FileDescriptor.out), BUFFER_SIZE),
                         false,
                         StandardCharsets.UTF_8),
                 new PrintStream(new FileOutputStream(FileDescriptor.err), true, StandardCharsets.UTF_8),
@@ -53,7 +53,7 @@ public record Terminal(PrintStream out, PrintStream err, InputStream in, boolean
     }
 
     /** Prompts for input without echo; empty if there is no terminal. */
-    public Optional<String> hidden(String prompt) {
+    public Optional<String> readPassword(String prompt) {
         var console = inIsTerminal() ? System.console() : null;
         if (console == null || !console.isTerminal()) {
             return Optional.empty();

@@ -5,22 +5,22 @@ import io.stackctl.cli.client.RemoteCommand.Size;
 /** The terminal's width, refreshed periodically because the window can be resized. */
 public final class TerminalWidth {
     /** The width of output that goes to a pipe or a file, or to a terminal of unknown size. */
-    public static final int USUAL = 80;
+    public static final int DEFAULT_WIDTH = 80;
 
-    private int columns = USUAL;
-    private long requestedAt = System.nanoTime() - Limits.WIDTH_AGE.toNanos();
+    private int columns = DEFAULT_WIDTH;
+    private long requestedAt = System.nanoTime() - Limits.WIDTH_REFRESH_INTERVAL.toNanos();
 
     /** Returns the width to wrap stdout to. On a terminal, {@code COLUMNS} overrides the window's size. */
     public static int ofOutput(CommandContext context) {
         if (!context.terminal().outIsTerminal()) {
-            return USUAL;
+            return DEFAULT_WIDTH;
         }
         var columns = context.environment().getOrDefault("COLUMNS", "");
         return columns.matches("[1-9]\\d{0,3}") ? Integer.parseInt(columns) : query();
     }
 
     public int columns() {
-        if (System.nanoTime() - requestedAt >= Limits.WIDTH_AGE.toNanos()) {
+        if (System.nanoTime() - requestedAt >= Limits.WIDTH_REFRESH_INTERVAL.toNanos()) {
             columns = query();
             requestedAt = System.nanoTime();
         }
@@ -29,6 +29,6 @@ public final class TerminalWidth {
 
     /** Falls back to the default width if there is no terminal. */
     private static int query() {
-        return RawTerminal.size().map(Size::columns).orElse(USUAL);
+        return RawTerminal.size().map(Size::columns).orElse(DEFAULT_WIDTH);
     }
 }

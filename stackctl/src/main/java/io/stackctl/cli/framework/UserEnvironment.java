@@ -10,18 +10,18 @@ import java.util.TreeMap;
  * the JVM decodes UTF-8, and passes the user's value in a separate variable.
  */
 public final class UserEnvironment {
-    private static final String OWN_LOCALE = "LC_ALL";
-    private static final String USER_LOCALE = "STACKCTL_USER_LC_ALL";
+    private static final String LOCALE_VARIABLE = "LC_ALL";
+    private static final String USER_LOCALE_VARIABLE = "STACKCTL_USER_LC_ALL";
 
     private UserEnvironment() {}
 
     public static SortedMap<String, String> variables(Map<String, String> process) {
         var variables = new TreeMap<>(process);
-        String handed = variables.remove(USER_LOCALE);
-        if (handed != null) {
-            variables.remove(OWN_LOCALE);
-            if (handed.startsWith("=")) {
-                variables.put(OWN_LOCALE, handed.substring(1));
+        String userLocale = variables.remove(USER_LOCALE_VARIABLE);
+        if (userLocale != null) {
+            variables.remove(LOCALE_VARIABLE);
+            if (userLocale.startsWith("=")) {
+                variables.put(LOCALE_VARIABLE, userLocale.substring(1));
             }
         }
         return Collections.unmodifiableSortedMap(variables);

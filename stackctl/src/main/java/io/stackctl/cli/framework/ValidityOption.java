@@ -14,22 +14,22 @@ public final class ValidityOption {
             names = "--valid",
             paramLabel = "DURATION",
             description = "Validity period of the client certificate, e.g. 12h or 90d, at most 366d (default: 30d)")
-    private String valid = "";
+    private String validity = "";
 
-    public boolean given() {
-        return !valid.isEmpty();
+    public boolean isSpecified() {
+        return !validity.isEmpty();
     }
 
     public Duration duration() throws CommandException {
-        if (valid.isEmpty()) {
-            return Limits.CERTIFICATE_LIFE;
+        if (validity.isEmpty()) {
+            return Limits.CERTIFICATE_LIFETIME;
         }
-        var days = DAYS.matcher(valid);
+        var days = DAYS.matcher(validity);
         return days.matches()
                 ? Duration.ofDays(Integer.parseInt(days.group(1)))
-                : GoDurations.parse(valid)
+                : GoDurations.parse(validity)
                         .filter(duration -> !duration.isNegative())
                         .orElseThrow(() -> CommandException.error(
-                                "--valid " + valid + ": expected a duration such as 12h or 90d"));
+                                "--valid " + validity + ": expected a duration such as 12h or 90d"));
     }
 }

@@ -43,29 +43,30 @@ public final class ImagePush {
     }
 
     /** Returns what a push would return, without uploading anything. */
-    public static PushedImage identify(CommandContext context, String name, List<String> local, NodePlatforms nodes)
+    public static PushedImage identify(
+            CommandContext context, String name, List<String> localImages, NodePlatforms nodes)
             throws CommandException, InterruptedException {
         try (var progress = new TransferLine(context, true);
                 var blobs = new LocalBlobs(name, progress)) {
-            return read(context, name, local, nodes, blobs);
+            return read(context, name, localImages, nodes, blobs);
         } catch (IOException | DecodeException failure) {
             throw unreadable(name, failure);
         }
     }
 
     /** Uploads an image for a deploy of the stack. The cluster keeps it while a retained revision uses it. */
-    public PushedImage push(String stack, String name, List<String> local, NodePlatforms nodes)
+    public PushedImage push(String stack, String name, List<String> localImages, NodePlatforms nodes)
             throws CommandException, ClusterException, InterruptedException {
-        return push(stack, name, local, nodes, false);
+        return push(stack, name, localImages, nodes, false);
     }
 
     /** With {@code tag}, later deploys resolve the name to this image. */
-    public PushedImage push(String stack, String name, List<String> local, NodePlatforms nodes, boolean tag)
+    public PushedImage push(String stack, String name, List<String> localImages, NodePlatforms nodes, boolean tag)
             throws CommandException, ClusterException, InterruptedException {
         try (var progress = new TransferLine(context, quiet);
                 var blobs = new LocalBlobs(name, progress)) {
-            var image = read(context, name, local, nodes, blobs);
-            if (!nodes.run(image.platforms())) {
+            var image = read(context, name, localImages, nodes, blobs);
+            if (!nodes.canRun(image.platforms())) {
                 progress.printNotice("warning: image " + name + " " + nodes.mismatch(image.platforms())
                         + "; build or pull it with --platform " + nodes.names().getFirst());
             }
@@ -80,7 +81,7 @@ public final class ImagePush {
             progress.step("Image " + name + ": sent " + uploaded.layers() + " of " + layers
                     + (layers == 1 ? " layer (" : " layers (") + ByteSizes.rounded(uploaded.bytes(), 1) + ") for "
                     + image.platforms().stream()
-                            .map(one -> one.os() + "/" + one.architecture())
+                            .map(platform -> platform.os() + "/" + platform.architecture())
                             .sorted()
                             .collect(Collectors.joining(", ")));
             return new PushedImage(uploaded.reference(), image.platforms());
@@ -90,13 +91,13 @@ public final class ImagePush {
     }
 
     private static PushedImage read(
-            CommandContext context, String name, List<String> local, NodePlatforms nodes, LocalBlobs blobs)
+            CommandContext context, String name, List<String> localImages, NodePlatforms nodes, LocalBlobs blobs)
             throws CommandException, IOException, DecodeException, InterruptedException {
         if (StoredReference.of(name, "0".repeat(64)).isEmpty()) {
             throw CommandException.error("invalid image name: " + name
                     + "; expected NAME[:TAG], with a name in lowercase and without a digest");
         }
-        for (var image : local) {
+        for (var image : localImages) {
             blobs.add(new LocalEngine(context.environment()), image, nodes);
         }
         var configs = blobs.configs();

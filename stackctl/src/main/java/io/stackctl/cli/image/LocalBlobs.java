@@ -21,8 +21,8 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
     private final List<ImageConfig> configs = new ArrayList<>();
     private final Map<String, LocalImage> owners = new HashMap<>();
     private final Map<String, SavedImage> prepared = new HashMap<>();
-    private long total;
-    private long read;
+    private long totalBytes;
+    private long bytesRead;
     private boolean replicating;
 
     LocalBlobs(String name, TransferLine progress) {
@@ -30,11 +30,11 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
         this.progress = progress;
     }
 
-    void add(LocalEngine engine, String local, NodePlatforms nodes) throws IOException, InterruptedException {
-        int before = images.size();
-        LocalImage.find(engine, local, nodes, progress, images);
+    void add(LocalEngine engine, String localName, NodePlatforms nodes) throws IOException, InterruptedException {
+        int firstNew = images.size();
+        LocalImage.find(engine, localName, nodes, progress, images);
         var platforms = new HashSet<Platform>();
-        for (var image : images.subList(before, images.size())) {
+        for (var image : images.subList(firstNew, images.size())) {
             var config = image.config();
             // The engine may choose the same platform for two nodes, or two variants that the cluster cannot tell
             // apart.
@@ -52,27 +52,27 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
 
     @Override
     public void prepare(List<String> digests) throws IOException, InterruptedException {
-        total = 0;
-        read = 0;
+        totalBytes = 0;
+        bytesRead = 0;
         for (var digest : digests) {
             var saved = find(owners, digest).saved();
             prepared.put(digest, saved);
-            total += saved.size(digest);
+            totalBytes += saved.size(digest);
         }
         replicating = false;
         progress.step("Uploading image " + name);
     }
 
     @Override
-    public long leastSize(String digest) throws IOException {
+    public long minSize(String digest) throws IOException {
         return find(prepared, digest).size(digest);
     }
 
     @Override
     public InputStream open(String digest) throws IOException {
         return find(prepared, digest).open(digest, bytes -> {
-            read += bytes;
-            progress.copied(read, total);
+            bytesRead += bytes;
+            progress.copied(bytesRead, totalBytes);
         });
     }
 
@@ -85,8 +85,8 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
         progress.copied(bytes, size);
     }
 
-    private static <T> T find(Map<String, T> known, String digest) throws IOException {
-        var found = known.get(digest);
+    private static <T> T find(Map<String, T> byDigest, String digest) throws IOException {
+        var found = byDigest.get(digest);
         if (found == null) {
             throw new IOException("the manager asked for a layer that the image does not have");
         }

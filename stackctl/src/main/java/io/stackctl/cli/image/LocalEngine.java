@@ -15,7 +15,7 @@ import java.util.concurrent.FutureTask;
 
 /** Runs the docker CLI, which knows how to reach the user's engine through contexts, TLS and SSH. */
 public record LocalEngine(Map<String, String> environment) {
-    private static final int ERROR_BYTES = 4 << 10;
+    private static final int MAX_ERROR_BYTES = 4 << 10;
 
     /** Consumes the standard output. */
     public interface Output<T> {
@@ -45,7 +45,7 @@ public record LocalEngine(Map<String, String> environment) {
         try {
             process.getOutputStream().close();
             var errors = new FutureTask<>(() -> {
-                var text = process.getErrorStream().readNBytes(ERROR_BYTES);
+                var text = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
                 process.getErrorStream().transferTo(OutputStream.nullOutputStream());
                 return new String(text, StandardCharsets.UTF_8).strip();
             });
@@ -76,9 +76,9 @@ public record LocalEngine(Map<String, String> environment) {
 
     /** The directory for large temporary files. The usual /tmp is often in memory. */
     Path temporaryDirectory() {
-        var chosen = environment.getOrDefault("TMPDIR", "");
-        if (!chosen.isEmpty()) {
-            return Path.of(chosen);
+        var configured = environment.getOrDefault("TMPDIR", "");
+        if (!configured.isEmpty()) {
+            return Path.of(configured);
         }
         var onDisk = Path.of("/var/tmp");
         return Files.isWritable(onDisk) ? onDisk : Path.of(System.getProperty("java.io.tmpdir"));

@@ -25,54 +25,54 @@ final class LocalImage implements Closeable {
     /** With these storage drivers, an image's ID is its config digest. With containerd, it is that of a manifest. */
     private static final Set<String> CLASSIC_DRIVERS = Set.of("overlay2", "vfs");
 
-    private static final int DESCRIPTION_BYTES = 2 * ImageConfig.MAX_BYTES;
+    private static final int MAX_DESCRIPTION_BYTES = 2 * ImageConfig.MAX_BYTES;
 
     private final LocalEngine engine;
     private final String name;
     private final JsonNode description;
     private final TransferLine progress;
     /** The options of {@code docker save} that select one platform of the image. */
-    private final List<String> selection;
+    private final List<String> platformFlags;
 
     private Optional<SavedImage> saved = Optional.empty();
 
     private LocalImage(
-            LocalEngine engine, String name, TransferLine progress, JsonNode description, List<String> selection) {
+            LocalEngine engine, String name, TransferLine progress, JsonNode description, List<String> platformFlags) {
         this.engine = engine;
         this.name = name;
         this.progress = progress;
         this.description = description;
-        this.selection = selection;
+        this.platformFlags = platformFlags;
     }
 
     /**
-     * Adds each platform of the image that the nodes need to {@code found}, or else the engine's own choice. The containerd image store
+     * Adds each platform of the image that the nodes need to {@code images}, or else the engine's own choice. The containerd image store
      * keeps several platforms under one name, and prefers the client's.
      */
     static void find(
-            LocalEngine engine, String name, NodePlatforms nodes, TransferLine progress, List<LocalImage> found)
+            LocalEngine engine, String name, NodePlatforms nodes, TransferLine progress, List<LocalImage> images)
             throws IOException, InterruptedException {
         var description = inspect(engine, name);
-        int before = found.size();
+        int initialCount = images.size();
         for (var platform : description.has("Descriptor") ? nodes.names() : List.<String>of()) {
             var image = new LocalImage(engine, name, progress, description, List.of("--platform=" + platform));
             try {
                 image.saved();
-                found.add(image);
+                images.add(image);
             } catch (LocalEngine.Failed _) {
                 // The engine lacks this platform. Any other error recurs below, or shows as a missing platform.
             }
         }
-        if (found.size() == before) {
-            found.add(new LocalImage(engine, name, progress, description, List.of()));
+        if (images.size() == initialCount) {
+            images.add(new LocalImage(engine, name, progress, description, List.of()));
         }
     }
 
     static JsonNode inspect(LocalEngine engine, String name) throws IOException, InterruptedException {
         var json = engine.run(List.of("image", "inspect", "--", name), output -> {
-            var bytes = output.readNBytes(DESCRIPTION_BYTES);
+            var bytes = output.readNBytes(MAX_DESCRIPTION_BYTES);
             if (output.read() >= 0) {
-                throw new IOException("its description exceeds " + (DESCRIPTION_BYTES >> 20) + " MiB");
+                throw new IOException("its description exceeds " + (MAX_DESCRIPTION_BYTES >> 20) + " MiB");
             }
             return bytes;
         });
@@ -116,7 +116,7 @@ final class LocalImage implements Closeable {
         try {
             // By ID, because a concurrent build may move the name.
             var arguments = new ArrayList<>(List.of("image", "save"));
-            arguments.addAll(selection);
+            arguments.addAll(platformFlags);
             arguments.addAll(List.of("--", description.path("Id").asString("")));
             var _ = engine.run(arguments, output -> copy(output, file));
             return new SavedImage(file.position(0));

@@ -41,10 +41,11 @@ public record NodePlatforms(List<String> names) {
     }
 
     /** Whether some node runs an image with these platforms. True if no node has reported its platform. */
-    public boolean run(List<Platform> image) {
+    public boolean canRun(List<Platform> image) {
         return names.isEmpty()
                 || names.stream()
-                        .anyMatch(node -> image.stream().anyMatch(own -> ImageVariants.runs(own, parse(node))));
+                        .anyMatch(
+                                node -> image.stream().anyMatch(platform -> ImageVariants.runs(platform, parse(node))));
     }
 
     /** Says why no node runs the image. */
@@ -53,7 +54,7 @@ public record NodePlatforms(List<String> names) {
                 + String.join(
                         ", ",
                         image.stream()
-                                .map(one -> one.os() + "/" + one.architecture())
+                                .map(platform -> platform.os() + "/" + platform.architecture())
                                 .toList())
                 + ", but the nodes run " + String.join(", ", names);
     }

@@ -22,9 +22,9 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** An archive that {@code docker save} wrote. Every engine and image store lists its files in {@code manifest.json}. */
 final class SavedImage implements Closeable {
-    private static final int BUFFER = 64 << 10;
-    private static final byte[] GZIP = {0x1f, (byte) 0x8b};
-    private static final byte[] ZSTD = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
+    private static final int BUFFER_SIZE = 64 << 10;
+    private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
+    private static final byte[] ZSTD_MAGIC = {0x28, (byte) 0xb5, 0x2f, (byte) 0xfd};
 
     private final TarFile archive;
     private final Map<String, TarArchiveEntry> files = new HashMap<>();
@@ -35,15 +35,16 @@ final class SavedImage implements Closeable {
         archive = new TarFile(file);
         archive.getEntries().forEach(entry -> files.put(entry.getName(), entry));
         try {
-            JsonNode manifest =
-                    JsonMapper.shared().readTree(small(entry("manifest.json"))).path(0);
+            JsonNode manifest = JsonMapper.shared()
+                    .readTree(readBounded(entry("manifest.json")))
+                    .path(0);
             var configEntry = entry(manifest.path("Config").asString(""));
-            config = ImageConfig.parse(small(configEntry));
+            config = ImageConfig.parse(readBounded(configEntry));
             blobs.put(config.digest(), configEntry);
-            for (int at = 0; at < config.layers().size(); at++) {
+            for (int index = 0; index < config.layers().size(); index++) {
                 blobs.put(
-                        config.layers().get(at),
-                        entry(manifest.path("Layers").path(at).asString("")));
+                        config.layers().get(index),
+                        entry(manifest.path("Layers").path(index).asString("")));
             }
         } catch (DecodeException | JacksonException invalid) {
             throw new IOException(invalid.getMessage(), invalid);
@@ -59,25 +60,27 @@ final class SavedImage implements Closeable {
         return blob(digest).getSize();
     }
 
-    /** Opens an uncompressed blob. {@code read} receives the number of bytes of each read from the archive. */
-    InputStream open(String digest, LongConsumer read) throws IOException {
+    /** Opens an uncompressed blob. {@code onRead} receives the number of bytes of each read from the archive. */
+    InputStream open(String digest, LongConsumer onRead) throws IOException {
         var counted = new FilterInputStream(archive.getInputStream(blob(digest))) {
             @Override
             public int read(byte[] bytes, int offset, int length) throws IOException {
                 int count = super.read(bytes, offset, length);
-                read.accept(Math.max(0, count));
+                onRead.accept(Math.max(0, count));
                 return count;
             }
         };
-        var input = new BufferedInputStream(counted, BUFFER);
-        input.mark(ZSTD.length);
-        var magic = input.readNBytes(ZSTD.length);
+        var input = new BufferedInputStream(counted, BUFFER_SIZE);
+        input.mark(ZSTD_MAGIC.length);
+        var magic = input.readNBytes(ZSTD_MAGIC.length);
         input.reset();
-        if (Arrays.equals(magic, ZSTD)) {
+        if (Arrays.equals(magic, ZSTD_MAGIC)) {
             throw new IOException(
                     "a layer is compressed with zstd, which is not supported; build with gzip, or use a registry");
         }
-        return Arrays.equals(Arrays.copyOf(magic, GZIP.length), GZIP) ? new GZIPInputStream(input, BUFFER) : input;
+        return Arrays.equals(Arrays.copyOf(magic, GZIP_MAGIC.length), GZIP_MAGIC)
+                ? new GZIPInputStream(input, BUFFER_SIZE)
+                : input;
     }
 
     private TarArchiveEntry blob(String digest) throws IOException {
@@ -103,7 +106,7 @@ final class SavedImage implements Closeable {
         return entry;
     }
 
-    private byte[] small(TarArchiveEntry entry) throws IOException {
+    private byte[] readBounded(TarArchiveEntry entry) throws IOException {
         if (entry.getSize() > ImageConfig.MAX_BYTES) {
             throw new IOException(entry.getName() + " exceeds " + (ImageConfig.MAX_BYTES >> 20) + " MiB");
         }

@@ -11,16 +11,16 @@ import java.util.TreeMap;
 
 /** Cell formatting shared by several kinds of rows. */
 public final class Cells {
-    private static final int SHORT_ID = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     private Cells() {}
 
-    static Value id(String id, boolean cut) {
-        return Value.of(shortId(id, cut));
+    static Value id(String id, boolean truncate) {
+        return Value.of(shortId(id, truncate));
     }
 
-    static String shortId(String id, boolean cut) {
-        return cut && id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
+    static String shortId(String id, boolean truncate) {
+        return truncate && id.length() > SHORT_ID_LENGTH ? id.substring(0, SHORT_ID_LENGTH) : id;
     }
 
     /** Formats an age, such as {@code About a minute ago}. */
@@ -33,7 +33,7 @@ public final class Cells {
     }
 
     /** Capitalizes a state's name as Docker does. */
-    static String capital(Enum<?> state) {
+    static String capitalize(Enum<?> state) {
         String name = state.name();
         return name.substring(0, 1) + name.substring(1).toLowerCase(Locale.ROOT);
     }

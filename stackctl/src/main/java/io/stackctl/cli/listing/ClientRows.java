@@ -39,7 +39,7 @@ public final class ClientRows {
                         .put("ID", client.id().value())
                         .put("Name", client.name())
                         .put("CreatedAt", Cells.ago(client.issuedAt(), now))
-                        .put("Holds", ContextRows.until(client.expires(), now))
+                        .put("Holds", ContextRows.validity(client.expires(), now))
                         .put("ExpiresAt", client.expires().toString())
                         .put("Role", client.grant().role().text())
                         .put("Stacks", String.join(",", client.grant().stacks()))

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** The {@code inspect} output of a secret or config. It never includes a secret's content. */
 public final class ContentDetails {
-    private static final DateTimeFormatter PRETTY =
+    private static final DateTimeFormatter TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSSSSS '+0000 utc'", Locale.ROOT);
 
     private ContentDetails() {}
@@ -30,12 +30,15 @@ public final class ContentDetails {
                     Value.of(
                             Base64.getEncoder().encodeToString(content.content().toArray())));
         }
-        var known = Optional.of(content.version()).filter(version -> !version.isEmpty());
-        known.map(ContentVersion::new).flatMap(ContentVersion::templating).ifPresent(driver -> {
-            var templating = new LinkedHashMap<String, Value>();
-            templating.put("Name", Value.of(driver));
-            spec.put("Templating", new Value.Struct(templating));
-        });
+        var contentVersion = Optional.of(content.version()).filter(version -> !version.isEmpty());
+        contentVersion
+                .map(ContentVersion::new)
+                .flatMap(ContentVersion::templating)
+                .ifPresent(driver -> {
+                    var templating = new LinkedHashMap<String, Value>();
+                    templating.put("Name", Value.of(driver));
+                    spec.put("Templating", new Value.Struct(templating));
+                });
         var fields = new LinkedHashMap<String, Value>();
         fields.put("ID", Value.of(content.id()));
         fields.put("Version", version(content));
@@ -83,6 +86,6 @@ public final class ContentDetails {
     }
 
     private static String time(Instant instant) {
-        return PRETTY.format(instant.atOffset(ZoneOffset.UTC));
+        return TIME_FORMAT.format(instant.atOffset(ZoneOffset.UTC));
     }
 }

@@ -53,9 +53,9 @@ public final class ContentRows {
 
     public static List<Value.Struct> of(ContentKind kind, Contents contents, Filters filters, Instant now) {
         return contents.contents().stream()
-                .filter(content -> filters.any("id", content.id()::startsWith)
-                        && filters.any("name", content.name()::startsWith)
-                        && filters.labels("label", content.labels()))
+                .filter(content -> filters.anyMatch("id", content.id()::startsWith)
+                        && filters.anyMatch("name", content.name()::startsWith)
+                        && filters.allLabelsMatch("label", content.labels()))
                 .sorted(NaturalOrder.by(StoredContent::name)
                         .thenComparing(StoredContent::createdAt, Comparator.reverseOrder()))
                 .map(content -> row(kind, content, now))

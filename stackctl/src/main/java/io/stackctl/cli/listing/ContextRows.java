@@ -37,44 +37,49 @@ public final class ContextRows {
      * @param current whether commands currently use this context
      * @param certificate the client certificate for its endpoint; the key is never shown
      */
-    public record Shown(
+    public record ContextView(
             String name,
             String description,
             String endpoint,
             boolean current,
             Optional<ClientCertificate> certificate) {}
 
-    public static Value.Struct of(Shown shown, Instant now) {
-        var certificate = shown.certificate();
+    public static Value.Struct of(ContextView view, Instant now) {
+        var certificate = view.certificate();
         return new RowBuilder()
-                .put("Name", shown.name())
-                .put("Description", shown.description())
-                .put("Endpoint", shown.endpoint())
-                .put("DockerEndpoint", shown.endpoint())
-                .put("Current", Value.of(shown.current()))
+                .put("Name", view.name())
+                .put("Description", view.description())
+                .put("Endpoint", view.endpoint())
+                .put("DockerEndpoint", view.endpoint())
+                .put("Current", Value.of(view.current()))
                 .put(
                         "Certificate",
-                        certificate.map(own -> until(own.expires(), now)).orElse(""))
+                        certificate
+                                .map(clientCertificate -> validity(clientCertificate.expires(), now))
+                                .orElse(""))
                 .put("CertificateID", certificate.map(ClientCertificate::id).orElse(""))
                 .put(
                         "CertificateExpires",
-                        certificate.map(own -> own.expires().toString()).orElse(""))
+                        certificate
+                                .map(clientCertificate ->
+                                        clientCertificate.expires().toString())
+                                .orElse(""))
                 .put("ClusterID", certificate.map(ClientCertificate::cluster).orElse(""))
                 .row();
     }
 
     /** Returns the row for {@code inspect}, which also has the endpoint under Docker's field name. */
-    public static Value.Struct inspected(Shown shown, Instant now) {
-        var fields = new LinkedHashMap<>(of(shown, now).fields());
-        var host = new Fields().text("Host", shown.endpoint());
+    public static Value.Struct details(ContextView view, Instant now) {
+        var fields = new LinkedHashMap<>(of(view, now).fields());
+        var host = new Fields().text("Host", view.endpoint());
         fields.put("Endpoints", new Fields().object("docker", host).value());
         return new Value.Struct(fields);
     }
 
     /** Formats a validity period, such as {@code for 4 weeks} or {@code expired 2 days ago}. */
-    static String until(Instant end, Instant now) {
-        return now.isBefore(end)
-                ? "for " + Durations.human(Duration.between(now, end))
-                : "expired " + Cells.lowerAgo(end, now);
+    static String validity(Instant expiry, Instant now) {
+        return now.isBefore(expiry)
+                ? "for " + Durations.human(Duration.between(now, expiry))
+                : "expired " + Cells.lowerAgo(expiry, now);
     }
 }

@@ -48,39 +48,39 @@ public final class Filters {
         return values.getOrDefault(name, List.of()).contains(value);
     }
 
-    /** Returns a copy in which {@code other} replaces {@code value}. */
-    public Filters with(String name, String value, String other) {
+    /** Returns a copy in which {@code replacement} replaces {@code value}. */
+    public Filters replace(String name, String value, String replacement) {
         var changed = new Filters();
         changed.values.putAll(values);
         changed.values.computeIfPresent(
                 name,
-                (_, given) -> given.stream()
-                        .map(each -> each.equals(value) ? other : each)
+                (_, existing) -> existing.stream()
+                        .map(item -> item.equals(value) ? replacement : item)
                         .toList());
         return changed;
     }
 
     /** Returns whether any value of the filter matches, or true if the filter was not given. */
-    public boolean any(String name, Predicate<String> fits) {
-        List<String> wanted = values.getOrDefault(name, List.of());
-        return wanted.isEmpty() || wanted.stream().anyMatch(fits);
+    public boolean anyMatch(String name, Predicate<String> predicate) {
+        List<String> requested = values.getOrDefault(name, List.of());
+        return requested.isEmpty() || requested.stream().anyMatch(predicate);
     }
 
     /** Returns whether all label filters of that name match. Each is {@code key} or {@code key=value}. */
-    public boolean labels(String name, Map<String, String> labels) {
-        return values.getOrDefault(name, List.of()).stream().allMatch(wanted -> label(wanted, labels));
+    public boolean allLabelsMatch(String name, Map<String, String> labels) {
+        return values.getOrDefault(name, List.of()).stream().allMatch(requested -> matchesLabel(requested, labels));
     }
 
     /** Returns whether no label filter of that name matches. */
-    public boolean noLabel(String name, Map<String, String> labels) {
-        return values.getOrDefault(name, List.of()).stream().noneMatch(unwanted -> label(unwanted, labels));
+    public boolean noLabelMatches(String name, Map<String, String> labels) {
+        return values.getOrDefault(name, List.of()).stream().noneMatch(unwanted -> matchesLabel(unwanted, labels));
     }
 
-    private static boolean label(String wanted, Map<String, String> labels) {
-        int equals = wanted.indexOf('=');
+    private static boolean matchesLabel(String requested, Map<String, String> labels) {
+        int equals = requested.indexOf('=');
         return equals < 0
-                ? labels.containsKey(wanted)
-                : wanted.substring(equals + 1).equals(labels.get(wanted.substring(0, equals)));
+                ? labels.containsKey(requested)
+                : requested.substring(equals + 1).equals(labels.get(requested.substring(0, equals)));
     }
 
     /**

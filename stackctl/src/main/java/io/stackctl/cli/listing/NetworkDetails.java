@@ -1,9 +1,9 @@
 package io.stackctl.cli.listing;
 
 import io.stackctl.cli.client.state.NetworkState;
+import io.stackctl.cli.client.state.NetworkState.AttachedNode;
 import io.stackctl.cli.client.state.NetworkState.Endpoint;
 import io.stackctl.cli.client.state.NetworkState.Member;
-import io.stackctl.cli.client.state.NetworkState.Place;
 import io.stackctl.inspect.Fields;
 import io.stackctl.inspect.NetworkMembers;
 import io.stackctl.template.Value;
@@ -22,17 +22,17 @@ public final class NetworkDetails {
         this.network = network;
     }
 
-    /** If {@code services} is set, includes the services and their tasks, like Docker's {@code --verbose}. */
-    public static Value.Struct of(NetworkState network, boolean services) {
-        return new NetworkDetails(network).value(services);
+    /** If {@code verbose} is set, includes the services and their tasks, like Docker's {@code --verbose}. */
+    public static Value.Struct of(NetworkState network, boolean verbose) {
+        return new NetworkDetails(network).value(verbose);
     }
 
-    private Value.Struct value(boolean services) {
+    private Value.Struct value(boolean verbose) {
         var fields = network.inspected()
                 .alone()
                 .put("Containers", containers())
                 .put("Peers", items(network.nodes().stream().map(this::peer).toList()));
-        return Shapes.NETWORK.of((services ? fields.put("Services", services()) : fields).value());
+        return Shapes.NETWORK.of((verbose ? fields.put("Services", services()) : fields).value());
     }
 
     private static Value items(List<Value.Struct> structs) {
@@ -71,7 +71,7 @@ public final class NetworkDetails {
                 .orElse("");
     }
 
-    private Value.Struct peer(Place node) {
+    private Value.Struct peer(AttachedNode node) {
         return NetworkMembers.peer(node.hostname(), host(node.address()))
                 .put("Gateway", Value.of(node.gateway()))
                 .value();
@@ -104,7 +104,7 @@ public final class NetworkDetails {
                 node(task).map(node -> host(node.address())).orElse(""));
     }
 
-    private Optional<Place> node(Endpoint task) {
+    private Optional<AttachedNode> node(Endpoint task) {
         return network.nodes().stream()
                 .filter(node -> node.id().equals(task.node()))
                 .findFirst();
@@ -136,19 +136,19 @@ public final class NetworkDetails {
     }
 
     private void service(StringBuilder text, Member service) {
-        var lacking = network.withoutAddress().contains(service.name())
+        var noAddressNote = network.withoutAddress().contains(service.name())
                 ? "  (no free address for a virtual IP: its name resolves to its tasks)"
                 : "";
-        var address = service.address().isEmpty() ? lacking : "  " + both(service.address());
+        var address = service.address().isEmpty() ? noAddressNote : "  " + withIpv6(service.address());
         line(text, "Service:", service.name() + address);
         for (var task : service.tasks()) {
-            text.append(" - ").append(task.name()).append("  ").append(both(task.address()));
+            text.append(" - ").append(task.name()).append("  ").append(withIpv6(task.address()));
             node(task).ifPresent(node -> text.append(" on ").append(node.hostname()));
             text.append('\n');
         }
     }
 
-    private String both(String address) {
+    private String withIpv6(String address) {
         return network.ipv6().isEmpty() ? address : address + ", " + network.ipv6(address);
     }
 

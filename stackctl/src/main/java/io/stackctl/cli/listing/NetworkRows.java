@@ -43,41 +43,41 @@ public final class NetworkRows {
             .appendPattern(" xx 'UTC'")
             .toFormatter(Locale.ROOT);
 
-    private static final List<String> FLAGS = List.of("true", "false", "1", "0");
+    private static final List<String> BOOLEANS = List.of("true", "false", "1", "0");
 
     private NetworkRows() {}
 
     /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "dangling", "driver", "id", "label", "name", "scope", "type");
-        filters.check("dangling", FLAGS);
+        filters.check("dangling", BOOLEANS);
         filters.check("scope", List.of("swarm", "global", "local"));
         filters.check("type", List.of("builtin", "custom"));
         return filters;
     }
 
-    /** If {@code cut} is set, IDs are truncated as Docker does for this list. */
-    public static List<Value.Struct> of(List<NetworkState> networks, Filters filters, boolean cut) {
+    /** If {@code truncateIds} is set, IDs are truncated as Docker does for this list. */
+    public static List<Value.Struct> of(List<NetworkState> networks, Filters filters, boolean truncateIds) {
         return networks.stream()
-                .filter(network -> fits(network, filters))
+                .filter(network -> matches(network, filters))
                 .sorted(NaturalOrder.by(NetworkState::name))
-                .map(network -> row(network, cut))
+                .map(network -> row(network, truncateIds))
                 .toList();
     }
 
-    private static boolean fits(NetworkState network, Filters filters) {
-        return filters.any("id", network.id()::contains)
-                && filters.any("name", network.name()::contains)
-                && filters.any("driver", network.driver()::equals)
-                && filters.any("scope", "swarm"::equals)
-                && filters.any("type", "custom"::equals)
-                && filters.any("dangling", wanted -> (wanted.equals("true") || wanted.equals("1")) != network.used())
-                && filters.labels("label", network.labels());
+    private static boolean matches(NetworkState network, Filters filters) {
+        return filters.anyMatch("id", network.id()::contains)
+                && filters.anyMatch("name", network.name()::contains)
+                && filters.anyMatch("driver", network.driver()::equals)
+                && filters.anyMatch("scope", "swarm"::equals)
+                && filters.anyMatch("type", "custom"::equals)
+                && filters.anyMatch("dangling", value -> (value.equals("true") || value.equals("1")) != network.used())
+                && filters.allLabelsMatch("label", network.labels());
     }
 
-    private static Value.Struct row(NetworkState network, boolean cut) {
+    private static Value.Struct row(NetworkState network, boolean truncateIds) {
         return new RowBuilder()
-                .put("ID", Cells.id(network.id(), cut))
+                .put("ID", Cells.id(network.id(), truncateIds))
                 .put("Name", network.name())
                 .put("Driver", network.driver())
                 .put("Scope", "swarm")

@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 /** Warns about node conditions. The warnings are separate from the tables because scripts depend on their columns. */
 public final class NodeConditions {
     /** The number of warnings that one command prints. */
-    private static final int SHOWN = 10;
+    private static final int MAX_WARNINGS = 10;
 
     private NodeConditions() {}
 
@@ -39,13 +39,13 @@ public final class NodeConditions {
                         .forEach(condition -> warnings.add("WARNING: node "
                                 + Cells.oneLine(node.description().hostname()) + " has a problem: "
                                 + Cells.oneLine(condition.text()))));
-        if (warnings.size() <= SHOWN) {
+        if (warnings.size() <= MAX_WARNINGS) {
             return warnings;
         }
-        var first = new ArrayList<>(warnings.subList(0, SHOWN));
-        first.add(
-                "WARNING: nodes have " + (warnings.size() - SHOWN) + " more problems; list them with: stackctl doctor");
-        return first;
+        var truncated = new ArrayList<>(warnings.subList(0, MAX_WARNINGS));
+        truncated.add("WARNING: nodes have " + (warnings.size() - MAX_WARNINGS)
+                + " more problems; list them with: stackctl doctor");
+        return truncated;
     }
 
     /**

@@ -20,22 +20,22 @@ import java.util.TreeMap;
 public final class NodeDetails {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd HH:mm:ss.SSSSSSSSS '+0000 utc'", Locale.ROOT);
-    private static final long NANOS_OF_CPU = 1_000_000_000L;
+    private static final long NANOS_PER_CPU = 1_000_000_000L;
 
     private NodeDetails() {}
 
-    /** Returns the node in the Docker Engine API's format. {@code all} holds the cluster's nodes. */
-    public static Value.Struct of(Node node, Responses.Nodes all) {
+    /** Returns the node in the Docker Engine API's format. {@code nodes} holds the cluster's nodes. */
+    public static Value.Struct of(Node node, Responses.Nodes nodes) {
         var manager = node.role() == Node.Role.MANAGER
                 ? Optional.of(new io.stackctl.inspect.NodeDetails.ManagerStatus(
-                        node.id().value().equals(all.leader()), all.isReachable(node)))
+                        node.id().value().equals(nodes.leader()), nodes.isReachable(node)))
                 : Optional.<io.stackctl.inspect.NodeDetails.ManagerStatus>empty();
         return Shapes.NODE.of(io.stackctl.inspect.NodeDetails.of(node, manager, Optional.empty())
                 .value());
     }
 
     /** Formats the node like Docker's {@code --pretty}. */
-    public static String pretty(Node node, Responses.Nodes all) {
+    public static String pretty(Node node, Responses.Nodes nodes) {
         var text = new StringBuilder();
         text.append("ID:\t\t\t").append(node.id()).append('\n');
         labels(text, "Labels:\n", node.labels());
@@ -46,7 +46,7 @@ public final class NodeDetails {
                 .append(TIME.format(node.createdAt().atOffset(ZoneOffset.UTC)))
                 .append('\n');
         text.append("Status:\n State:\t\t\t")
-                .append(Cells.capital(node.status().state()))
+                .append(Cells.capitalize(node.status().state()))
                 .append('\n');
         if (!node.status().message().isEmpty()) {
             text.append(" Message:              \t")
@@ -54,7 +54,7 @@ public final class NodeDetails {
                     .append('\n');
         }
         text.append(" Availability:         \t")
-                .append(Cells.capital(node.availability()))
+                .append(Cells.capitalize(node.availability()))
                 .append('\n');
         text.append(" Address:\t\t").append(host(node.status().address())).append('\n');
         if (!node.conditions().isEmpty()) {
@@ -69,10 +69,10 @@ public final class NodeDetails {
                     .append(node.status().address())
                     .append('\n');
             text.append(" Raft Status:\t\t")
-                    .append(all.isReachable(node) ? "Reachable" : "Unreachable")
+                    .append(nodes.isReachable(node) ? "Reachable" : "Unreachable")
                     .append('\n');
             text.append(" Leader:\t\t")
-                    .append(node.id().value().equals(all.leader()) ? "Yes" : "No")
+                    .append(node.id().value().equals(nodes.leader()) ? "Yes" : "No")
                     .append('\n');
         }
         describe(text, node.description());
@@ -87,7 +87,7 @@ public final class NodeDetails {
                 .append(description.platform().architecture())
                 .append('\n');
         text.append("Resources:\n CPUs:\t\t\t")
-                .append(description.nanoCpus() / NANOS_OF_CPU)
+                .append(description.nanoCpus() / NANOS_PER_CPU)
                 .append('\n');
         text.append(" Memory:\t\t")
                 .append(ByteSizes.rounded(description.memoryBytes()))

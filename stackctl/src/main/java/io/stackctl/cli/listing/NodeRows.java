@@ -57,22 +57,23 @@ public final class NodeRows {
 
     public static List<Value.Struct> of(Responses.Nodes nodes, Filters filters) {
         return nodes.nodes().stream()
-                .filter(node -> fits(node, filters))
+                .filter(node -> matches(node, filters))
                 .sorted(Comparator.comparing((Node node) -> node.description().hostname(), NaturalOrder.COMPARATOR)
                         .thenComparing(Node::id))
                 .map(node -> row(node, nodes))
                 .toList();
     }
 
-    private static boolean fits(Node node, Filters filters) {
-        return filters.any("id", id -> node.id().value().startsWith(id))
-                && filters.any("name", name -> node.description().hostname().startsWith(name))
-                && filters.any(
+    private static boolean matches(Node node, Filters filters) {
+        return filters.anyMatch("id", id -> node.id().value().startsWith(id))
+                && filters.anyMatch(
+                        "name", name -> node.description().hostname().startsWith(name))
+                && filters.anyMatch(
                         "role",
                         role -> node.role().name().toLowerCase(Locale.ROOT).equals(role))
-                && filters.any("membership", "accepted"::equals)
-                && filters.labels("node.label", node.labels())
-                && filters.labels(
+                && filters.anyMatch("membership", "accepted"::equals)
+                && filters.allLabelsMatch("node.label", node.labels())
+                && filters.allLabelsMatch(
                         "label",
                         node.description()
                                 .engine()
@@ -87,8 +88,8 @@ public final class NodeRows {
                 .put("ID", id)
                 .put("Self", Value.of(id.equals(nodes.self())))
                 .put("Hostname", node.description().hostname())
-                .put("Status", Cells.capital(node.status().state()))
-                .put("Availability", Cells.capital(node.availability()))
+                .put("Status", Cells.capitalize(node.status().state()))
+                .put("Availability", Cells.capitalize(node.availability()))
                 .put("ManagerStatus", managerStatus(node, nodes))
                 .put("TLSStatus", nodes.needingRotation().contains(id) ? "Needs Rotation" : "Ready")
                 .put(

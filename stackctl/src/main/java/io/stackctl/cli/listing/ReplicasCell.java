@@ -25,17 +25,17 @@ final class ReplicasCell {
      */
     static String replicas(ServiceState service, List<Node> nodes) {
         var counts = Replicas.of(service, nodes);
-        var now = counts.ratio();
+        var ratio = counts.ratio();
         if (service.service().stopped()) {
-            return now + " (stopped)";
+            return ratio + " (stopped)";
         }
         return service.spec().mode().job()
-                ? now + " (" + counts.completedRatio() + " completed)"
-                : limited(now, service);
+                ? ratio + " (" + counts.completedRatio() + " completed)"
+                : withNodeLimit(ratio, service);
     }
 
-    private static String limited(String counts, ServiceState service) {
-        int most = service.spec().placement().maxReplicasPerNode();
-        return most > 0 ? counts + " (max " + most + " per node)" : counts;
+    private static String withNodeLimit(String counts, ServiceState service) {
+        int maxPerNode = service.spec().placement().maxReplicasPerNode();
+        return maxPerNode > 0 ? counts + " (max " + maxPerNode + " per node)" : counts;
     }
 }

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /** Rows of {@code stackctl history}. */
 public final class RevisionRows {
-    private static final int COMMIT_SHOWN = 12;
+    private static final int SHORT_COMMIT_LENGTH = 12;
 
     public static final Layout LAYOUT = Layout.of(
             "{{.Revision}}\t{{.When}}\t{{.Author}}\t{{.Git}}\t{{.Result}}\t{{.Message}}\t{{.Caller}}",
@@ -53,17 +53,17 @@ public final class RevisionRows {
     public static List<Value.Struct> of(
             Stack stack, List<ServiceState> services, Instant now, Map<Long, List<String>> changes) {
         return stack.revisions().reversed().stream()
-                .map(revision -> changed(revision, changes)
+                .map(revision -> rowWithChanges(revision, changes)
                         .put("Revision", Long.toString(revision.number()))
                         .put("At", revision.at().toString())
                         .put("When", Cells.lowerAgo(revision.at(), now))
                         .put("Author", revision.author())
                         .put("Caller", revision.caller())
-                        .put("Who", who(revision))
+                        .put("Who", authorAndCaller(revision))
                         .put(
                                 "Git",
                                 revision.gitRevision()
-                                        .map(RevisionRows::shortened)
+                                        .map(RevisionRows::shortCommit)
                                         .orElse(""))
                         .put("GitRevision", revision.gitRevision().orElse(""))
                         .put("Result", result(stack, revision, services) + drift(stack, revision, services))
@@ -73,13 +73,13 @@ public final class RevisionRows {
     }
 
     /** The author is what the client claimed, so the verified caller follows it. */
-    public static String who(StackRevision revision) {
+    public static String authorAndCaller(StackRevision revision) {
         return revision.caller().isEmpty()
                 ? revision.author()
                 : (revision.author() + " (" + revision.caller() + ")").strip();
     }
 
-    private static RowBuilder changed(StackRevision revision, Map<Long, List<String>> changes) {
+    private static RowBuilder rowWithChanges(StackRevision revision, Map<Long, List<String>> changes) {
         var row = new RowBuilder();
         return changes.isEmpty()
                 ? row
@@ -113,7 +113,7 @@ public final class RevisionRows {
                 : ", changed since: " + String.join(", ", changed);
     }
 
-    private static String shortened(String commit) {
-        return commit.length() <= COMMIT_SHOWN ? commit : commit.substring(0, COMMIT_SHOWN);
+    private static String shortCommit(String commit) {
+        return commit.length() <= SHORT_COMMIT_LENGTH ? commit : commit.substring(0, SHORT_COMMIT_LENGTH);
     }
 }

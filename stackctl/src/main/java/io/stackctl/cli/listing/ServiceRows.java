@@ -45,28 +45,28 @@ public final class ServiceRows {
         return filters;
     }
 
-    public static List<Value.Struct> of(Responses.Services services, Filters filters, boolean cutIds) {
+    public static List<Value.Struct> of(Responses.Services services, Filters filters, boolean truncateIds) {
         return services.services().stream()
-                .filter(service -> fits(service, filters))
+                .filter(service -> matches(service, filters))
                 .sorted(NaturalOrder.by(ServiceState::name))
-                .map(service -> row(service, services, cutIds))
+                .map(service -> row(service, services, truncateIds))
                 .toList();
     }
 
-    private static boolean fits(ServiceState service, Filters filters) {
-        return filters.any("id", id -> service.service().id().value().startsWith(id))
-                && filters.any("name", service.name()::startsWith)
-                && filters.any(
+    private static boolean matches(ServiceState service, Filters filters) {
+        return filters.anyMatch("id", id -> service.service().id().value().startsWith(id))
+                && filters.anyMatch("name", service.name()::startsWith)
+                && filters.anyMatch(
                         "mode",
                         mode -> ReplicasCell.mode(service.spec().mode())
                                 .replace(' ', '-')
                                 .equalsIgnoreCase(mode))
-                && filters.labels("label", service.spec().labels());
+                && filters.allLabelsMatch("label", service.spec().labels());
     }
 
-    private static Value.Struct row(ServiceState service, Responses.Services services, boolean cutIds) {
+    private static Value.Struct row(ServiceState service, Responses.Services services, boolean truncateIds) {
         return new RowBuilder()
-                .put("ID", Cells.id(service.service().id().value(), cutIds))
+                .put("ID", Cells.id(service.service().id().value(), truncateIds))
                 .put("Name", service.name())
                 .put("Mode", ReplicasCell.mode(service.spec().mode()))
                 .put("Replicas", ReplicasCell.replicas(service, services.nodes()))

@@ -21,7 +21,7 @@ import java.util.Map;
 
 /** Formats a service line by line like Docker's {@code service inspect --pretty}. */
 public final class ServiceSummary {
-    private static final long CPU = 1_000_000_000;
+    private static final long NANOS_PER_CPU = 1_000_000_000;
 
     private final StringBuilder text = new StringBuilder();
     private final ServiceState state;
@@ -75,10 +75,10 @@ public final class ServiceSummary {
         }
     }
 
-    private void pairs(String title, String indent, String sign, Map<String, String> pairs) {
+    private void pairs(String title, String indent, String separator, Map<String, String> pairs) {
         if (!pairs.isEmpty()) {
             line(title);
-            pairs.forEach((key, value) -> line(indent + key + sign + value));
+            pairs.forEach((key, value) -> line(indent + key + separator + value));
         }
     }
 
@@ -98,14 +98,14 @@ public final class ServiceSummary {
                 line(" Started:\t" + Cells.lowerAgo(rolling.startedAt(), now));
                 line(" Message:\t" + rolling.why().orElse("update in progress"));
             }
-            case Progress.Paused(var _, var why, var at, var _) -> ended(why, at, now);
-            case Progress.RolledBack(var why, var at) -> ended(why, at, now);
+            case Progress.Paused(var _, var reason, var at, var _) -> completion(reason, at, now);
+            case Progress.RolledBack(var reason, var at) -> completion(reason, at, now);
         }
     }
 
-    private void ended(String why, Instant at, Instant now) {
+    private void completion(String reason, Instant at, Instant now) {
         line(" Completed:\t" + Cells.lowerAgo(at, now));
-        line(" Message:\t" + Cells.oneLine(why));
+        line(" Message:\t" + Cells.oneLine(reason));
     }
 
     private void placement() {
@@ -118,7 +118,7 @@ public final class ServiceSummary {
         if (!placement.preferences().isEmpty()) {
             line(" Preferences:\t"
                     + placement.preferences().stream()
-                            .map(each -> "spread=" + each)
+                            .map(preference -> "spread=" + preference)
                             .toList());
         }
         if (placement.maxReplicasPerNode() > 0) {
@@ -163,9 +163,9 @@ public final class ServiceSummary {
         }
     }
 
-    private void listLine(String title, List<String> words) {
-        if (!words.isEmpty()) {
-            line(title + String.join(" ", words) + " ");
+    private void listLine(String title, List<String> values) {
+        if (!values.isEmpty()) {
+            line(title + String.join(" ", values) + " ");
         }
     }
 
@@ -208,7 +208,7 @@ public final class ServiceSummary {
         if (nanoCpus > 0) {
             line("  CPU:\t\t"
                     + BigDecimal.valueOf(nanoCpus)
-                            .divide(BigDecimal.valueOf(CPU))
+                            .divide(BigDecimal.valueOf(NANOS_PER_CPU))
                             .stripTrailingZeros()
                             .toPlainString());
         }

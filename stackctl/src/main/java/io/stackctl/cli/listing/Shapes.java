@@ -13,13 +13,14 @@ public final class Shapes {
     private static final Struct OPTIONS = struct().texts("Name").dictionaries("Options");
     private static final Struct VERSION = struct().wholes("Index");
 
-    private static final Struct TEMPLATE = part(SpecDetails.SHAPE, "TaskTemplate");
-    private static final Struct ENDPOINT = part(SpecDetails.SHAPE, "EndpointSpec");
-    private static final Struct PORT = part(ENDPOINT, "Ports");
-    private static final Struct PLATFORM = part(part(TEMPLATE, "Placement"), "Platforms");
-    private static final Struct RESERVATIONS = part(part(TEMPLATE, "Resources"), "Reservations");
+    private static final Struct TEMPLATE = fieldShape(SpecDetails.SHAPE, "TaskTemplate");
+    private static final Struct ENDPOINT = fieldShape(SpecDetails.SHAPE, "EndpointSpec");
+    private static final Struct PORT = fieldShape(ENDPOINT, "Ports");
+    private static final Struct PLATFORM = fieldShape(fieldShape(TEMPLATE, "Placement"), "Platforms");
+    private static final Struct RESERVATIONS = fieldShape(fieldShape(TEMPLATE, "Resources"), "Reservations");
 
-    public static final Struct SERVICE = stored().with(SpecDetails.SHAPE, "Spec", "PreviousSpec")
+    public static final Struct SERVICE = storedObject()
+            .with(SpecDetails.SHAPE, "Spec", "PreviousSpec")
             .with(
                     struct().with(ENDPOINT, "Spec")
                             .several("Ports", PORT)
@@ -29,26 +30,28 @@ public final class Shapes {
             .with(struct().wholes("RunningTasks", "DesiredTasks", "CompletedTasks"), "ServiceStatus")
             .with(struct().with(VERSION, "JobIteration").texts("LastExecution"), "JobStatus");
 
-    private static final Struct ADDRESSES =
+    private static final Struct IPAM_OPTIONS =
             struct().with(OPTIONS, "Driver").several("Configs", struct().texts("Subnet", "Range", "Gateway"));
 
-    private static final Struct ATTACHED_NETWORK = stored().with(
+    private static final Struct ATTACHED_NETWORK = storedObject()
+            .with(
                     struct().texts("Name")
                             .dictionaries("Labels")
                             .with(OPTIONS, "DriverConfiguration")
                             .flags("Internal", "Attachable", "Ingress")
                             .texts("Scope")
-                            .with(ADDRESSES, "IPAMOptions"),
+                            .with(IPAM_OPTIONS, "IPAMOptions"),
                     "Spec")
             .with(OPTIONS, "DriverState")
-            .with(ADDRESSES, "IPAMOptions");
+            .with(IPAM_OPTIONS, "IPAMOptions");
 
     private static final Struct TASK_STATUS = struct().texts("Timestamp", "State", "Message", "Err")
             .with(struct().texts("ContainerID").wholes("PID", "ExitCode"), "ContainerStatus")
             .with(struct().several("Ports", PORT), "PortStatus")
             .lists("Warnings");
 
-    public static final Struct TASK = stored().dictionaries("Labels")
+    public static final Struct TASK = storedObject()
+            .dictionaries("Labels")
             .with(TEMPLATE, "Spec")
             .texts("ServiceID")
             .wholes("Slot")
@@ -66,8 +69,8 @@ public final class Shapes {
 
     private static final Struct TLS = struct().texts("TrustRoot", "CertIssuerSubject", "CertIssuerPublicKey");
 
-    public static final Struct NODE = stored().with(
-                    struct().texts("Name").dictionaries("Labels").texts("Role", "Availability"), "Spec")
+    public static final Struct NODE = storedObject()
+            .with(struct().texts("Name").dictionaries("Labels").texts("Role", "Availability"), "Spec")
             .with(
                     struct().texts("Hostname", "PublishedPorts")
                             .with(PLATFORM, "Platform")
@@ -80,7 +83,8 @@ public final class Shapes {
             .several("Conditions", struct().texts("Kind", "Message", "Since"));
 
     /** The shape of a secret or config. {@code Content} is the version number of its content. */
-    public static final Struct CONTENT = stored().with(VERSION.wholes("Content"), "Version")
+    public static final Struct CONTENT = storedObject()
+            .with(VERSION.wholes("Content"), "Version")
             .with(
                     struct().texts("Name").dictionaries("Labels").texts("Data").with(OPTIONS, "Driver", "Templating"),
                     "Spec")
@@ -135,7 +139,8 @@ public final class Shapes {
             .several("RemoteManagers", struct().texts("NodeID", "Addr"))
             .wholes("Nodes", "Managers")
             .with(
-                    stored().with(CLUSTER_SPEC, "Spec")
+                    storedObject()
+                            .with(CLUSTER_SPEC, "Spec")
                             .with(TLS, "TLSInfo")
                             .flags("RootRotationInProgress")
                             .lists("DefaultAddrPool")
@@ -161,13 +166,13 @@ public final class Shapes {
     }
 
     /** The shape of a field that is an object, or of its items if it is a list. */
-    private static Struct part(Struct parent, String name) {
+    private static Struct fieldShape(Struct parent, String name) {
         var field = Objects.requireNonNull(parent.fields().get(name));
         return (Struct) (field instanceof Shape.Items(var item) ? item : field);
     }
 
     /** The fields common to all objects that the swarm stores. */
-    private static Struct stored() {
+    private static Struct storedObject() {
         return struct().texts("ID").with(VERSION, "Version").texts("CreatedAt", "UpdatedAt");
     }
 }

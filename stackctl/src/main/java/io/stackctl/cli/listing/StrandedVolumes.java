@@ -17,8 +17,9 @@ import java.util.stream.Collectors;
 final class StrandedVolumes {
     private StrandedVolumes() {}
 
-    /** {@code all} holds the tasks of the service; {@code hostname} maps node IDs to hostnames. */
-    static Optional<String> by(Task task, ServiceSpec spec, List<Task> all, Function<NodeId, String> hostname) {
+    /** {@code serviceTasks} holds the tasks of the service; {@code hostname} maps node IDs to hostnames. */
+    static Optional<String> warning(
+            Task task, ServiceSpec spec, List<Task> serviceTasks, Function<NodeId, String> hostname) {
         var volumes = spec.container().mounts().stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume && volume.onNodeDisk())
                 .map(mount -> ((MountSpec.Volume) mount).name().orElseThrow())
@@ -27,14 +28,14 @@ final class StrandedVolumes {
         if (volumes.isEmpty() || task.node().isEmpty() || !(task.slot() instanceof Slot.Replica)) {
             return Optional.empty();
         }
-        return all.stream()
+        return serviceTasks.stream()
                 .filter(other -> other.slot().equals(task.slot())
                         && other.born().compareTo(task.born()) < 0
                         && other.status().runningSince().isPresent())
                 .max(Comparator.comparing(Task::born))
                 .flatMap(Task::node)
-                .filter(before -> !task.node().get().equals(before))
-                .map(before -> "previously ran on " + hostname.apply(before) + "; its data in volume " + volumes
-                        + " is still on that node");
+                .filter(previousNode -> !task.node().get().equals(previousNode))
+                .map(previousNode -> "previously ran on " + hostname.apply(previousNode) + "; its data in volume "
+                        + volumes + " is still on that node");
     }
 }

@@ -56,8 +56,8 @@ public final class TaskRows {
             "Warnings",
             "WARNINGS");
 
-    private static final String OLDER = " \\_ ";
-    private static final List<String> DESIRED =
+    private static final String HISTORY_PREFIX = " \\_ ";
+    private static final List<String> DESIRED_STATES =
             List.of("ready", "running", "complete", "shutdown", "remove", "accepted");
 
     private final Responses.Tasks response;
@@ -67,15 +67,16 @@ public final class TaskRows {
     /**
      * Formatting options for the rows.
      *
-     * @param cutIds whether IDs are truncated to twelve characters
-     * @param wholeImages whether images keep their digest
+     * @param truncateIds whether IDs are truncated to twelve characters
+     * @param showDigests whether images keep their digest
      * @param resolve whether service and node IDs are resolved to names
-     * @param mark whether a slot's older tasks are marked, as in table output
+     * @param markHistory whether a slot's older tasks are marked, as in table output
      * @param now the time from which ages are computed
      */
-    public record Options(boolean cutIds, boolean wholeImages, boolean resolve, boolean mark, Instant now) {}
+    public record Options(
+            boolean truncateIds, boolean showDigests, boolean resolve, boolean markHistory, Instant now) {}
 
-    private record Named(String name, ServiceState service, Task task) {}
+    private record NamedTask(String name, ServiceState service, Task task) {}
 
     private TaskRows(Responses.Tasks response, Options options) {
         this.response = response;
@@ -86,7 +87,7 @@ public final class TaskRows {
     /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "id", "name", "node", "desired-state");
-        filters.check("desired-state", DESIRED);
+        filters.check("desired-state", DESIRED_STATES);
         return filters;
     }
 
@@ -104,7 +105,7 @@ public final class TaskRows {
          * The maximum number of names shown. Many tasks share a warning when a node lacks a feature that the service
          * needs.
          */
-        private static final int NAMES = 4;
+        private static final int MAX_NAMES = 4;
 
         public Warning {
             tasks = List.copyOf(tasks);
@@ -112,8 +113,8 @@ public final class TaskRows {
 
         /** Formats the names, such as {@code demo_web.1, demo_web.2 and 8 more}. */
         public String names() {
-            int more = tasks.size() - NAMES;
-            return String.join(", ", tasks.subList(0, Math.min(tasks.size(), NAMES)))
+            int more = tasks.size() - MAX_NAMES;
+            return String.join(", ", tasks.subList(0, Math.min(tasks.size(), MAX_NAMES)))
                     + (more > 0 ? " and " + more + " more" : "");
         }
     }
@@ -122,11 +123,11 @@ public final class TaskRows {
     public static List<Warning> warnings(Responses.Tasks response, Filters filters, Options options) {
         var names = new LinkedHashMap<String, List<String>>();
         var rows = new TaskRows(response, options);
-        for (Named named : rows.tasks(filters)) {
-            if (named.task().wanted()) {
-                for (String text : rows.warnings(named)) {
+        for (NamedTask entry : rows.tasks(filters)) {
+            if (entry.task().wanted()) {
+                for (String text : rows.warnings(entry)) {
                     names.computeIfAbsent(Cells.oneLine(text), _ -> new ArrayList<>())
-                            .add(named.name());
+                            .add(entry.name());
                 }
             }
         }
@@ -137,22 +138,22 @@ public final class TaskRows {
 
     private List<Value.Struct> rows(Filters filters) {
         var rows = new ArrayList<Value.Struct>();
-        String before = "";
-        for (Named named : tasks(filters)) {
-            boolean older = options.mark() && named.name().equals(before);
-            before = named.name();
-            rows.add(row(named, (older ? OLDER : "") + named.name()));
+        String previousName = "";
+        for (NamedTask entry : tasks(filters)) {
+            boolean older = options.markHistory() && entry.name().equals(previousName);
+            previousName = entry.name();
+            rows.add(row(entry, (older ? HISTORY_PREFIX : "") + entry.name()));
         }
         return rows;
     }
 
-    private List<Named> tasks(Filters filters) {
-        var tasks = new ArrayList<Named>();
+    private List<NamedTask> tasks(Filters filters) {
+        var tasks = new ArrayList<NamedTask>();
         for (ServiceState service : response.services()) {
             for (Task task : service.tasks()) {
-                var named = new Named(name(service, task), service, task);
-                if (fits(named, filters)) {
-                    tasks.add(named);
+                var entry = new NamedTask(name(service, task), service, task);
+                if (matches(entry, filters)) {
+                    tasks.add(entry);
                 }
             }
         }
@@ -165,24 +166,24 @@ public final class TaskRows {
         return tasks;
     }
 
-    private boolean fits(Named named, Filters filters) {
-        Task task = named.task();
-        return filters.any("id", id -> task.id().value().startsWith(id))
-                && filters.any(
+    private boolean matches(NamedTask entry, Filters filters) {
+        Task task = entry.task();
+        return filters.anyMatch("id", id -> task.id().value().startsWith(id))
+                && filters.anyMatch(
                         "name",
-                        name -> named.name().startsWith(name)
-                                || name(named.service(), task).startsWith(name))
-                && filters.any("desired-state", state -> fits(task.desired(), state))
-                && filters.any(
+                        name -> entry.name().startsWith(name)
+                                || name(entry.service(), task).startsWith(name))
+                && filters.anyMatch("desired-state", state -> matches(task.desired(), state))
+                && filters.anyMatch(
                         "node",
-                        wanted -> task.node()
-                                .map(id -> id.value().startsWith(wanted)
-                                        || hostname(id).equals(wanted))
+                        nameOrId -> task.node()
+                                .map(id -> id.value().startsWith(nameOrId)
+                                        || hostname(id).equals(nameOrId))
                                 .orElse(false));
     }
 
     /** The filter allows {@code accepted} because Docker documents it, but no task ever has that desired state. */
-    private static boolean fits(Desired desired, String state) {
+    private static boolean matches(Desired desired, String state) {
         return desired.name().toLowerCase(Locale.ROOT).equals(state.toLowerCase(Locale.ROOT));
     }
 
@@ -192,32 +193,32 @@ public final class TaskRows {
         return name + "." + task.slot().suffix();
     }
 
-    private Value.Struct row(Named named, String name) {
-        Task task = named.task();
-        String image = spec(named).container().image();
+    private Value.Struct row(NamedTask entry, String name) {
+        Task task = entry.task();
+        String image = spec(entry).container().image();
         return new RowBuilder()
-                .put("ID", Cells.id(task.id().value(), options.cutIds()))
+                .put("ID", Cells.id(task.id().value(), options.truncateIds()))
                 .put("Name", name)
-                .put("Image", options.wholeImages() ? image : Cells.image(image))
+                .put("Image", options.showDigests() ? image : Cells.image(image))
                 .put("Node", task.node().map(this::node).orElse(""))
-                .put("DesiredState", Cells.capital(task.desired()))
+                .put("DesiredState", Cells.capitalize(task.desired()))
                 .put("CurrentState", state(task))
-                .put("Error", error(task, named.service().tasks()))
+                .put("Error", error(task, entry.service().tasks()))
                 .put("Ports", PortsCell.ofTask(task.status().hostPorts()))
-                .put("Warnings", Cells.oneLine(String.join("; ", warnings(named))))
+                .put("Warnings", Cells.oneLine(String.join("; ", warnings(entry))))
                 .row();
     }
 
-    private List<String> warnings(Named named) {
-        var all = new ArrayList<>(named.task().status().warnings());
-        StrandedVolumes.by(named.task(), spec(named), named.service().tasks(), this::hostname)
-                .ifPresent(all::add);
-        return all;
+    private List<String> warnings(NamedTask entry) {
+        var warnings = new ArrayList<>(entry.task().status().warnings());
+        StrandedVolumes.warning(entry.task(), spec(entry), entry.service().tasks(), this::hostname)
+                .ifPresent(warnings::add);
+        return warnings;
     }
 
-    private ServiceSpec spec(Named named) {
-        return Optional.ofNullable(response.specs().get(named.task().spec()))
-                .orElse(named.service().spec());
+    private ServiceSpec spec(NamedTask entry) {
+        return Optional.ofNullable(response.specs().get(entry.task().spec()))
+                .orElse(entry.service().spec());
     }
 
     private String node(NodeId id) {
@@ -243,7 +244,7 @@ public final class TaskRows {
             return "Unknown (engine down) " + Cells.lowerAgo(task.status().at(), options.now());
         }
         boolean pending = task.phase() == Phase.NEW && task.waiting().isPresent();
-        return (pending ? "Pending" : Cells.capital(task.phase())) + " "
+        return (pending ? "Pending" : Cells.capitalize(task.phase())) + " "
                 + Cells.lowerAgo(task.status().at(), options.now());
     }
 

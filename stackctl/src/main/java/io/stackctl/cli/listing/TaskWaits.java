@@ -13,10 +13,10 @@ import java.util.Set;
 /** Explains why a task that has neither an error nor a scheduling obstacle is still not running. */
 public final class TaskWaits {
     /** Shorter waits are part of every start. */
-    private static final Duration NOTABLE = Duration.ofSeconds(10);
+    private static final Duration MIN_REPORTED_WAIT = Duration.ofSeconds(10);
 
     /** Messages that only repeat the phase. */
-    private static final Set<String> ROUTINE = Set.of("", "created", "prepared", "started");
+    private static final Set<String> ROUTINE_MESSAGES = Set.of("", "created", "prepared", "started");
 
     private TaskWaits() {}
 
@@ -25,12 +25,13 @@ public final class TaskWaits {
         if (!task.staying()
                 || task.node().isEmpty()
                 || task.phase().compareTo(Phase.RUNNING) >= 0
-                || now.isBefore(task.createdAt().plus(NOTABLE))
+                || now.isBefore(task.createdAt().plus(MIN_REPORTED_WAIT))
                 || now.isBefore(task.notBefore())) {
             return Optional.empty();
         }
         var message = task.status().message();
-        if (!ROUTINE.contains(message) && !message.equals(task.phase().name().toLowerCase(Locale.ROOT))) {
+        if (!ROUTINE_MESSAGES.contains(message)
+                && !message.equals(task.phase().name().toLowerCase(Locale.ROOT))) {
             return Optional.of(message);
         }
         if (task.phase() == Phase.READY && task.desired() == Desired.READY) {
@@ -40,7 +41,7 @@ public final class TaskWaits {
                     .map(old -> "waiting for task " + old.id() + " to stop"
                             + old.status().error().map(error -> ": " + error).orElse(""));
         }
-        if (now.isBefore(task.status().at().plus(NOTABLE))) {
+        if (now.isBefore(task.status().at().plus(MIN_REPORTED_WAIT))) {
             return Optional.empty();
         }
         return Optional.of(

@@ -5,10 +5,10 @@ import java.util.Locale;
 
 /** Formats durations in human-readable and Go-like forms. */
 public final class Durations {
-    private static final int HOURS_A_DAY = 24;
-    private static final int HOURS_A_WEEK = 24 * 7;
-    private static final int HOURS_A_MONTH = 24 * 30;
-    private static final int HOURS_A_YEAR = 24 * 365;
+    private static final int HOURS_PER_DAY = 24;
+    private static final int HOURS_PER_WEEK = 24 * 7;
+    private static final int HOURS_PER_MONTH = 24 * 30;
+    private static final int HOURS_PER_YEAR = 24 * 365;
 
     private Durations() {}
 
@@ -26,19 +26,19 @@ public final class Durations {
             return minutes == 1 ? "About a minute" : minutes + " minutes";
         }
         long hours = duration.plusMinutes(30).toHours();
-        if (hours < 2 * HOURS_A_DAY) {
+        if (hours < 2 * HOURS_PER_DAY) {
             return hours == 1 ? "About an hour" : hours + " hours";
         }
-        if (hours < 2 * HOURS_A_WEEK) {
-            return hours / HOURS_A_DAY + " days";
+        if (hours < 2 * HOURS_PER_WEEK) {
+            return hours / HOURS_PER_DAY + " days";
         }
-        if (hours < 2 * HOURS_A_MONTH) {
-            return hours / HOURS_A_WEEK + " weeks";
+        if (hours < 2 * HOURS_PER_MONTH) {
+            return hours / HOURS_PER_WEEK + " weeks";
         }
-        if (hours < 2 * HOURS_A_YEAR) {
-            return hours / HOURS_A_MONTH + " months";
+        if (hours < 2 * HOURS_PER_YEAR) {
+            return hours / HOURS_PER_MONTH + " months";
         }
-        return duration.toHours() / HOURS_A_YEAR + " years";
+        return duration.toHours() / HOURS_PER_YEAR + " years";
     }
 
     /**
@@ -46,15 +46,15 @@ public final class Durations {
      * 2h3m}.
      */
     public static String brief(Duration duration) {
-        Duration shown = duration.isNegative() ? Duration.ZERO : duration;
-        if (shown.toMillis() < 59_950) {
-            String tenths = String.format(Locale.ROOT, "%.1f", shown.toMillis() / 1000.0);
+        Duration clamped = duration.isNegative() ? Duration.ZERO : duration;
+        if (clamped.toMillis() < 59_950) {
+            String tenths = String.format(Locale.ROOT, "%.1f", clamped.toMillis() / 1000.0);
             return (tenths.endsWith(".0") ? tenths.substring(0, tenths.length() - 2) : tenths) + "s";
         }
-        Duration whole = Duration.ofSeconds(shown.plusMillis(500).toSeconds());
-        if (whole.toHours() > 0) {
-            return whole.toHours() + "h" + (whole.toMinutesPart() == 0 ? "" : whole.toMinutesPart() + "m");
+        Duration rounded = Duration.ofSeconds(clamped.plusMillis(500).toSeconds());
+        if (rounded.toHours() > 0) {
+            return rounded.toHours() + "h" + (rounded.toMinutesPart() == 0 ? "" : rounded.toMinutesPart() + "m");
         }
-        return whole.toMinutes() + "m" + (whole.toSecondsPart() == 0 ? "" : whole.toSecondsPart() + "s");
+        return rounded.toMinutes() + "m" + (rounded.toSecondsPart() == 0 ? "" : rounded.toSecondsPart() + "s");
     }
 }

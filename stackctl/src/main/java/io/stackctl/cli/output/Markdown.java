@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Builds Markdown that untrusted text cannot break out of. */
 public final class Markdown {
-    private static final int SHORTEST_FENCE = 3;
+    private static final int MIN_FENCE_LENGTH = 3;
 
     private Markdown() {}
 
@@ -13,7 +13,7 @@ public final class Markdown {
     public static String codeBlock(String language, List<String> lines) {
         var body =
                 String.join("\n", lines.stream().map(TerminalText::singleLine).toList());
-        int length = SHORTEST_FENCE;
+        int length = MIN_FENCE_LENGTH;
         int run = 0;
         for (int i = 0; i < body.length(); i++) {
             run = body.charAt(i) == '`' ? run + 1 : 0;

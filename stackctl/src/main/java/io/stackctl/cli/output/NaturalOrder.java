@@ -22,8 +22,8 @@ public final class NaturalOrder implements Comparator<String> {
         int i = 0;
         int j = 0;
         while (i < a.length() && j < b.length()) {
-            boolean digit = digit(a.charAt(i));
-            if (digit != digit(b.charAt(j))) {
+            boolean digit = isDigit(a.charAt(i));
+            if (digit != isDigit(b.charAt(j))) {
                 return digit ? -1 : 1;
             }
             if (!digit) {
@@ -34,9 +34,9 @@ public final class NaturalOrder implements Comparator<String> {
                 j++;
                 continue;
             }
-            int endA = end(a, i);
-            int endB = end(b, j);
-            int order = numbers(a.substring(i, endA), b.substring(j, endB));
+            int endA = endOfNumber(a, i);
+            int endB = endOfNumber(b, j);
+            int order = compareNumbers(a.substring(i, endA), b.substring(j, endB));
             if (order != 0) {
                 return order;
             }
@@ -47,7 +47,7 @@ public final class NaturalOrder implements Comparator<String> {
     }
 
     /** If two numbers are equal, the number with fewer leading zeros sorts first. */
-    private static int numbers(String a, String b) {
+    private static int compareNumbers(String a, String b) {
         String left = a.replaceFirst("^0+", "");
         String right = b.replaceFirst("^0+", "");
         if (left.length() != right.length()) {
@@ -57,15 +57,15 @@ public final class NaturalOrder implements Comparator<String> {
         return order != 0 ? order : Integer.compare(a.length(), b.length());
     }
 
-    private static int end(String text, int from) {
+    private static int endOfNumber(String text, int from) {
         int end = from;
-        while (end < text.length() && digit(text.charAt(end))) {
+        while (end < text.length() && isDigit(text.charAt(end))) {
             end++;
         }
         return end;
     }
 
-    private static boolean digit(char letter) {
-        return letter >= '0' && letter <= '9';
+    private static boolean isDigit(char character) {
+        return character >= '0' && character <= '9';
     }
 }

@@ -23,21 +23,21 @@ public final class PortsCell {
      * both consecutive, or if several published ports map to one target.
      */
     public static String ofService(List<PortSpec> ports) {
-        var runs = new ArrayList<Run>();
+        var ranges = new ArrayList<PortRange>();
         for (PortSpec port : ports.stream().sorted(ORDER).toList()) {
             if (port.mode() != PortSpec.PublishMode.INGRESS || port.published().isEmpty()) {
                 continue;
             }
-            Run single = Run.of(port);
-            Optional<Run> joined =
-                    runs.isEmpty() ? Optional.empty() : runs.getLast().joined(single);
-            if (joined.isPresent()) {
-                runs.set(runs.size() - 1, joined.get());
+            PortRange single = PortRange.of(port);
+            Optional<PortRange> merged =
+                    ranges.isEmpty() ? Optional.empty() : ranges.getLast().merge(single);
+            if (merged.isPresent()) {
+                ranges.set(ranges.size() - 1, merged.get());
             } else {
-                runs.add(single);
+                ranges.add(single);
             }
         }
-        return String.join(", ", runs.stream().map(Run::text).toList());
+        return String.join(", ", ranges.stream().map(PortRange::text).toList());
     }
 
     /** Formats a task's host-mode ports. */
@@ -50,10 +50,11 @@ public final class PortsCell {
                         .toList());
     }
 
-    private record Run(String address, String protocol, int published, int publishedEnd, int target, int targetEnd) {
-        static Run of(PortSpec port) {
+    private record PortRange(
+            String address, String protocol, int published, int publishedEnd, int target, int targetEnd) {
+        static PortRange of(PortSpec port) {
             int published = port.published().orElse(0);
-            return new Run(
+            return new PortRange(
                     port.hostAddress().orElse("*"),
                     port.protocol().text(),
                     published,
@@ -62,11 +63,12 @@ public final class PortsCell {
                     port.target());
         }
 
-        Optional<Run> joined(Run next) {
+        Optional<PortRange> merge(PortRange next) {
             boolean same = address.equals(next.address) && protocol.equals(next.protocol);
             boolean overlaps = target != targetEnd && next.target <= targetEnd;
             if (same && isAdjacent(publishedEnd, next.published) && isAdjacent(targetEnd, next.target) && !overlaps) {
-                return Optional.of(new Run(address, protocol, published, next.publishedEnd, target, next.targetEnd));
+                return Optional.of(
+                        new PortRange(address, protocol, published, next.publishedEnd, target, next.targetEnd));
             }
             return Optional.empty();
         }

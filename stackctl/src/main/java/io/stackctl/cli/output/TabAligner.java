@@ -26,13 +26,13 @@ final class TabAligner {
         if (text.isEmpty()) {
             return text;
         }
-        boolean closed = text.endsWith("\n");
-        String body = closed ? text.substring(0, text.length() - 1) : text;
+        boolean endsWithNewline = text.endsWith("\n");
+        String body = endsWithNewline ? text.substring(0, text.length() - 1) : text;
         var lines = new ArrayList<String[]>();
         for (String line : body.split("\n", -1)) {
             lines.add(line.split("\t", -1));
         }
-        return new TabAligner(lines).run() + (closed ? "\n" : "");
+        return new TabAligner(lines).run() + (endsWithNewline ? "\n" : "");
     }
 
     private String run() {

@@ -14,7 +14,7 @@ import java.util.List;
  * @param changed whether the deploy changed anything
  * @param steps the steps of the deploy's plan
  * @param unchecked services whose registry could not be checked for a newer image
- * @param back whether a rollback was requested, so that having rolled back counts as success
+ * @param rollback whether a rollback was requested, so that having rolled back counts as success
  */
 public record Expectation(
         Revision revision,
@@ -22,7 +22,7 @@ public record Expectation(
         boolean changed,
         List<PlanStep> steps,
         List<String> unchecked,
-        boolean back) {
+        boolean rollback) {
     public Expectation(Revision revision, long stackRevision, boolean changed, List<PlanStep> steps) {
         this(revision, stackRevision, changed, steps, List.of(), false);
     }
@@ -52,9 +52,9 @@ public record Expectation(
      * Returns the message for a deploy that changes nothing. It mentions images that could not be checked, because they
      * may have changed.
      */
-    public static String unchanged(List<String> unchecked) {
+    public static String unchangedMessage(List<String> unchecked) {
         return unchecked.isEmpty()
                 ? "nothing to change"
-                : "no known changes: could not check the image of " + TaskDescriptions.some(unchecked);
+                : "no known changes: could not check the image of " + TaskDescriptions.joinNames(unchecked);
     }
 }

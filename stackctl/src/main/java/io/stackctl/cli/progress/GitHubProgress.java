@@ -16,67 +16,67 @@ final class GitHubProgress implements ProgressPrinter {
     private final ProgressPrinter printer;
     private final WorkflowCommands commands;
     private final String subject;
-    private final SortedMap<String, SourceLocation> places;
-    private boolean open;
+    private final SortedMap<String, SourceLocation> locations;
+    private boolean groupOpen;
 
-    /** {@code places} holds each service's location in the compose files. */
+    /** {@code locations} holds each service's location in the compose files. */
     GitHubProgress(
             ProgressPrinter printer,
             WorkflowCommands commands,
             String subject,
-            SortedMap<String, SourceLocation> places) {
+            SortedMap<String, SourceLocation> locations) {
         this.printer = printer;
         this.commands = commands;
         this.subject = subject;
-        this.places = places;
+        this.locations = locations;
     }
 
-    private void open() {
-        if (!open) {
+    private void openGroup() {
+        if (!groupOpen) {
             commands.group("progress of " + subject);
-            open = true;
+            groupOpen = true;
         }
     }
 
-    private void fold() {
-        if (open) {
+    private void closeGroup() {
+        if (groupOpen) {
             commands.endGroup();
-            open = false;
+            groupOpen = false;
         }
     }
 
     @Override
     public void show(StackView view, List<ProgressEvent> events, Instant now, Optional<Duration> timeLeft) {
-        open();
+        openGroup();
         printer.show(view, events, now, timeLeft);
     }
 
     @Override
     public void tick(Instant now, Optional<Duration> timeLeft) {
-        open();
+        openGroup();
         printer.tick(now, timeLeft);
     }
 
     @Override
     public void failed(ProgressEvent failure, List<String> log, Instant now) {
-        fold();
-        String who = failure.service().isEmpty() ? subject : subject + "/" + failure.service();
-        commands.annotate("error", Optional.ofNullable(places.get(failure.service())), who, failure.text());
-        commands.group(who + ": " + failure.text());
+        closeGroup();
+        String title = failure.service().isEmpty() ? subject : subject + "/" + failure.service();
+        commands.annotate("error", Optional.ofNullable(locations.get(failure.service())), title, failure.text());
+        commands.group(title + ": " + failure.text());
         commands.verbatim(log);
         commands.endGroup();
     }
 
     @Override
     public void remark(String text, Instant now) {
-        fold();
+        closeGroup();
         printer.remark(text, now);
     }
 
     @Override
-    public void over(Optional<String> failure) {
-        fold();
-        printer.over(failure);
+    public void onFinished(Optional<String> failure) {
+        closeGroup();
+        printer.onFinished(failure);
     }
 
     @Override
@@ -86,7 +86,7 @@ final class GitHubProgress implements ProgressPrinter {
 
     @Override
     public void end() {
-        fold();
+        closeGroup();
         printer.end();
     }
 }

@@ -11,8 +11,8 @@ public final class HeldUpdates {
     /** Returns a note for each held service, with the command that continues its update. Shown with task lists. */
     public static List<String> notes(List<ServiceState> services) {
         return services.stream()
-                .filter(service -> pausedByUser(service) && !service.service().stopped())
-                .map(service -> service.name() + ": " + state(service) + ", " + why(service) + "; "
+                .filter(service -> isPausedByUser(service) && !service.service().stopped())
+                .map(service -> service.name() + ": " + state(service) + ", " + reason(service) + "; "
                         + (isCanary(service)
                                 ? "continue with: stackctl promote " + target(service)
                                 : "continue with: stackctl service resume " + service.name()))
@@ -27,7 +27,7 @@ public final class HeldUpdates {
     static boolean onlyCanaries(List<ServiceState> services) {
         return !paused(services).isEmpty()
                 && paused(services).stream()
-                        .allMatch(service -> pausedByUser(service)
+                        .allMatch(service -> isPausedByUser(service)
                                 && isCanary(service)
                                 && !service.service().stopped());
     }
@@ -40,15 +40,15 @@ public final class HeldUpdates {
         return !paused(services).isEmpty()
                 && paused(services).stream()
                         .allMatch(service ->
-                                pausedByUser(service) && !service.service().stopped());
+                                isPausedByUser(service) && !service.service().stopped());
     }
 
     /** Describes each paused service as its short name and the reason, separated by semicolons. */
-    static String canaries(List<ServiceState> services) {
+    static String describePaused(List<ServiceState> services) {
         return String.join(
                 "; ",
                 paused(services).stream()
-                        .map(service -> service.shortName() + ": " + why(service))
+                        .map(service -> service.shortName() + ": " + reason(service))
                         .toList());
     }
 
@@ -56,7 +56,7 @@ public final class HeldUpdates {
         return service.service().canary().isPresent();
     }
 
-    static boolean pausedByUser(ServiceState service) {
+    static boolean isPausedByUser(ServiceState service) {
         return service.service().progress() instanceof Progress.Paused paused && paused.asked();
     }
 
@@ -64,7 +64,7 @@ public final class HeldUpdates {
         return isCanary(service) ? "canary" : "paused";
     }
 
-    private static String why(ServiceState service) {
+    private static String reason(ServiceState service) {
         return service.service().progress() instanceof Progress.Paused paused
                 ? TaskDescriptions.oneLine(paused.why())
                 : "";

@@ -28,7 +28,7 @@ final class JsonProgress implements ProgressPrinter {
                 .filter(event -> event.failed().isEmpty())
                 .forEach(event -> event(event.service(), event.text(), now));
         if (!last.equals(Optional.of(view))) {
-            var fields = start(now, "state");
+            var fields = commonFields(now, "state");
             fields.put(
                     "services",
                     new Value.Items(
@@ -43,7 +43,7 @@ final class JsonProgress implements ProgressPrinter {
         fields.put("name", Value.of(service.name()));
         fields.put("mark", Value.of(service.mark().name().toLowerCase(Locale.ROOT)));
         fields.put("done", Value.of(service.done()));
-        fields.put("wanted", Value.of(service.wanted()));
+        fields.put("wanted", Value.of(service.desired()));
         fields.put("state", Value.of(service.state()));
         fields.put("detail", Value.of(service.detail()));
         fields.put("replicas", Value.of(service.count()));
@@ -65,13 +65,13 @@ final class JsonProgress implements ProgressPrinter {
     }
 
     private void event(String service, String text, Instant now) {
-        var fields = start(now, "event");
+        var fields = commonFields(now, "event");
         fields.put("service", Value.of(service));
         fields.put("text", Value.of(text));
         print(fields);
     }
 
-    private SequencedMap<String, Value> start(Instant now, String kind) {
+    private SequencedMap<String, Value> commonFields(Instant now, String kind) {
         var fields = new LinkedHashMap<String, Value>();
         fields.put("time", Value.of(now.toString()));
         fields.put("stack", Value.of(stack));
@@ -85,7 +85,7 @@ final class JsonProgress implements ProgressPrinter {
 
     @Override
     public Duration interval() {
-        return Limits.HEARTBEAT;
+        return Limits.HEARTBEAT_INTERVAL;
     }
 
     @Override

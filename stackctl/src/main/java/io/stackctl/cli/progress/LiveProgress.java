@@ -19,20 +19,20 @@ final class LiveProgress implements ProgressPrinter {
     private static final String CLEAR_BELOW = "\u001b[J";
 
     private final PrintStream err;
-    private final String whole;
+    private final String subject;
     private final boolean color;
     private final IntSupplier width;
     private Optional<StackView> view = Optional.empty();
-    private int drawn;
+    private int drawnLines;
     private int frame;
 
     /**
-     * Draws on {@code err}. {@code width} is read at each redraw; {@code whole} is the name of the awaited stack or
+     * Draws on {@code err}. {@code width} is read at each redraw; {@code subject} is the name of the awaited stack or
      * service.
      */
-    LiveProgress(PrintStream err, String whole, boolean color, IntSupplier width) {
+    LiveProgress(PrintStream err, String subject, boolean color, IntSupplier width) {
         this.err = err;
-        this.whole = whole;
+        this.subject = subject;
         this.color = color;
         this.width = width;
     }
@@ -51,8 +51,8 @@ final class LiveProgress implements ProgressPrinter {
 
     @Override
     public void failed(ProgressEvent failure, List<String> log, Instant now) {
-        control(erase());
-        err.println(failure.subject(whole) + "  " + failure.text());
+        writeRaw(erase());
+        err.println(failure.subject(subject) + "  " + failure.text());
         log.forEach(err::println);
         draw(Optional.empty());
     }
@@ -69,48 +69,48 @@ final class LiveProgress implements ProgressPrinter {
         List<String> all = view.get().lines(timeLeft);
         int columns = width.getAsInt();
         var lines = new ArrayList<String>();
-        for (String line : all.subList(0, Math.min(all.size(), Limits.LIVE_LINES))) {
-            lines.add(painted(cut(TerminalText.singleLine(line), columns)));
+        for (String line : all.subList(0, Math.min(all.size(), Limits.MAX_LIVE_LINES))) {
+            lines.add(decorate(truncate(TerminalText.singleLine(line), columns)));
         }
-        if (all.size() > Limits.LIVE_LINES) {
-            lines.add("   and " + (all.size() - Limits.LIVE_LINES) + " more services");
+        if (all.size() > Limits.MAX_LIVE_LINES) {
+            lines.add("   and " + (all.size() - Limits.MAX_LIVE_LINES) + " more services");
         }
-        control(erase() + String.join("\n", lines) + "\n");
+        writeRaw(erase() + String.join("\n", lines) + "\n");
         err.flush();
-        drawn = lines.size();
+        drawnLines = lines.size();
     }
 
     /** Writes bytes, because the stream escapes control sequences in text. */
-    private void control(String text) {
+    private void writeRaw(String text) {
         err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private String erase() {
-        String up = drawn == 0 ? "" : "\u001b[" + drawn + "A\r" + CLEAR_BELOW;
-        drawn = 0;
-        return up;
+        String sequence = drawnLines == 0 ? "" : "\u001b[" + drawnLines + "A\r" + CLEAR_BELOW;
+        drawnLines = 0;
+        return sequence;
     }
 
-    private static String cut(String line, int columns) {
+    private static String truncate(String line, int columns) {
         if (columns < 2 || line.codePointCount(0, line.length()) < columns) {
             return line;
         }
         return line.substring(0, line.offsetByCodePoints(0, columns - 2)) + "…";
     }
 
-    private String painted(String line) {
+    private String decorate(String line) {
         for (ServiceView.Mark mark : ServiceView.Mark.values()) {
             String start = " " + mark.symbol() + " ";
             if (line.startsWith(start)) {
                 String symbol = mark == ServiceView.Mark.MOVING ? FRAMES[frame] : mark.symbol();
-                return " " + (color ? "\u001b[" + code(mark) + "m" + symbol + "\u001b[0m" : symbol) + " "
+                return " " + (color ? "\u001b[" + colorCode(mark) + "m" + symbol + "\u001b[0m" : symbol) + " "
                         + line.substring(start.length());
             }
         }
         return line;
     }
 
-    private static String code(ServiceView.Mark mark) {
+    private static String colorCode(ServiceView.Mark mark) {
         return switch (mark) {
             case DONE -> "32";
             case MOVING -> "36";
@@ -122,12 +122,12 @@ final class LiveProgress implements ProgressPrinter {
 
     @Override
     public Duration interval() {
-        return Limits.FRAME;
+        return Limits.FRAME_INTERVAL;
     }
 
     @Override
     public void end() {
         err.flush();
-        drawn = 0;
+        drawnLines = 0;
     }
 }

@@ -18,13 +18,13 @@ final class PlainProgress implements ProgressPrinter {
 
     private final PrintStream err;
     private final String stack;
-    private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
+    private static final DateTimeFormatter TIME_FORMAT = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
     /** Not a ZoneId, because creating the first ZoneId makes Java search every jar for time zone rule providers. */
     private final TimeZone zone;
 
     private Optional<StackView> last = Optional.empty();
-    private Optional<Instant> changed = Optional.empty();
+    private Optional<Instant> lastChange = Optional.empty();
     private Optional<Instant> lastPrinted = Optional.empty();
 
     PlainProgress(PrintStream err, String stack, TimeZone zone) {
@@ -46,7 +46,7 @@ final class PlainProgress implements ProgressPrinter {
             lastPrinted = Optional.of(now);
         }
         if (!last.equals(Optional.of(view))) {
-            changed = Optional.of(now);
+            lastChange = Optional.of(now);
         }
         last = Optional.of(view);
         events.stream()
@@ -58,15 +58,16 @@ final class PlainProgress implements ProgressPrinter {
     public void tick(Instant now, Optional<Duration> timeLeft) {
         Instant since = lastPrinted.orElse(now);
         lastPrinted = Optional.of(since);
-        if (Duration.between(since, now).compareTo(Limits.HEARTBEAT) < 0) {
+        if (Duration.between(since, now).compareTo(Limits.HEARTBEAT_INTERVAL) < 0) {
             return;
         }
         String waiting = last.map(StackView::waitingFor).orElse("");
-        String quiet = changed.map(then -> " ("
+        String idleSuffix = lastChange
+                .map(then -> " ("
                         + Durations.brief(
                                 Duration.ofSeconds(Duration.between(then, now).toSeconds())) + " since last change)")
                 .orElse("");
-        print("", List.of("still waiting" + (waiting.isEmpty() ? "" : ": " + waiting) + quiet), now);
+        print("", List.of("still waiting" + (waiting.isEmpty() ? "" : ": " + waiting) + idleSuffix), now);
     }
 
     @Override
@@ -90,12 +91,12 @@ final class PlainProgress implements ProgressPrinter {
         String gap = " ".repeat(Math.max(0, SUBJECT_WIDTH - subject.length()));
         var offset =
                 ZoneOffset.ofTotalSeconds((int) TimeUnit.MILLISECONDS.toSeconds(zone.getOffset(now.toEpochMilli())));
-        return (CLOCK.format(now.atOffset(offset)) + " " + subject + gap + " " + text).stripTrailing();
+        return (TIME_FORMAT.format(now.atOffset(offset)) + " " + subject + gap + " " + text).stripTrailing();
     }
 
     @Override
     public Duration interval() {
-        return Limits.HEARTBEAT;
+        return Limits.HEARTBEAT_INTERVAL;
     }
 
     @Override

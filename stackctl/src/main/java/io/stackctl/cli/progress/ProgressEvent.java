@@ -11,9 +11,9 @@ import java.util.Optional;
  * @param failed the task that failed, if the event is a failure
  */
 public record ProgressEvent(String service, String text, String brief, Optional<Task> failed) {
-    /** Returns the service's name, or {@code whole} if the event concerns the whole stack. */
-    String subject(String whole) {
-        return service.isEmpty() ? whole : service;
+    /** Returns the service's name, or {@code fallback} if the event concerns the whole stack. */
+    String subject(String fallback) {
+        return service.isEmpty() ? fallback : service;
     }
 
     static ProgressEvent of(String service, String text) {
@@ -21,8 +21,8 @@ public record ProgressEvent(String service, String text, String brief, Optional<
     }
 
     /** An event about a rollout that has failed. */
-    static ProgressEvent outcome(String service, String state, String why) {
-        return new ProgressEvent(service, state + ": " + TaskDescriptions.oneLine(why), state, Optional.empty());
+    static ProgressEvent outcome(String service, String state, String reason) {
+        return new ProgressEvent(service, state + ": " + TaskDescriptions.oneLine(reason), state, Optional.empty());
     }
 
     static ProgressEvent failed(String service, String text, Task task) {

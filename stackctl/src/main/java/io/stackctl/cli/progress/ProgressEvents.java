@@ -23,7 +23,7 @@ public final class ProgressEvents {
     private final Optional<StackStatus> before;
     private final StackStatus after;
     private final Expectation expected;
-    private final List<ProgressEvent> found = new ArrayList<>();
+    private final List<ProgressEvent> collected = new ArrayList<>();
 
     private ProgressEvents(Optional<StackStatus> before, StackStatus after, Expectation expected) {
         this.before = before;
@@ -40,58 +40,59 @@ public final class ProgressEvents {
         var events = new ProgressEvents(before, after, expected);
         after.services().stream()
                 .sorted(Comparator.comparing(ServiceState::shortName))
-                .forEach(events::service);
-        return List.copyOf(events.found);
+                .forEach(events::addServiceEvents);
+        return List.copyOf(events.collected);
     }
 
-    private void service(ServiceState service) {
+    private void addServiceEvents(ServiceState service) {
         Optional<ServiceState> earlier = before.flatMap(status -> status.services().stream()
                 .filter(other -> other.service().id().equals(service.service().id()))
                 .findFirst());
-        Map<TaskId, Task> known = new TreeMap<>();
-        earlier.ifPresent(state -> state.tasks().forEach(task -> known.put(task.id(), task)));
+        Map<TaskId, Task> earlierTasks = new TreeMap<>();
+        earlier.ifPresent(state -> state.tasks().forEach(task -> earlierTasks.put(task.id(), task)));
         service.tasks().stream()
                 .sorted(Comparator.comparing(Task::slot).thenComparing(Task::born))
-                .forEach(task -> task(service, Optional.ofNullable(known.get(task.id())), task));
-        progress(service, earlier.map(state -> state.service().progress()));
+                .forEach(task -> addTaskEvent(service, Optional.ofNullable(earlierTasks.get(task.id())), task));
+        addRolloutEvent(service, earlier.map(state -> state.service().progress()));
     }
 
-    private void task(ServiceState service, Optional<Task> earlier, Task task) {
-        boolean ours = earlier.isPresent()
+    private void addTaskEvent(ServiceState service, Optional<Task> earlier, Task task) {
+        boolean relevant = earlier.isPresent()
                 || before.isPresent()
                 || task.born().revision().compareTo(expected.revision()) >= 0;
-        if (!ours) {
+        if (!relevant) {
             return;
         }
         String name = service.shortName();
         if (task.phase().failure() && earlier.map(Task::alive).orElse(true)) {
-            found.add(ProgressEvent.failed(
+            collected.add(ProgressEvent.failed(
                     name, "FAILED " + label(task, after.nodes()) + ": " + TaskDescriptions.failure(task), task));
-        } else if (serves(task) && !earlier.map(ProgressEvents::serves).orElse(false)) {
-            String from = earlier.map(was -> TaskDescriptions.state(was, service) + " -> ")
+        } else if (isServing(task) && !earlier.map(ProgressEvents::isServing).orElse(false)) {
+            String from = earlier.map(previous -> TaskDescriptions.state(previous, service) + " -> ")
                     .orElse("");
-            found.add(ProgressEvent.of(
+            collected.add(ProgressEvent.of(
                     name,
-                    label(task, after.nodes()) + "  " + from + TaskDescriptions.well(service) + took(task)
+                    label(task, after.nodes()) + "  " + from + TaskDescriptions.servingLabel(service)
+                            + elapsedSuffix(task)
                             + TaskDescriptions.problem(task)
-                                    .map(invalid -> ", but " + invalid)
+                                    .map(problem -> ", but " + problem)
                                     .orElse("")));
         } else if (task.phase() == Phase.COMPLETE && earlier.map(Task::alive).orElse(true)) {
-            found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + took(task)));
+            collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  completed" + elapsedSuffix(task)));
         } else if (task.stopFailure().isPresent()
                 && !earlier.flatMap(Task::stopFailure).equals(task.stopFailure())) {
-            found.add(ProgressEvent.of(
+            collected.add(ProgressEvent.of(
                     name,
                     label(task, after.nodes()) + "  "
                             + TaskDescriptions.oneLine(task.stopFailure().get())));
-        } else if (newlyHeldUp(earlier, task)) {
-            String why = task.obstacle().map(TaskDescriptions::oneLine).orElse("");
-            found.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + why));
+        } else if (isNewlyBlocked(earlier, task)) {
+            String reason = task.obstacle().map(TaskDescriptions::oneLine).orElse("");
+            collected.add(ProgressEvent.of(name, label(task, after.nodes()) + "  pending: " + reason));
         }
     }
 
     /** Ignores a task that is only waiting out its restart delay, because the failure has already been reported. */
-    private boolean newlyHeldUp(Optional<Task> earlier, Task task) {
+    private boolean isNewlyBlocked(Optional<Task> earlier, Task task) {
         boolean delayed = task.attempts().total() > 0 && task.notBefore().isAfter(after.at());
         return task.alive()
                 && task.obstacle().isPresent()
@@ -99,33 +100,34 @@ public final class ProgressEvents {
                 && !earlier.flatMap(Task::obstacle).equals(task.obstacle());
     }
 
-    private void progress(ServiceState service, Optional<Progress> earlier) {
-        Progress now = service.service().progress();
-        if (earlier.isEmpty() || earlier.get().equals(now)) {
+    private void addRolloutEvent(ServiceState service, Optional<Progress> earlier) {
+        Progress current = service.service().progress();
+        if (earlier.isEmpty() || earlier.get().equals(current)) {
             return;
         }
-        switch (now) {
+        switch (current) {
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
-                found.add(rolling.why()
-                        .map(why -> ProgressEvent.outcome(service.shortName(), "rolling back", why))
+                collected.add(rolling.why()
+                        .map(reason -> ProgressEvent.outcome(service.shortName(), "rolling back", reason))
                         .orElseGet(() -> ProgressEvent.of(service.shortName(), "rolling back")));
             case Progress.Paused paused
             when paused.asked() ->
-                found.add(ProgressEvent.of(service.shortName(), "paused: " + TaskDescriptions.oneLine(paused.why())));
+                collected.add(
+                        ProgressEvent.of(service.shortName(), "paused: " + TaskDescriptions.oneLine(paused.why())));
             case Progress.Paused paused ->
-                found.add(ProgressEvent.outcome(service.shortName(), "paused", paused.why()));
-            case Progress.RolledBack back ->
-                found.add(ProgressEvent.outcome(service.shortName(), "rolled back", back.why()));
+                collected.add(ProgressEvent.outcome(service.shortName(), "paused", paused.why()));
+            case Progress.RolledBack rolledBack ->
+                collected.add(ProgressEvent.outcome(service.shortName(), "rolled back", rolledBack.why()));
             case Progress.Rolling _, Progress.Settled _ -> {}
         }
     }
 
-    private static boolean serves(Task task) {
+    private static boolean isServing(Task task) {
         return task.alive() && task.serving() instanceof Serving.In;
     }
 
-    private static String took(Task task) {
+    private static String elapsedSuffix(Task task) {
         var end = task.phase() == Phase.COMPLETE
                 ? Optional.of(task.status().at())
                 : task.status().runningSince();

@@ -30,5 +30,5 @@ public sealed interface ProgressPrinter
      * Called when the wait ends or is interrupted, possibly from another thread. {@code failure} is the reason if it
      * did not succeed.
      */
-    default void over(Optional<String> failure) {}
+    default void onFinished(Optional<String> failure) {}
 }

@@ -15,11 +15,11 @@ public final class ProgressPrinters {
     private ProgressPrinters() {}
 
     /**
-     * Returns a printer for a terminal. {@code whole} is the name of the awaited stack or service; {@code width}
+     * Returns a printer for a terminal. {@code subject} is the name of the awaited stack or service; {@code width}
      * supplies the terminal's columns at each redraw.
      */
-    public static ProgressPrinter live(PrintStream err, String whole, boolean color, IntSupplier width) {
-        return new LiveProgress(err, whole, color, width);
+    public static ProgressPrinter live(PrintStream err, String subject, boolean color, IntSupplier width) {
+        return new LiveProgress(err, subject, color, width);
     }
 
     /** Returns a printer of timestamped lines for logs. */
@@ -33,17 +33,17 @@ public final class ProgressPrinters {
     }
 
     /** Returns a printer that prints only failures. */
-    public static ProgressPrinter quiet(PrintStream err, String whole) {
-        return new QuietProgress(err, whole);
+    public static ProgressPrinter quiet(PrintStream err, String subject) {
+        return new QuietProgress(err, subject);
     }
 
-    /** Wraps a printer for GitHub Actions. {@code places} holds the services' source locations by short name. */
+    /** Wraps a printer for GitHub Actions. {@code locations} holds the services' source locations by short name. */
     public static ProgressPrinter gitHub(
             ProgressPrinter printer,
             WorkflowCommands commands,
             String subject,
-            SortedMap<String, SourceLocation> places) {
-        return new GitHubProgress(printer, commands, subject, places);
+            SortedMap<String, SourceLocation> locations) {
+        return new GitHubProgress(printer, commands, subject, locations);
     }
 
     /**

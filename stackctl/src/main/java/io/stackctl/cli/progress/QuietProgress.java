@@ -9,12 +9,12 @@ import java.util.Optional;
 /** Prints failures only. */
 final class QuietProgress implements ProgressPrinter {
     private final PrintStream err;
-    private final String whole;
+    private final String subject;
 
-    /** {@code whole} is the name of the awaited stack or service. */
-    QuietProgress(PrintStream err, String whole) {
+    /** {@code subject} is the name of the awaited stack or service. */
+    QuietProgress(PrintStream err, String subject) {
         this.err = err;
-        this.whole = whole;
+        this.subject = subject;
     }
 
     @Override
@@ -25,7 +25,7 @@ final class QuietProgress implements ProgressPrinter {
 
     @Override
     public void failed(ProgressEvent failure, List<String> log, Instant now) {
-        err.println(failure.subject(whole) + ": " + failure.text());
+        err.println(failure.subject(subject) + ": " + failure.text());
         log.forEach(err::println);
     }
 
@@ -34,7 +34,7 @@ final class QuietProgress implements ProgressPrinter {
 
     @Override
     public Duration interval() {
-        return Limits.HEARTBEAT;
+        return Limits.HEARTBEAT_INTERVAL;
     }
 
     @Override

@@ -58,8 +58,8 @@ final class ReportProgress implements ProgressPrinter {
 
     /** Writes the report only once, because an interrupt calls this from another thread. */
     @Override
-    public synchronized void over(Optional<String> failure) {
-        printer.over(failure);
+    public synchronized void onFinished(Optional<String> failure) {
+        printer.onFinished(failure);
         if (!written) {
             written = true;
             target.accept(new JUnitReport(stack, Duration.ofNanos(System.nanoTime() - started), cases(failure)));
@@ -73,24 +73,25 @@ final class ReportProgress implements ProgressPrinter {
         var names = new TreeSet<>(services);
         names.addAll(views.keySet());
         for (var name : names) {
-            var problem = failure.flatMap(why -> problem(Optional.ofNullable(views.get(name)), why));
+            var problem = failure.flatMap(reason -> problem(Optional.ofNullable(views.get(name)), reason));
             cases.add(new JUnitReport.Case(
                     name, problem, problem.isEmpty() ? List.of() : failures.getOrDefault(name, List.of())));
         }
-        boolean reported = cases.stream().anyMatch(each -> each.problem().isPresent());
+        boolean reported =
+                cases.stream().anyMatch(testCase -> testCase.problem().isPresent());
         if (failure.isPresent() && !reported) {
             cases.add(new JUnitReport.Case("(deploy)", failure, List.of()));
         }
         return cases;
     }
 
-    private Optional<String> problem(Optional<ServiceView> view, String why) {
+    private Optional<String> problem(Optional<ServiceView> view, String reason) {
         if (view.isEmpty()) {
-            return Optional.of(why);
+            return Optional.of(reason);
         }
-        boolean good = view.get().mark() == Mark.DONE || view.get().mark() == Mark.UNCHANGED;
+        boolean converged = view.get().mark() == Mark.DONE || view.get().mark() == Mark.UNCHANGED;
         boolean failed = failures.containsKey(view.get().name());
-        return good && !failed
+        return converged && !failed
                 ? Optional.empty()
                 : Optional.of(view.get().state()
                         + (view.get().detail().isEmpty()

@@ -29,7 +29,8 @@ import java.util.regex.Pattern;
  */
 public record ServiceHealth(Level level, String state, String reason, Optional<Task> failed, Optional<Instant> since) {
     /** The end of a stored rollout message, which names the failed task but not its error. */
-    private static final Pattern BLAME = Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
+    private static final Pattern FAILED_TASK =
+            Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
 
     /** The waiting reason of a task that the scheduler has not tried to place yet. */
     private static final String RESTART_DELAY = "waiting for the restart delay";
@@ -57,11 +58,11 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         this(level, state, reason, failed, failed.map(task -> task.status().at()));
     }
 
-    private ServiceHealth from(Instant start) {
+    private ServiceHealth withSince(Instant start) {
         return new ServiceHealth(level, state, reason, failed, Optional.of(start));
     }
 
-    private static ServiceHealth plain(Level level, String state, String reason) {
+    private static ServiceHealth withoutTask(Level level, String state, String reason) {
         return new ServiceHealth(level, state, TaskDescriptions.oneLine(reason), Optional.empty());
     }
 
@@ -69,41 +70,41 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             ServiceState service, List<Node> nodes, Instant now, List<SlotView> slots, Replicas replicas) {
         ServiceHealth health() {
             if (service.quarantine().isPresent()) {
-                return plain(
+                return withoutTask(
                                 Level.FAILED,
                                 "quarantined",
                                 service.quarantine().get().explanation())
-                        .from(service.quarantine().get().since());
+                        .withSince(service.quarantine().get().since());
             }
             if (service.service().removing()) {
-                return plain(Level.BUSY, "removing", "");
+                return withoutTask(Level.BUSY, "removing", "");
             }
             if (service.service().stopped()) {
                 return service.tasks().stream().anyMatch(Task::alive)
-                        ? plain(Level.BUSY, "stopping", "")
-                        : plain(Level.IDLE, "stopped", "");
+                        ? withoutTask(Level.BUSY, "stopping", "")
+                        : withoutTask(Level.IDLE, "stopped", "");
             }
             return switch (service.service().progress()) {
                 case Progress.Paused paused
                 when paused.asked() ->
                     taskProblem()
-                            .orElseGet(() -> plain(Level.HELD, HeldUpdates.state(service), paused.why())
-                                    .from(paused.at()));
-                case Progress.Paused paused -> failedRollout(paused).from(paused.at());
+                            .orElseGet(() -> withoutTask(Level.HELD, HeldUpdates.state(service), paused.why())
+                                    .withSince(paused.at()));
+                case Progress.Paused paused -> failedRollout(paused).withSince(paused.at());
                 case Progress.Rolling rolling
                 when rolling.direction() == Progress.Direction.BACK ->
                     taskProblem()
                             .orElseGet(() -> rolling.why()
-                                    .filter(BLAME.asPredicate())
-                                    .map(why -> blamed(Level.WARNING, "rolling back", why)
-                                            .from(rolling.startedAt()))
-                                    .orElseGet(() -> plain(Level.BUSY, "rolling back", waiting())));
+                                    .filter(FAILED_TASK.asPredicate())
+                                    .map(message -> withTaskCause(Level.WARNING, "rolling back", message)
+                                            .withSince(rolling.startedAt()))
+                                    .orElseGet(() -> withoutTask(Level.BUSY, "rolling back", waitReason())));
                 case Progress.Rolling _ -> taskProblem().orElseGet(this::rolling);
-                case Progress.RolledBack back
-                when back.failed() ->
+                case Progress.RolledBack rolledBack
+                when rolledBack.failed() ->
                     taskProblem()
-                            .orElseGet(() -> blamed(Level.WARNING, "rolled back", back.why())
-                                    .from(back.at()));
+                            .orElseGet(() -> withTaskCause(Level.WARNING, "rolled back", rolledBack.why())
+                                    .withSince(rolledBack.at()));
                 case Progress.RolledBack _, Progress.Settled _ -> taskProblem().orElseGet(this::settled);
             };
         }
@@ -117,31 +118,35 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             } else {
                 state = service.service().previous().isPresent() ? "update failed" : "failed to start";
             }
-            if (BLAME.matcher(paused.why()).find()) {
-                return blamed(Level.FAILED, state, paused.why());
+            if (FAILED_TASK.matcher(paused.why()).find()) {
+                return withTaskCause(Level.FAILED, state, paused.why());
             }
             return unplaced(Level.FAILED)
                     .orElseGet(() -> new ServiceHealth(
-                            Level.FAILED, state, TaskDescriptions.oneLine(paused.why()), newest(this::failedCurrent)));
+                            Level.FAILED,
+                            state,
+                            TaskDescriptions.oneLine(paused.why()),
+                            newest(this::isCurrentVersionFailure)));
         }
 
         /** Replaces the task ID in a rollout's message with that task's error. */
-        private ServiceHealth blamed(Level level, String state, String why) {
-            var blame = BLAME.matcher(why);
-            if (!blame.find()) {
-                return plain(level, state, why);
+        private ServiceHealth withTaskCause(Level level, String state, String message) {
+            var match = FAILED_TASK.matcher(message);
+            if (!match.find()) {
+                return withoutTask(level, state, message);
             }
-            var id = blame.group(1);
+            var id = match.group(1);
             // A task that keeps restarting pushes the first failure out of the task history.
             var failed = newest(task -> task.id().value().equals(id))
                     .or(() -> newest(task -> task.phase().failure()));
-            var cause = failed.map(this::blame).orElse("a new task failed, and is no longer in the task history");
+            var cause =
+                    failed.map(this::describeCause).orElse("a new task failed, and is no longer in the task history");
             return new ServiceHealth(
-                    level, state, cause + TaskDescriptions.oneLine(why.substring(blame.end())), failed);
+                    level, state, cause + TaskDescriptions.oneLine(message.substring(match.end())), failed);
         }
 
         /** A task that stopped a rollout without failing or exiting has missed the progress deadline. */
-        private String blame(Task task) {
+        private String describeCause(Task task) {
             if (task.phase().failure() || task.phase() == Phase.COMPLETE) {
                 return failure(task);
             }
@@ -152,7 +157,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     + task.waiting()
                             .or(task.status()::error)
                             .or(() -> TaskWaits.reason(task, service.tasks(), now))
-                            .map(why -> ": " + TaskDescriptions.oneLine(why))
+                            .map(message -> ": " + TaskDescriptions.oneLine(message))
                             .orElse("");
         }
 
@@ -179,25 +184,26 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                             && task.staying()
                             && task.node().isEmpty()
                             && task.waiting()
-                                    .filter(why -> !why.equals(RESTART_DELAY))
+                                    .filter(message -> !message.equals(RESTART_DELAY))
                                     .isPresent())
-                    .map(task -> plain(level, "cannot be placed", task.waiting().orElseThrow())
-                            .from(task.createdAt()))
+                    .map(task -> withoutTask(
+                                    level, "cannot be placed", task.waiting().orElseThrow())
+                            .withSince(task.createdAt()))
                     .or(() -> newest(task -> task.volumeWait().isPresent())
-                            .map(task -> plain(
+                            .map(task -> withoutTask(
                                             level,
                                             "cannot start",
                                             task.obstacle().orElseThrow())
-                                    .from(task.createdAt())));
+                                    .withSince(task.createdAt())));
         }
 
         private Optional<ServiceHealth> unstoppable(Level level) {
             return newest(task -> task.stopFailure().isPresent())
-                    .map(task -> plain(
+                    .map(task -> withoutTask(
                                     level,
                                     "cannot stop",
                                     label(task) + ": " + task.stopFailure().orElseThrow())
-                            .from(task.status().at()));
+                            .withSince(task.status().at()));
         }
 
         private Optional<ServiceHealth> failedRun() {
@@ -214,12 +220,12 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                         slot.task()
                                 .filter(task -> task.attempts().consecutive() > 0)
                                 .flatMap(this::predecessor);
-                    case DONE -> slot.task().filter(this::crashLoops).flatMap(this::predecessor);
+                    case DONE -> slot.task().filter(this::isCrashLooping).flatMap(this::predecessor);
                 };
                 if (failed.isPresent()) {
                     var state = slot.stage() == SlotView.Stage.FAILED ? "failed" : "restarting";
                     return Optional.of(new ServiceHealth(level, state, failure(failed.get()), failed)
-                            .from(firstFailure(slot.task().orElseThrow(), failed.get())));
+                            .withSince(firstFailure(slot.task().orElseThrow(), failed.get())));
                 }
             }
             return Optional.empty();
@@ -244,79 +250,83 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         }
 
         /** Without this, a service would look healthy during the seconds between two crashes. */
-        private boolean crashLoops(Task task) {
+        private boolean isCrashLooping(Task task) {
             return task.alive()
                     && task.attempts().consecutive() > 1
                     && task.status()
                             .runningSince()
-                            .filter(since -> now.isBefore(since.plus(ProblemLimits.RECOVERY)))
+                            .filter(since -> now.isBefore(since.plus(ProblemLimits.RECOVERY_PERIOD)))
                             .isPresent();
         }
 
         private ServiceHealth rolling() {
             if (service.spec().mode().job()) {
-                return plain(Level.BUSY, "running", waiting());
+                return withoutTask(Level.BUSY, "running", waitReason());
             }
-            return plain(Level.BUSY, service.service().previous().isPresent() ? "updating" : "starting", waiting());
+            return withoutTask(
+                    Level.BUSY, service.service().previous().isPresent() ? "updating" : "starting", waitReason());
         }
 
         private ServiceHealth settled() {
             if (service.spec().schedule().isPresent()) {
                 return service.tasks().stream().anyMatch(Task::alive)
-                        ? plain(Level.OK, "running", waiting())
-                        : plain(Level.IDLE, "scheduled", "");
+                        ? withoutTask(Level.OK, "running", waitReason())
+                        : withoutTask(Level.IDLE, "scheduled", "");
             }
             if (service.spec().mode().job()) {
                 return replicas.completed() >= replicas.completions()
-                        ? plain(Level.IDLE, "completed", "")
-                        : plain(Level.BUSY, "running", waiting());
+                        ? withoutTask(Level.IDLE, "completed", "")
+                        : withoutTask(Level.BUSY, "running", waitReason());
             }
             if (slots.isEmpty() && replicas.desired() == 0) {
                 return service.spec().mode().onEachNode()
-                        ? plain(Level.WARNING, "cannot be placed", "no available node meets its placement constraints")
-                                .from(lastChange(_ -> true))
-                        : plain(Level.IDLE, "scaled to 0", "");
+                        ? withoutTask(
+                                        Level.WARNING,
+                                        "cannot be placed",
+                                        "no available node meets its placement constraints")
+                                .withSince(lastChange(_ -> true))
+                        : withoutTask(Level.IDLE, "scaled to 0", "");
             }
-            var lost = newest(task -> task.alive() && task.staying() && unreachable(task));
+            var lost = newest(task -> task.alive() && task.staying() && isUnreachable(task));
             if (lost.isPresent() && replicas.running() < replicas.desired()) {
-                return plain(
+                return withoutTask(
                                 replicas.running() == 0 ? Level.FAILED : Level.WARNING,
                                 "degraded",
                                 label(lost.get()) + " is unreachable")
-                        .from(lostAt(lost.get()));
+                        .withSince(lostAt(lost.get()));
             }
             if (slots.stream().anyMatch(slot -> slot.stage() != SlotView.Stage.DONE)) {
-                var why = waiting();
-                return why.isEmpty()
-                        ? plain(Level.BUSY, "starting", "")
-                        : plain(Level.WARNING, "waiting", why)
-                                .from(newest(task ->
+                var message = waitReason();
+                return message.isEmpty()
+                        ? withoutTask(Level.BUSY, "starting", "")
+                        : withoutTask(Level.WARNING, "waiting", message)
+                                .withSince(newest(task ->
                                                 task.alive() && task.waiting().isPresent())
                                         .orElseThrow()
                                         .createdAt());
             }
             if (replicas.running() == 0) {
-                boolean rests = service.tasks().stream().anyMatch(task -> task.rests(now));
-                return plain(Level.IDLE, rests ? "scheduled" : "completed", "");
+                boolean awaitsNextRun = service.tasks().stream().anyMatch(task -> task.rests(now));
+                return withoutTask(Level.IDLE, awaitsNextRun ? "scheduled" : "completed", "");
             }
             return running();
         }
 
         /** An error of a running task needs attention. A mere warning, such as an unenforced limit, does not. */
         private ServiceHealth running() {
-            var erring = newest(task -> TaskDescriptions.problem(task).isPresent()
+            var taskWithError = newest(task -> TaskDescriptions.problem(task).isPresent()
                     && task.status().error().isPresent());
-            var problem = erring.or(
-                            () -> newest(task -> TaskDescriptions.problem(task).isPresent()))
+            var problem = taskWithError
+                    .or(() -> newest(task -> TaskDescriptions.problem(task).isPresent()))
                     .flatMap(task -> TaskDescriptions.problem(task).map(text -> label(task) + ": " + text))
                     .orElse("");
-            return erring.isPresent()
-                    ? plain(Level.WARNING, "degraded", problem)
-                            .from(erring.get().status().at())
-                    : plain(Level.OK, TaskDescriptions.well(service), problem);
+            return taskWithError.isPresent()
+                    ? withoutTask(Level.WARNING, "degraded", problem)
+                            .withSince(taskWithError.get().status().at())
+                    : withoutTask(Level.OK, TaskDescriptions.servingLabel(service), problem);
         }
 
-        private String waiting() {
+        private String waitReason() {
             return newest(task -> task.alive()
                             && task.staying()
                             && !task.rests(now)
@@ -339,20 +349,20 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     .reduce(service.service().updatedAt(), BinaryOperator.maxBy(Comparator.naturalOrder()));
         }
 
-        private boolean unreachable(Task task) {
+        private boolean isUnreachable(Task task) {
             return task.status().halted()
                     || nodes.stream()
                             .anyMatch(node -> node.status().state() == Node.State.DOWN
                                     && task.node().equals(Optional.of(node.id())));
         }
 
-        private boolean failedCurrent(Task task) {
+        private boolean isCurrentVersionFailure(Task task) {
             return task.phase().failure()
                     && task.version().equals(service.service().version());
         }
 
-        private Optional<Task> newest(Predicate<Task> wanted) {
-            return service.tasks().stream().filter(wanted).max(Comparator.comparing(Task::born));
+        private Optional<Task> newest(Predicate<Task> filter) {
+            return service.tasks().stream().filter(filter).max(Comparator.comparing(Task::born));
         }
 
         private String failure(Task task) {

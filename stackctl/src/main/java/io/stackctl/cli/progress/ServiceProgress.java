@@ -21,22 +21,22 @@ public final class ServiceProgress {
      * changes.
      */
     public static List<ProgressEvent> events(Optional<StackStatus> before, StackStatus after, Expectation expected) {
-        var all = new ArrayList<ProgressEvent>();
+        var events = new ArrayList<ProgressEvent>();
         ProgressEvents.between(before, after, expected)
-                .forEach(event -> all.add(new ProgressEvent("", event.text(), event.brief(), event.failed())));
-        var now = view(after, expected).name();
-        if (!before.map(status -> view(status, expected).name()).equals(Optional.of(now))) {
-            all.add(ProgressEvent.of("", now));
+                .forEach(event -> events.add(new ProgressEvent("", event.text(), event.brief(), event.failed())));
+        var summary = view(after, expected).name();
+        if (!before.map(status -> view(status, expected).name()).equals(Optional.of(summary))) {
+            events.add(ProgressEvent.of("", summary));
         }
-        return all;
+        return events;
     }
 
     private static String overall(StackStatus status, List<ServiceView> services) {
-        if (services.isEmpty() || services.getFirst().wanted() == 0) {
+        if (services.isEmpty() || services.getFirst().desired() == 0) {
             return "overall progress: waiting for new tasks";
         }
         var view = services.getFirst();
-        var counts = view.done() + " out of " + view.wanted();
+        var counts = view.done() + " out of " + view.desired();
         var service = status.services().getFirst();
         if (service.spec().mode().job()) {
             return "job progress: " + counts + " complete";

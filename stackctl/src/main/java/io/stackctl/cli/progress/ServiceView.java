@@ -3,14 +3,14 @@ package io.stackctl.cli.progress;
 /**
  * One service's line in the view of a stack.
  *
- * @param done how many of the {@code wanted} slots have converged
+ * @param done how many of the {@code desired} slots have converged
  * @param count the replica count that {@code services} shows too, or the completed tasks once all have completed
- * @param share how far an update or a job has come, such as {@code 1 updated}; empty otherwise
+ * @param progress how far an update or a job has come, such as {@code 1 updated}; empty otherwise
  * @param state the state in one or two words
  * @param detail what is missing, or what changed
  */
 public record ServiceView(
-        String name, Mark mark, int done, int wanted, String count, String share, String state, String detail) {
+        String name, Mark mark, int done, int desired, String count, String progress, String state, String detail) {
     /** The status symbol. It conveys the status without color. */
     public enum Mark {
         DONE("✔"),
@@ -32,15 +32,15 @@ public record ServiceView(
 
     /** Returns the count and the state, such as {@code 3/3 updating (1 updated)}. */
     String summary() {
-        return mark == Mark.UNCHANGED ? state : count + " " + state + bracketedShare();
+        return mark == Mark.UNCHANGED ? state : count + " " + state + progressSuffix();
     }
 
     /** Returns what the service still lacks, such as {@code web 3/3 (1 updated), task 2 on node-b: starting}. */
     String waitingFor() {
-        return name + " " + count + bracketedShare() + (detail.isEmpty() ? "" : ", " + detail);
+        return name + " " + count + progressSuffix() + (detail.isEmpty() ? "" : ", " + detail);
     }
 
-    private String bracketedShare() {
-        return share.isEmpty() ? "" : " (" + share + ")";
+    private String progressSuffix() {
+        return progress.isEmpty() ? "" : " (" + progress + ")";
     }
 }

@@ -31,7 +31,7 @@ final class ServiceViews {
     private final Optional<PlanStep> step;
     private final List<SlotView> slots;
     private final int done;
-    private final int wanted;
+    private final int desired;
 
     private ServiceViews(StackStatus status, ServiceState service, Optional<PlanStep> step) {
         this.status = status;
@@ -41,8 +41,8 @@ final class ServiceViews {
         this.slots = SlotView.of(status, service, counted);
         int unlisted =
                 counted.wanted() - counted.kept().size() - counted.missing().size();
-        this.wanted = slots.size() + unlisted;
-        this.done = (int) slots.stream().filter(this::done).count();
+        this.desired = slots.size() + unlisted;
+        this.done = (int) slots.stream().filter(this::isDone).count();
     }
 
     static ServiceView of(StackStatus status, ServiceState service, List<PlanStep> steps) {
@@ -54,7 +54,7 @@ final class ServiceViews {
     }
 
     /** During a rolling update, a slot that still runs an older task is not done. */
-    private boolean done(SlotView slot) {
+    private boolean isDone(SlotView slot) {
         boolean current = slot.task()
                 .map(task -> task.version().equals(service.service().version()))
                 .orElse(false);
@@ -64,14 +64,20 @@ final class ServiceViews {
 
     private ServiceView view() {
         if (service.service().removing()) {
-            int left = (int) service.tasks().stream().filter(Task::alive).count();
-            return line(Mark.MOVING, "removing", left + (left == 1 ? " task left" : " tasks left") + stopFailure());
+            int remaining = (int) service.tasks().stream().filter(Task::alive).count();
+            return line(
+                    Mark.MOVING,
+                    "removing",
+                    remaining + (remaining == 1 ? " task left" : " tasks left") + stopFailure());
         }
         if (service.service().stopped()) {
-            int left = (int) service.tasks().stream().filter(Task::alive).count();
-            return left == 0
+            int remaining = (int) service.tasks().stream().filter(Task::alive).count();
+            return remaining == 0
                     ? line(Mark.UNCHANGED, "stopped", "")
-                    : line(Mark.MOVING, "stopping", left + (left == 1 ? " task left" : " tasks left") + stopFailure());
+                    : line(
+                            Mark.MOVING,
+                            "stopping",
+                            remaining + (remaining == 1 ? " task left" : " tasks left") + stopFailure());
         }
         if (service.spec().schedule().isPresent()) {
             return line(
@@ -94,14 +100,14 @@ final class ServiceViews {
             when paused.asked() ->
                 line(Mark.WAITING, HeldUpdates.state(service), TaskDescriptions.oneLine(paused.why()));
             case Progress.Paused paused -> line(Mark.FAILED, "paused", TaskDescriptions.oneLine(paused.why()));
-            case Progress.RolledBack back -> rolledBack(back);
+            case Progress.RolledBack rollback -> rolledBack(rollback);
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
                 line(
                         Mark.MOVING,
                         "rolling back",
-                        rolling.why().map(TaskDescriptions::oneLine).orElseGet(this::missing));
-            case Progress.Rolling _, Progress.Settled _ -> done == wanted ? whole() : partly();
+                        rolling.why().map(TaskDescriptions::oneLine).orElseGet(this::pendingSlotStatus));
+            case Progress.Rolling _, Progress.Settled _ -> done == desired ? convergedView() : unconvergedView();
         };
     }
 
@@ -109,16 +115,16 @@ final class ServiceViews {
     private Optional<String> awaitedDependency() {
         if (!ProjectLifecycle.applies(service.spec())
                 || !(service.service().progress() instanceof Progress.Rolling rolling)
-                || done == wanted
+                || done == desired
                 || service.tasks().stream().anyMatch(task -> task.born().compareTo(rolling.born()) >= 0)) {
             return Optional.empty();
         }
         return service.spec()
                 .dependencies()
-                .flatMap(all -> status.services().stream()
+                .flatMap(dependencies -> status.services().stream()
                         .filter(other -> other.service().progress() instanceof Progress.Rolling)
                         .map(ServiceState::shortName)
-                        .filter(name -> all.on().containsKey(name))
+                        .filter(name -> dependencies.on().containsKey(name))
                         .findFirst());
     }
 
@@ -132,21 +138,28 @@ final class ServiceViews {
     }
 
     /** A rollback is not a failure if it was requested or happened before this deploy. */
-    private ServiceView rolledBack(Progress.RolledBack back) {
-        return status.phase() == StackPhase.SETTLED && done == wanted
-                ? whole()
-                : line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(back.why()));
+    private ServiceView rolledBack(Progress.RolledBack rollback) {
+        return status.phase() == StackPhase.SETTLED && done == desired
+                ? convergedView()
+                : line(Mark.FAILED, "rolled back", TaskDescriptions.oneLine(rollback.why()));
     }
 
     private ServiceView line(Mark mark, String state, String detail) {
         var replicas = Replicas.of(service, status.nodes());
         boolean completed = state.equals(COMPLETED);
-        var count = completed ? done + "/" + wanted : replicas.ratio();
+        var count = completed ? done + "/" + desired : replicas.ratio();
         return new ServiceView(
-                service.shortName(), mark, done, wanted, count, completed ? "" : share(replicas), state, detail);
+                service.shortName(),
+                mark,
+                done,
+                desired,
+                count,
+                completed ? "" : progressText(replicas),
+                state,
+                detail);
     }
 
-    private String share(Replicas replicas) {
+    private String progressText(Replicas replicas) {
         if (service.service().removing()
                 || service.service().stopped()
                 || service.spec().schedule().isPresent()) {
@@ -173,7 +186,7 @@ final class ServiceViews {
                 || change.effect() instanceof Effect.TasksReplaced;
     }
 
-    private ServiceView whole() {
+    private ServiceView convergedView() {
         if (step.isPresent()
                 && step.get() instanceof PlanStep.Keep keep
                 && !(service.service().progress() instanceof Progress.Rolling)) {
@@ -191,7 +204,7 @@ final class ServiceViews {
                         .allMatch(task -> task.phase() == Phase.COMPLETE || task.rests(status.at()));
         return line(
                 Mark.DONE,
-                completed ? COMPLETED : TaskDescriptions.well(service),
+                completed ? COMPLETED : TaskDescriptions.servingLabel(service),
                 problem().or(this::nextRun).orElseGet(this::changes));
     }
 
@@ -209,45 +222,45 @@ final class ServiceViews {
                 .flatMap(slot -> slot
                         .task()
                         .flatMap(TaskDescriptions::problem)
-                        .map(invalid -> slot.label(status.nodes()) + ": " + invalid)
+                        .map(problem -> slot.label(status.nodes()) + ": " + problem)
                         .stream())
                 .findFirst();
     }
 
-    private ServiceView partly() {
-        boolean older = service.tasks().stream()
+    private ServiceView unconvergedView() {
+        boolean hasOutdatedTasks = service.tasks().stream()
                 .anyMatch(task -> task.staying()
                         && task.alive()
                         && !task.version().equals(service.service().version()));
         boolean placed = slots.stream()
-                .filter(slot -> !done(slot))
+                .filter(slot -> !isDone(slot))
                 .anyMatch(slot ->
                         slot.task().filter(Task::alive).flatMap(Task::node).isPresent());
-        boolean held = !placed
+        boolean blocked = !placed
                 && slots.stream()
                         .anyMatch(slot -> slot.task().flatMap(Task::waiting).isPresent());
-        if (held) {
-            return line(Mark.WAITING, "waiting", missing());
+        if (blocked) {
+            return line(Mark.WAITING, "waiting", pendingSlotStatus());
         }
         boolean failed = slots.stream().anyMatch(slot -> slot.stage() == SlotView.Stage.FAILED);
         if (failed && !placed) {
-            return line(Mark.FAILED, "failed", missing());
+            return line(Mark.FAILED, "failed", pendingSlotStatus());
         }
-        return line(Mark.MOVING, older ? "updating" : "starting", missing());
+        return line(Mark.MOVING, hasOutdatedTasks ? "updating" : "starting", pendingSlotStatus());
     }
 
     private String stopFailure() {
         return service.tasks().stream()
                 .flatMap(task -> task.stopFailure().stream())
                 .findFirst()
-                .map(why -> " (" + TaskDescriptions.oneLine(why) + ")")
+                .map(reason -> " (" + TaskDescriptions.oneLine(reason) + ")")
                 .orElse("");
     }
 
     /** Describes the first slot that is not done. */
-    private String missing() {
+    private String pendingSlotStatus() {
         return slots.stream()
-                .filter(slot -> !done(slot))
+                .filter(slot -> !isDone(slot))
                 .findFirst()
                 .map(this::slotStatus)
                 .orElse("");
@@ -266,8 +279,8 @@ final class ServiceViews {
         }
         var reasons = new ArrayList<String>();
         slot.failure().map(TaskDescriptions::failure).ifPresent(reasons::add);
-        Optional.of(TaskDescriptions.waiting(task, service, status.at()))
-                .filter(why -> !why.isEmpty())
+        Optional.of(TaskDescriptions.waitReason(task, service, status.at()))
+                .filter(reason -> !reason.isEmpty())
                 .ifPresent(reasons::add);
         return slot.label(status.nodes()) + ": " + TaskDescriptions.state(task, service)
                 + (reasons.isEmpty() ? "" : " (" + String.join("; ", reasons) + ")");
@@ -291,7 +304,7 @@ final class ServiceViews {
                         });
             }
         }
-        took().map(Durations::brief).ifPresent(parts::add);
+        elapsed().map(Durations::brief).ifPresent(parts::add);
         return String.join("   ", parts);
     }
 
@@ -307,7 +320,7 @@ final class ServiceViews {
         return name.tag().filter(_ -> other.startsWith(name.repository() + ":")).orElseGet(name::withoutDigest);
     }
 
-    private Optional<Duration> took() {
+    private Optional<Duration> elapsed() {
         Instant from = service.service().updatedAt();
         return slots.stream()
                 .flatMap(slot -> slot.task().stream())

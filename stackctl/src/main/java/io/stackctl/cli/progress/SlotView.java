@@ -49,7 +49,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
     static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {
         var views = new ArrayList<SlotView>();
         for (var place : slots.kept()) {
-            if (!(place.slot() instanceof Slot.OnNode(NodeId id) && isLeftOut(id, status.nodes()))) {
+            if (!(place.slot() instanceof Slot.OnNode(NodeId id) && isExcluded(id, status.nodes()))) {
                 views.add(of(service, place, status.at()));
             }
         }
@@ -60,7 +60,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
     }
 
     /** A global service's task on a node that is down or out of sync is not waited for. */
-    private static boolean isLeftOut(NodeId id, List<Node> nodes) {
+    private static boolean isExcluded(NodeId id, List<Node> nodes) {
         return nodes.stream()
                 .anyMatch(node -> node.id().equals(id) && (node.status().state() == Node.State.DOWN || node.behind()));
     }
@@ -72,29 +72,30 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
                 .findFirst();
         if (current.isEmpty()) {
             var last = place.newest();
-            return new SlotView(place.slot(), Optional.of(last), Optional.empty(), ended(service, last));
+            return new SlotView(place.slot(), Optional.of(last), Optional.empty(), stageAfterExit(service, last));
         }
         var task = current.get();
-        boolean serves = task.serving() instanceof Serving.In
+        boolean serving = task.serving() instanceof Serving.In
                 && !service.spec().mode().job()
                 && !ProjectLifecycle.isOneShot(service.spec());
         var failure = newestFirst.stream()
                 .filter(other -> !other.alive() && task.attempts().total() > 0)
                 .findFirst()
                 .filter(other -> other.phase().failure());
-        return new SlotView(place.slot(), current, failure, serves || task.rests(now) ? Stage.DONE : Stage.IN_PROGRESS);
+        return new SlotView(
+                place.slot(), current, failure, serving || task.rests(now) ? Stage.DONE : Stage.IN_PROGRESS);
     }
 
-    private static Stage ended(ServiceState service, Task task) {
+    private static Stage stageAfterExit(ServiceState service, Task task) {
         var restart = service.spec().restart();
-        boolean mayEnd =
+        boolean canComplete =
                 service.spec().mode().job() || restart.condition() != Restart.Condition.ANY || restart.periodic();
-        if (task.phase() == Phase.COMPLETE && mayEnd) {
+        if (task.phase() == Phase.COMPLETE && canComplete) {
             return Stage.DONE;
         }
         // A run-once task that was lost or stopped is not replaced either.
-        boolean over = !task.alive() && !task.wanted();
-        return over || task.phase().failure() || task.phase() == Phase.COMPLETE ? Stage.FAILED : Stage.IN_PROGRESS;
+        boolean finished = !task.alive() && !task.wanted();
+        return finished || task.phase().failure() || task.phase() == Phase.COMPLETE ? Stage.FAILED : Stage.IN_PROGRESS;
     }
 
     /** Returns a label such as {@code task 3}, or {@code task on node-b} for a global service. */

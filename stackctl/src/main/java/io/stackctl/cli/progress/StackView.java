@@ -50,25 +50,26 @@ public record StackView(String name, String revisions, List<ServiceView> service
 
     /** Renders the view as a header followed by one line per service. */
     public List<String> lines(Optional<Duration> timeLeft) {
-        int names = services.stream()
+        int nameWidth = services.stream()
                 .mapToInt(service -> service.name().length())
                 .max()
                 .orElse(0);
-        int states = services.stream()
+        int stateWidth = services.stream()
                 .mapToInt(service -> service.summary().length())
                 .max()
                 .orElse(0);
         var lines = new ArrayList<String>();
         // By itself, "timeout 10m" would read like an error.
-        var limit = revisions.isEmpty() ? "waiting up to " : "timeout ";
+        var timeoutLabel = revisions.isEmpty() ? "waiting up to " : "timeout ";
         lines.add((name
                 + (revisions.isEmpty() ? "" : "  " + revisions)
-                + timeLeft.map(left -> GAP + limit + Durations.brief(left)).orElse("")));
+                + timeLeft.map(left -> GAP + timeoutLabel + Durations.brief(left))
+                        .orElse("")));
         for (ServiceView service : services) {
             // The cause of a failure is printed below the view, where it is not truncated.
             var detail = service.mark() == Mark.FAILED ? "" : service.detail();
-            String line = " " + service.mark().symbol() + " " + padded(service.name(), names) + "  "
-                    + padded(service.summary(), states) + GAP + detail;
+            String line = " " + service.mark().symbol() + " " + padded(service.name(), nameWidth) + "  "
+                    + padded(service.summary(), stateWidth) + GAP + detail;
             lines.add(line.stripTrailing());
         }
         return lines;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /** Describes tasks in progress output. */
 public final class TaskDescriptions {
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED_NAMES = 5;
 
     private TaskDescriptions() {}
 
@@ -33,20 +33,20 @@ public final class TaskDescriptions {
     }
 
     /** Returns "healthy" for a service with a health check, otherwise "running". */
-    static String well(ServiceState service) {
-        boolean checked = service.spec()
+    static String servingLabel(ServiceState service) {
+        boolean hasHealthcheck = service.spec()
                 .container()
                 .healthcheck()
                 .filter(check -> !check.disabled() && !check.test().isEmpty())
                 .map(Healthcheck::test)
                 .isPresent();
-        return checked ? "healthy" : "running";
+        return hasHealthcheck ? "healthy" : "running";
     }
 
     /** Returns the task's state in a few words. */
     public static String state(Task task, ServiceState service) {
         if (task.alive() && task.phase() == Phase.RUNNING) {
-            return task.serving() instanceof Serving.In ? well(service) : "running, not serving yet";
+            return task.serving() instanceof Serving.In ? servingLabel(service) : "running, not serving yet";
         }
         return task.phase() == Phase.NEW ? "pending" : task.phase().name().toLowerCase(Locale.ROOT);
     }
@@ -59,10 +59,10 @@ public final class TaskDescriptions {
         if (!task.alive() || task.phase() != Phase.RUNNING) {
             return Optional.empty();
         }
-        var invalid = Stream.concat(task.status().error().stream(), task.status().warnings().stream())
+        var problems = Stream.concat(task.status().error().stream(), task.status().warnings().stream())
                 .map(TaskDescriptions::oneLine)
                 .toList();
-        return invalid.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", invalid));
+        return problems.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", problems));
     }
 
     /** Returns why a task failed, on one line: {@code exit 1 after 2.3s}, {@code exit 137: unhealthy after 40s}. */
@@ -80,19 +80,19 @@ public final class TaskDescriptions {
     }
 
     /** Returns the lines of the last health check output before the task was stopped as unhealthy. */
-    public static List<String> probe(Task task) {
+    public static List<String> healthcheckOutput(Task task) {
         String error = task.status().error().orElse("");
-        int at = error.indexOf(TaskFailureCause.UNHEALTHY + ": ");
-        return at < 0
+        int index = error.indexOf(TaskFailureCause.UNHEALTHY + ": ");
+        return index < 0
                 ? List.of()
-                : error.substring(at + TaskFailureCause.UNHEALTHY.length() + 2)
+                : error.substring(index + TaskFailureCause.UNHEALTHY.length() + 2)
                         .lines()
                         .map(TaskDescriptions::oneLine)
                         .toList();
     }
 
     /** Returns what a task is waiting for, or an empty string if it reports nothing. */
-    public static String waiting(Task task, ServiceState service, Instant now) {
+    public static String waitReason(Task task, ServiceState service, Instant now) {
         if (task.notBefore().isAfter(now) && task.attempts().total() > 0) {
             return "restart " + task.attempts().total() + " in "
                     + Durations.brief(Duration.between(now, task.notBefore()));
@@ -108,9 +108,9 @@ public final class TaskDescriptions {
     }
 
     /** Joins the first few names and counts the rest. */
-    static String some(List<String> names) {
-        int more = names.size() - NAMED;
-        return String.join(", ", names.subList(0, Math.min(NAMED, names.size())))
+    static String joinNames(List<String> names) {
+        int more = names.size() - MAX_LISTED_NAMES;
+        return String.join(", ", names.subList(0, Math.min(MAX_LISTED_NAMES, names.size())))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 

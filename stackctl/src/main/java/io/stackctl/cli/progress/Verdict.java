@@ -18,19 +18,19 @@ public sealed interface Verdict {
 
     record Converged() implements Verdict {}
 
-    record RolledBack(String why) implements Verdict {}
+    record RolledBack(String reason) implements Verdict {}
 
     /** The canary tasks run the new version and are serving; the other tasks wait for promotion. */
-    record Canary(String how) implements Verdict {}
+    record Canary(String summary) implements Verdict {}
 
     /** The deploy failed and the stack stays as it is. */
-    record Failed(String why) implements Verdict {}
+    record Failed(String reason) implements Verdict {}
 
     /** A newer deploy replaced this deploy. */
-    record Superseded(long by) implements Verdict {}
+    record Superseded(long newerRevision) implements Verdict {}
 
     /** The stack was removed during the wait. */
-    record Gone() implements Verdict {}
+    record Removed() implements Verdict {}
 
     /** Derives the outcome as a pure function of the manager's status. */
     static Verdict of(StackStatus status, Expectation expected) {
@@ -38,15 +38,16 @@ public sealed interface Verdict {
             return new InProgress();
         }
         boolean newer = status.stackRevision() > expected.stackRevision();
-        boolean replaced = newer && !takenBack(status, expected);
+        boolean replaced = newer && !isAutomaticRollback(status, expected);
         return switch (status.phase()) {
-            case ABSENT, REMOVING -> new Gone();
+            case ABSENT, REMOVING -> new Removed();
             case ROLLED_BACK ->
                 // A rollback that predates this deploy, or that was requested, is the intended state.
-                !newer && (expected.back() || !expected.changed())
+                !newer && (expected.rollback() || !expected.changed())
                         ? settled(status)
-                        : new RolledBack(
-                                status.whyBack().map(TaskDescriptions::oneLine).orElseGet(() -> why(status)));
+                        : new RolledBack(status.rollbackReason()
+                                .map(TaskDescriptions::oneLine)
+                                .orElseGet(() -> failureReason(status)));
             case ROLLING ->
                 replaced && !isRollingBack(status) ? new Superseded(status.stackRevision()) : new InProgress();
             case PAUSED -> replaced ? new Superseded(status.stackRevision()) : paused(status, expected);
@@ -63,22 +64,26 @@ public sealed interface Verdict {
     private static Verdict paused(StackStatus status, Expectation expected) {
         // A pre-deploy job of an earlier deploy, or a service that this deploy prunes, does not affect the outcome.
         var services = status.services().stream()
-                .filter(service -> !service.service().preDeploy() && !pruned(service, expected))
+                .filter(service -> !service.service().preDeploy() && !isPruned(service, expected))
                 .toList();
         boolean held = HeldUpdates.onlyCanaries(services) || HeldUpdates.allPausedByUser(services);
-        if (held && takenBack(status, expected)) {
-            return new RolledBack(TaskDescriptions.oneLine(status.whyBack().orElseThrow()));
+        if (held && isAutomaticRollback(status, expected)) {
+            return new RolledBack(
+                    TaskDescriptions.oneLine(status.rollbackReason().orElseThrow()));
         }
         if (held && !failedBeforeRollout(status, expected)) {
-            return HeldUpdates.onlyCanaries(services) ? new Canary(HeldUpdates.canaries(services)) : new InProgress();
+            return HeldUpdates.onlyCanaries(services)
+                    ? new Canary(HeldUpdates.describePaused(services))
+                    : new InProgress();
         }
-        var first = status.whyBack().filter(_ -> takenBack(status, expected));
-        return new Failed(first.map(failure -> TaskDescriptions.oneLine(failure) + "; while rolling back: ")
+        var originalFailure = status.rollbackReason().filter(_ -> isAutomaticRollback(status, expected));
+        return new Failed(originalFailure
+                        .map(failure -> TaskDescriptions.oneLine(failure) + "; while rolling back: ")
                         .orElse("")
-                + why(status));
+                + failureReason(status));
     }
 
-    private static boolean pruned(ServiceState service, Expectation expected) {
+    private static boolean isPruned(ServiceState service, Expectation expected) {
         return expected.steps().stream()
                 .anyMatch(step -> step instanceof PlanStep.Remove
                         && step.subject().id().equals(service.service().id().value()));
@@ -86,16 +91,16 @@ public sealed interface Verdict {
 
     /** A pre-deploy command failed, and the stack had no revision to return to. */
     private static boolean failedBeforeRollout(StackStatus status, Expectation expected) {
-        return status.whyBack().isEmpty()
-                && !expected.back()
+        return status.rollbackReason().isEmpty()
+                && !expected.rollback()
                 && status.services().stream()
                         .anyMatch(service -> service.service().preDeploy()
                                 && Release.failure(service.service()).isPresent());
     }
 
     /** Returns whether the newer revision is the cluster's automatic rollback of the awaited revision. */
-    private static boolean takenBack(StackStatus status, Expectation expected) {
-        return status.whyBack().isPresent() && status.stackRevision() == expected.stackRevision() + 1;
+    private static boolean isAutomaticRollback(StackStatus status, Expectation expected) {
+        return status.rollbackReason().isPresent() && status.stackRevision() == expected.stackRevision() + 1;
     }
 
     private static boolean isRollingBack(StackStatus status) {
@@ -132,20 +137,20 @@ public sealed interface Verdict {
         return failed.<Verdict>map(Failed::new).orElseGet(Converged::new);
     }
 
-    private static String why(StackStatus status) {
+    private static String failureReason(StackStatus status) {
         List<String> reasons = status.services().stream()
-                .flatMap(service -> why(service).stream())
+                .flatMap(service -> failureReason(service).stream())
                 .toList();
         return reasons.isEmpty()
                 ? "a service was removed or rolled back before the release finished"
                 : String.join("; ", reasons);
     }
 
-    private static Optional<String> why(ServiceState service) {
+    private static Optional<String> failureReason(ServiceState service) {
         String name = "service " + service.shortName() + ": ";
         return switch (service.service().progress()) {
             case Progress.Paused paused -> Optional.of(name + TaskDescriptions.oneLine(paused.why()));
-            case Progress.RolledBack back -> Optional.of(name + TaskDescriptions.oneLine(back.why()));
+            case Progress.RolledBack rolledBack -> Optional.of(name + TaskDescriptions.oneLine(rolledBack.why()));
             case Progress.Rolling _, Progress.Settled _ -> Optional.empty();
         };
     }

@@ -21,8 +21,8 @@ final class ClusterHealth {
         List<String> run() throws ClusterException, InterruptedException;
     }
 
-    static void await(Duration limit, Check check) throws CommandException, InterruptedException {
-        long deadline = System.nanoTime() + limit.toNanos();
+    static void await(Duration timeout, Check check) throws CommandException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             List<String> problems;
             try {
@@ -35,13 +35,13 @@ final class ClusterHealth {
             }
             if (System.nanoTime() - deadline >= 0) {
                 throw CommandException.error(
-                        "not healthy after " + limit.toSeconds() + "s: " + String.join("; ", problems));
+                        "not healthy after " + timeout.toSeconds() + "s: " + String.join("; ", problems));
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.POLL.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.POLL_INTERVAL.toNanos());
         }
     }
 
-    static List<String> ofNodes(Responses.Nodes cluster, Predicate<Node> selected) {
+    static List<String> nodeProblems(Responses.Nodes cluster, Predicate<Node> selected) {
         return cluster.nodes().stream()
                 .filter(selected)
                 .flatMap(node ->
@@ -65,11 +65,11 @@ final class ClusterHealth {
     }
 
     /** Names the services that lack replicas. Jobs are left out, because their tasks come and go. */
-    static List<String> ofServices(ClusterClient client) throws ClusterException, InterruptedException {
-        var all = client.tasks(Optional.empty(), List.of());
-        return all.services().stream()
+    static List<String> serviceProblems(ClusterClient client) throws ClusterException, InterruptedException {
+        var response = client.tasks(Optional.empty(), List.of());
+        return response.services().stream()
                 .filter(service -> {
-                    var replicas = Replicas.of(service, all.nodes());
+                    var replicas = Replicas.of(service, response.nodes());
                     return replicas.completions() == 0 && replicas.running() < replicas.desired();
                 })
                 .map(service -> "service " + service.name() + " lacks replicas")

@@ -41,26 +41,26 @@ public record ClusterUpgrade(
     public boolean run(List<HostAddress.Ssh> addresses, Backup backup)
             throws CommandException, ClusterException, InterruptedException {
         packages.check();
-        var all = check(addresses);
-        var pending = all.stream()
-                .filter(target -> !target.host().runs(target.file()))
+        var targets = check(addresses);
+        var pending = targets.stream()
+                .filter(target -> !target.host().isRunning(target.file()))
                 .toList();
         if (pending.isEmpty()) {
-            context.printLine(
-                    "All nodes already run " + all.getFirst().file().version().text() + ".");
+            context.printLine("All nodes already run "
+                    + targets.getFirst().file().version().text() + ".");
             return !approval.dryRun;
         }
-        if (!approval.approve(context, plan(all, pending))) {
+        if (!approval.approve(context, plan(targets, pending))) {
             return false;
         }
         backup.write();
-        var manager = all.getLast().host();
+        var manager = targets.getLast().host();
         List<String> degraded;
         try (var cluster = manager.server().connect()) {
-            for (var target : all) {
+            for (var target : targets) {
                 target.host().recordLogin(cluster, target.node().id().value());
             }
-            degraded = ClusterHealth.ofServices(cluster);
+            degraded = ClusterHealth.serviceProblems(cluster);
         }
         degraded.forEach(problem ->
                 context.printNotice("WARNING: " + problem + " before the upgrade, which will not wait for it"));
@@ -90,7 +90,7 @@ public record ClusterUpgrade(
         var nodes = nodes();
         var hosts = new ArrayList<>(logins.inspect(addresses, problems));
         for (var node : nodes.nodes()) {
-            var label = node.labels().get(Host.LABEL);
+            var label = node.labels().get(Host.SSH_LABEL);
             if (hostOf(node, hosts).isEmpty() && label != null) {
                 hosts.addAll(logins.inspect(Logins.parse(List.of(label)), problems));
             }
@@ -107,7 +107,7 @@ public record ClusterUpgrade(
             }
         }
         // Read again, because an inspection waits for the installation of an interrupted run.
-        ClusterHealth.ofNodes(nodes(), _ -> true)
+        ClusterHealth.nodeProblems(nodes(), _ -> true)
                 .forEach(problem -> problems.add(problem + "; repair it, or remove it with stackctl node rm"));
         problems.requireNone();
         var targets = new ArrayList<Target>();
@@ -127,15 +127,16 @@ public record ClusterUpgrade(
                 .findFirst();
     }
 
-    private static List<String> plan(List<Target> all, List<Target> pending) {
+    private static List<String> plan(List<Target> targets, List<Target> pending) {
         var plan = new ArrayList<>(List.of("Back up the cluster state, and then upgrade in this order:"));
         for (var target : pending) {
             plan.add("  " + target.host().name() + " ("
                     + target.node().role().name().toLowerCase(Locale.ROOT) + ") from "
-                    + target.host().facts().installed() + " to " + target.file().path());
+                    + target.host().facts().installedVersion() + " to "
+                    + target.file().path());
         }
         plan.add("Containers keep running. A downgrade may be impossible once all managers are upgraded.");
-        if (all.stream().filter(Target::isManager).count() < REDUNDANT_MANAGERS) {
+        if (targets.stream().filter(Target::isManager).count() < REDUNDANT_MANAGERS) {
             plan.add("WARNING: with fewer than three managers, the cluster accepts no changes while one restarts.");
         }
         return plan;
@@ -167,8 +168,8 @@ public record ClusterUpgrade(
         ClusterHealth.await(
                 timeout,
                 () -> Stream.concat(
-                                ClusterHealth.ofNodes(cluster.nodes(), _ -> true).stream(),
-                                ClusterHealth.ofServices(cluster).stream()
+                                ClusterHealth.nodeProblems(cluster.nodes(), _ -> true).stream(),
+                                ClusterHealth.serviceProblems(cluster).stream()
                                         .filter(problem -> !degraded.contains(problem)))
                         .toList());
     }

@@ -14,22 +14,22 @@ import java.util.TreeMap;
 /** A server and what was found on it before any change. */
 record Host(Server server, HostFacts facts) {
     /** The node label that tells {@code cluster upgrade} how to log in. */
-    static final String LABEL = "stackctl.ssh";
+    static final String SSH_LABEL = "stackctl.ssh";
 
     String name() {
         return server.address().destination();
     }
 
     /** Whether the package is installed and the daemon has been started from it. */
-    boolean runs(PackageFile file) {
-        return facts.installed().equals(file.version().text()) && facts.restarted();
+    boolean isRunning(PackageFile file) {
+        return facts.installedVersion().equals(file.version().text()) && facts.isDaemonCurrent();
     }
 
     void install(CommandContext context, PackageFile file) throws CommandException, InterruptedException {
         context.printNotice(name() + ": uploading " + file.path().getFileName());
         try (var _ = new PeriodicNotice(
                 context,
-                Limits.NOTICE,
+                Limits.NOTICE_DELAY,
                 waited -> name() + ": still working after " + waited.toSeconds()
                         + "s; see /var/log/stackctl-install.log there")) {
             server.upload(file.path());
@@ -40,7 +40,7 @@ record Host(Server server, HostFacts facts) {
     }
 
     void recordLogin(ClusterClient cluster, String node) throws ClusterException, InterruptedException {
-        var label = new TreeMap<>(Map.of(LABEL, server.address().toString()));
+        var label = new TreeMap<>(Map.of(SSH_LABEL, server.address().toString()));
         var _ = cluster.swarm()
                 .update(node, new SwarmClient.NodeUpdate(Optional.empty(), Optional.empty(), label, List.of()));
     }

@@ -20,7 +20,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     }
 
     /** The CPU architecture, as {@code uname -m} prints it. */
-    String machine() {
+    String architecture() {
         return text("machine");
     }
 
@@ -32,7 +32,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
         return text("nftables");
     }
 
-    boolean systemd() {
+    boolean hasSystemd() {
         return has("systemd");
     }
 
@@ -50,7 +50,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     }
 
     List<Address> addresses() {
-        return all("address")
+        return values("address")
                 .map(text -> text.split("[ /]", -1))
                 .filter(parts -> parts.length > 1)
                 .flatMap(parts -> Ipv4Address.parse(parts[1]).stream()
@@ -66,7 +66,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
 
     /** {@code port} has the form {@code 2377/tcp}. */
     boolean listensOn(String port) {
-        return all("listening").anyMatch(port::equals);
+        return values("listening").anyMatch(port::equals);
     }
 
     /** The version of Docker Engine; {@code unknown} if there is only a {@code docker} command. */
@@ -79,34 +79,34 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     }
 
     boolean inDockerSwarm() {
-        return all("swarm").anyMatch(state -> !state.isEmpty() && !state.equals("inactive"));
+        return values("swarm").anyMatch(state -> !state.isEmpty() && !state.equals("inactive"));
     }
 
     /** The version of the stackctl package. */
-    String installed() {
+    String installedVersion() {
         return text("installed");
     }
 
     /** Whether a daemon was installed from the archive or the image. */
-    boolean unpackaged() {
+    boolean isUnpackaged() {
         return has("unpackaged");
     }
 
     /** Whether the running daemon is the installed build. */
-    boolean restarted() {
+    boolean isDaemonCurrent() {
         return has("restarted");
     }
 
-    boolean member() {
+    boolean isMember() {
         return text("state").equals("active");
     }
 
-    boolean locked() {
+    boolean isLocked() {
         return text("state").equals("locked");
     }
 
     /** Whether the host has a node's data, but no daemon responds. */
-    boolean stopped() {
+    boolean isStopped() {
         return has("data") && !has("state");
     }
 
@@ -118,7 +118,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
         return text("cluster");
     }
 
-    String advertised() {
+    String advertisedAddress() {
         return text("advertised");
     }
 
@@ -131,10 +131,10 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     }
 
     private String text(String key) {
-        return all(key).findFirst().orElse("");
+        return values(key).findFirst().orElse("");
     }
 
-    private Stream<String> all(String key) {
+    private Stream<String> values(String key) {
         return lines.stream().filter(line -> line.startsWith(key + "=")).map(line -> line.substring(key.length() + 1));
     }
 }

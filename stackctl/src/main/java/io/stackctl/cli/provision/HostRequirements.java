@@ -8,9 +8,9 @@ final class HostRequirements {
     /** The default ports between nodes. */
     static final List<String> PORTS = List.of("2377/tcp", "4789/udp", "4788/udp");
 
-    private static final String GLIBC = "2.28";
-    private static final String ENGINE = "20.10";
-    private static final String NFTABLES = "1.0";
+    private static final String MIN_GLIBC = "2.28";
+    private static final String MIN_ENGINE = "20.10";
+    private static final String MIN_NFTABLES = "1.0";
 
     /** Debian and Ubuntu releases with an older glibc have nftables 0.9. A new host may have no package lists to ask. */
     private static final String GLIBC_WITH_NFTABLES = "2.35";
@@ -19,25 +19,25 @@ final class HostRequirements {
 
     static void checkInstallation(Host host, PackageOptions packages, Problems problems) {
         var facts = host.facts();
-        if (!facts.systemd() || facts.packageFormat().isEmpty() || new Version(facts.glibc()).isBefore(GLIBC)) {
+        if (!facts.hasSystemd() || facts.packageFormat().isEmpty() || new Version(facts.glibc()).isBefore(MIN_GLIBC)) {
             problems.add(
                     host,
-                    "needs Linux with systemd, apt or dnf, and glibc " + GLIBC
+                    "needs Linux with systemd, apt or dnf, and glibc " + MIN_GLIBC
                             + " or newer; on other systems, use the archive or the container image");
             return;
         }
-        if (facts.unpackaged()) {
+        if (facts.isUnpackaged()) {
             problems.add(host, "its daemon was not installed from a package; join or upgrade this host manually");
         }
-        if (facts.stopped()) {
+        if (facts.isStopped()) {
             problems.add(
                     host,
                     "has a node's data, but the daemon does not respond; finish any interrupted installation (dpkg --configure -a), and run systemctl start stackd there");
         }
-        if (facts.locked()) {
+        if (facts.isLocked()) {
             problems.add(host, "is a locked manager; run stackctl swarm unlock there");
         }
-        if (facts.clockSkew().compareTo(Limits.CLOCK_SKEW) > 0) {
+        if (facts.clockSkew().compareTo(Limits.MAX_CLOCK_SKEW) > 0) {
             problems.add(
                     host,
                     "its clock differs from this computer's by "
@@ -46,17 +46,17 @@ final class HostRequirements {
         }
         try {
             var file = packages.forHost(facts);
-            if (file.version().isBefore(facts.installed())) {
+            if (file.version().isBefore(facts.installedVersion())) {
                 problems.add(
                         host,
-                        "has stackctl " + facts.installed() + ", which is newer than " + file.path()
+                        "has stackctl " + facts.installedVersion() + ", which is newer than " + file.path()
                                 + "; use a newer package");
             }
-            if (!host.runs(file) && facts.freeMebibytes() < Limits.FREE_MEBIBYTES) {
+            if (!host.isRunning(file) && facts.freeMebibytes() < Limits.MIN_FREE_MEBIBYTES) {
                 problems.add(
                         host,
-                        "has " + facts.freeMebibytes() + " MiB free in /usr or /var, and needs " + Limits.FREE_MEBIBYTES
-                                + " MiB");
+                        "has " + facts.freeMebibytes() + " MiB free in /usr or /var, and needs "
+                                + Limits.MIN_FREE_MEBIBYTES + " MiB");
             }
         } catch (CommandException failure) {
             problems.add(host, String.valueOf(failure.getMessage()));
@@ -68,18 +68,18 @@ final class HostRequirements {
         if (facts.engine().isEmpty() && !facts.engineInstallable()) {
             problems.add(host, "its distribution has no Docker Engine package; install the engine first");
         }
-        if (!facts.engine().isEmpty() && new Version(facts.engine()).isBefore(ENGINE)) {
+        if (!facts.engine().isEmpty() && new Version(facts.engine()).isBefore(MIN_ENGINE)) {
             problems.add(
                     host,
-                    "its Docker Engine version is " + facts.engine() + "; install Docker Engine " + ENGINE
+                    "its Docker Engine version is " + facts.engine() + "; install Docker Engine " + MIN_ENGINE
                             + " or newer (not the snap or Podman)");
         }
         boolean oldDistribution =
                 facts.packageFormat().equals("deb") && new Version(facts.glibc()).isBefore(GLIBC_WITH_NFTABLES);
-        if (facts.nftables().isEmpty() ? oldDistribution : new Version(facts.nftables()).isBefore(NFTABLES)) {
+        if (facts.nftables().isEmpty() ? oldDistribution : new Version(facts.nftables()).isBefore(MIN_NFTABLES)) {
             problems.add(
                     host,
-                    "needs nftables " + NFTABLES
+                    "needs nftables " + MIN_NFTABLES
                             + " or newer for traffic between nodes; install it, or use a newer system such as Debian 12");
         }
         if (facts.inDockerSwarm()) {

@@ -5,27 +5,27 @@ import java.time.Duration;
 /** Limits for setting up and upgrading hosts. */
 final class Limits {
     /** One step on a host. It may wait ten minutes for a package manager's lock, and then download the engine. */
-    static final Duration STEP = Duration.ofMinutes(30);
+    static final Duration STEP_TIMEOUT = Duration.ofMinutes(30);
 
     /** How long a node may take to become healthy after it has joined or restarted. */
-    static final Duration HEALTH = Duration.ofMinutes(3);
+    static final Duration HEALTH_TIMEOUT = Duration.ofMinutes(3);
 
-    static final Duration POLL = Duration.ofMillis(500);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** The delay before the first message that an installation is still running. */
-    static final Duration NOTICE = Duration.ofSeconds(30);
+    static final Duration NOTICE_DELAY = Duration.ofSeconds(30);
 
     /** Concurrent installations, which share the client's uplink. */
-    static final int INSTALLATIONS = 8;
+    static final int MAX_PARALLEL_INSTALLS = 8;
 
     /** How much of a step's output is read. */
-    static final int OUTPUT_BYTES = 1 << 20;
+    static final int MAX_OUTPUT_BYTES = 1 << 20;
 
     /** Room for the engine, the package and its temporary copy. */
-    static final int FREE_MEBIBYTES = 2048;
+    static final int MIN_FREE_MEBIBYTES = 2048;
 
     /** The largest difference from the client's clock. Certificates and schedules depend on the clocks. */
-    static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+    static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     private Limits() {}
 }

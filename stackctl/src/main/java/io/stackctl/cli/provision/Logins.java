@@ -10,7 +10,7 @@ import java.util.List;
 public final class Logins implements AutoCloseable {
     private final CommandContext context;
     private final Dialer dialer;
-    private final List<Server> open = new ArrayList<>();
+    private final List<Server> servers = new ArrayList<>();
 
     interface Dialer {
         Server open(HostAddress.Ssh address) throws CommandException, InterruptedException;
@@ -49,7 +49,7 @@ public final class Logins implements AutoCloseable {
             context.printNotice(address.destination() + ": checking");
             try {
                 var server = dialer.open(address);
-                open.add(server);
+                servers.add(server);
                 hosts.add(new Host(
                         server,
                         HostFacts.parse(
@@ -63,6 +63,6 @@ public final class Logins implements AutoCloseable {
 
     @Override
     public void close() {
-        open.forEach(Server::close);
+        servers.forEach(Server::close);
     }
 }

@@ -18,7 +18,7 @@ final class NodeAddresses {
     /** Clouds route between the subnets of a private network, which is usually a /16. */
     private static final int ROUTED_PREFIX = 16;
 
-    private static final List<Subnet> PRIVATE = Stream.of(
+    private static final List<Subnet> PRIVATE_RANGES = Stream.of(
                     "10.0.0.0/8", "172.16.0.0/12", "192.168.0.0/16", "100.64.0.0/10")
             .map(text -> Subnet.parse(text).orElseThrow())
             .toList();
@@ -45,7 +45,7 @@ final class NodeAddresses {
         }
         var problems = new ArrayList<String>();
         for (var choice : choices) {
-            var blocked = blocked(hosts, choice, managers);
+            var blocked = connectivityProblems(hosts, choice, managers);
             if (blocked.isEmpty()) {
                 return choice;
             }
@@ -56,17 +56,17 @@ final class NodeAddresses {
     }
 
     static String firewallRules(List<String> addresses, List<String> others) {
-        var all = Stream.concat(others.stream().map(NodeAddresses::withoutPort), addresses.stream())
+        var nodeList = Stream.concat(others.stream().map(NodeAddresses::withoutPort), addresses.stream())
                 .distinct()
                 .collect(Collectors.joining(" "));
         return "Firewalls must allow " + String.join(", ", HostRequirements.PORTS)
-                + " between all nodes. With ufw, run on each node:\n  for node in " + all
+                + " between all nodes. With ufw, run on each node:\n  for node in " + nodeList
                 + "; do\n    ufw allow proto tcp from $node to any port 2377; ufw allow proto udp from $node to any port 4788,4789\n  done";
     }
 
     static boolean isPublic(String address) {
         return Ipv4Address.parse(address)
-                .filter(ip -> PRIVATE.stream().noneMatch(range -> range.contains(ip)))
+                .filter(ip -> PRIVATE_RANGES.stream().noneMatch(range -> range.contains(ip)))
                 .isPresent();
     }
 
@@ -92,14 +92,14 @@ final class NodeAddresses {
                 .map(Ipv4Address::toString);
     }
 
-    private static int commonBits(Ipv4Address one, Ipv4Address other) {
-        return Integer.numberOfLeadingZeros(one.bits() ^ other.bits());
+    private static int commonBits(Ipv4Address first, Ipv4Address second) {
+        return Integer.numberOfLeadingZeros(first.bits() ^ second.bits());
     }
 
     private static String address(Host host, String device, List<String> managers)
             throws CommandException, InterruptedException {
-        if (host.facts().member()) {
-            return host.facts().advertised();
+        if (host.facts().isMember()) {
+            return host.facts().advertisedAddress();
         }
         if (device.isEmpty() && !managers.isEmpty()) {
             var manager = withoutPort(managers.getFirst());
@@ -112,18 +112,18 @@ final class NodeAddresses {
                     .orElseThrow(() -> CommandException.error(host.name() + ": has no route to the manager at "
                             + manager + "; connect it to that network"));
         }
-        var wanted = device.isEmpty() ? host.facts().uplink() : device;
+        var interfaceName = device.isEmpty() ? host.facts().uplink() : device;
         return host.facts().addresses().stream()
-                .filter(address -> address.device().equals(wanted))
+                .filter(address -> address.device().equals(interfaceName))
                 .map(address -> address.ip().toString())
                 .findFirst()
-                .orElseThrow(() -> CommandException.error(
-                        host.name() + ": found no IPv4 address on " + (wanted.isEmpty() ? "a default route" : wanted)
-                                + "; check ip -4 address there, and specify --interface"));
+                .orElseThrow(() -> CommandException.error(host.name() + ": found no IPv4 address on "
+                        + (interfaceName.isEmpty() ? "a default route" : interfaceName)
+                        + "; check ip -4 address there, and specify --interface"));
     }
 
     /** A host without a daemon refuses the connection, which shows that no firewall drops it. */
-    private static List<String> blocked(List<Host> hosts, List<String> addresses, List<String> managers)
+    private static List<String> connectivityProblems(List<Host> hosts, List<String> addresses, List<String> managers)
             throws CommandException, InterruptedException {
         var problems = new ArrayList<String>();
         if (Set.copyOf(addresses).size() < addresses.size()) {

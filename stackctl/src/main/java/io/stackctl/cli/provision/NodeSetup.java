@@ -34,7 +34,7 @@ public record NodeSetup(
 
     private record Target(Host host, String address, PackageFile file) {
         boolean needsInstallation() {
-            return !host.facts().member();
+            return !host.facts().isMember();
         }
     }
 
@@ -46,18 +46,18 @@ public record NodeSetup(
         // The context is saved before any host changes, which tells an interrupted run from an unrelated cluster.
         boolean resumed = contexts.exists(name) && contexts.host(name).equals(addresses.getFirst());
         if (!resumed) {
-            contexts.checkFree(name);
+            contexts.checkAvailable(name);
         }
         packages.check();
         var problems = new Problems();
         var hosts = logins.inspect(addresses, problems);
-        var founder = hosts.stream()
+        var firstManager = hosts.stream()
                 .limit(1)
-                .filter(host -> resumed && host.facts().member())
+                .filter(host -> resumed && host.facts().isMember())
                 .findFirst();
         var existing = new Responses.Nodes(List.of(), "", "", List.of(), List.of());
-        if (founder.isPresent()) {
-            try (var cluster = founder.get().server().connect()) {
+        if (firstManager.isPresent()) {
+            try (var cluster = firstManager.get().server().connect()) {
                 existing = cluster.nodes();
             }
         }
@@ -82,7 +82,7 @@ public record NodeSetup(
                 var _ = first.run(List.of("grant_access"));
             }
             try (var cluster = first.connect()) {
-                if (founder.isEmpty()) {
+                if (firstManager.isEmpty()) {
                     initialize(cluster, targets.getFirst());
                 }
                 for (var target : targets) {
@@ -90,7 +90,7 @@ public record NodeSetup(
                 }
             }
         } catch (CommandException | ClusterException failure) {
-            throw stopped(failure);
+            throw resumableError(failure);
         }
         contexts.use(name);
         return true;
@@ -114,7 +114,7 @@ public record NodeSetup(
                 join(cluster, target, role);
             }
         } catch (CommandException | ClusterException failure) {
-            throw stopped(failure);
+            throw resumableError(failure);
         }
         return true;
     }
@@ -128,7 +128,7 @@ public record NodeSetup(
         for (var host : hosts) {
             var facts = host.facts();
             HostRequirements.checkInstallation(host, packages, problems);
-            if (!facts.member()) {
+            if (!facts.isMember()) {
                 HostRequirements.checkNewNode(host, problems);
                 if (!hostnames.add(facts.hostname())) {
                     problems.add(
@@ -199,7 +199,7 @@ public record NodeSetup(
                 })
                 .toList();
         var failures = new ArrayList<String>();
-        try (var executor = Executors.newFixedThreadPool(Limits.INSTALLATIONS)) {
+        try (var executor = Executors.newFixedThreadPool(Limits.MAX_PARALLEL_INSTALLS)) {
             for (var result : executor.invokeAll(installations)) {
                 result.get().ifPresent(failures::add);
             }
@@ -248,14 +248,14 @@ public record NodeSetup(
             var id = daemon.status().nodeId();
             host.recordLogin(cluster, id);
             ClusterHealth.await(
-                    Limits.HEALTH,
-                    () -> ClusterHealth.ofNodes(
+                    Limits.HEALTH_TIMEOUT,
+                    () -> ClusterHealth.nodeProblems(
                             cluster.nodes(), node -> node.id().value().equals(id)));
         }
         context.printNotice(host.name() + ": ready");
     }
 
-    private static CommandException stopped(Exception cause) {
+    private static CommandException resumableError(Exception cause) {
         return CommandException.error(
                 cause.getMessage() + "\nCorrect this and run the same command again; it continues where it stopped.");
     }

@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 
 /** Finds the package for a host and verifies its checksum. */
 public final class PackageOptions {
-    private static final String SUMS = "SHA256SUMS";
+    private static final String CHECKSUM_FILE = "SHA256SUMS";
     private static final Pattern NAME =
             Pattern.compile("stackctl[_-]([0-9][0-9a-z.~+]*)(_[a-z0-9]+\\.deb|-1\\.[a-z0-9_]+\\.rpm)");
 
@@ -47,7 +47,7 @@ public final class PackageOptions {
         if (candidates().isEmpty()) {
             throw CommandException.error(
                     (path.isEmpty()
-                                    ? "found no package of stackctl " + Build.THIS.version() + " in . or ./dist"
+                                    ? "found no package of stackctl " + Build.CURRENT.version() + " in . or ./dist"
                                     : "found no package at " + path)
                             + ": use --package with a file named stackctl_VERSION_ARCH.deb or stackctl-VERSION-1.ARCH.rpm. In a clone, ./package builds them");
         }
@@ -55,38 +55,38 @@ public final class PackageOptions {
 
     /** Returns the newest package that fits the host. */
     PackageFile forHost(HostFacts host) throws CommandException {
-        var ending = host.packageFormat().equals("rpm")
-                ? "." + host.machine() + ".rpm"
-                : "_" + host.machine().replace("x86_64", "amd64").replace("aarch64", "arm64") + ".deb";
+        var suffix = host.packageFormat().equals("rpm")
+                ? "." + host.architecture() + ".rpm"
+                : "_" + host.architecture().replace("x86_64", "amd64").replace("aarch64", "arm64") + ".deb";
         var file = candidates().stream()
-                .filter(candidate -> candidate.toString().endsWith(ending))
+                .filter(candidate -> candidate.toString().endsWith(suffix))
                 .max(Comparator.comparing(candidate -> version(candidate).orElseThrow(), Version.ORDER))
-                .orElseThrow(() -> CommandException.error("needs a package whose name ends in " + ending
+                .orElseThrow(() -> CommandException.error("needs a package whose name ends in " + suffix
                         + "; use --package with a directory that has one"));
-        var known = verified.get(file);
-        if (known == null) {
-            known = verify(file);
-            verified.put(file, known);
+        var cached = verified.get(file);
+        if (cached == null) {
+            cached = verify(file);
+            verified.put(file, cached);
         }
-        return known;
+        return cached;
     }
 
     private List<Path> candidates() throws CommandException {
         var files = new ArrayList<Path>();
-        for (var place : path.isEmpty() ? List.of(Path.of("."), Path.of("dist")) : List.of(Path.of(path))) {
-            try (var entries = Files.isDirectory(place) ? Files.list(place) : Stream.of(place)) {
+        for (var location : path.isEmpty() ? List.of(Path.of("."), Path.of("dist")) : List.of(Path.of(path))) {
+            try (var entries = Files.isDirectory(location) ? Files.list(location) : Stream.of(location)) {
                 entries.filter(Files::isRegularFile)
                         .filter(file -> version(file).filter(this::isWanted).isPresent())
                         .forEach(files::add);
             } catch (IOException failure) {
-                throw CommandException.error("cannot read " + place + ": " + FileErrors.reason(failure));
+                throw CommandException.error("cannot read " + location + ": " + FileErrors.reason(failure));
             }
         }
         return files;
     }
 
     private boolean isWanted(Version version) {
-        return !path.isEmpty() || version.release().equals(Build.THIS.version());
+        return !path.isEmpty() || version.release().equals(Build.CURRENT.version());
     }
 
     private static Optional<Version> version(Path file) {
@@ -96,7 +96,7 @@ public final class PackageOptions {
 
     private PackageFile verify(Path file) throws CommandException {
         try (var content = new DigestInputStream(Files.newInputStream(file), MessageDigest.getInstance("SHA-256"))) {
-            var expected = sha256.isEmpty() ? listed(file) : sha256;
+            var expected = sha256.isEmpty() ? listedChecksum(file) : sha256;
             content.transferTo(OutputStream.nullOutputStream());
             var actual = HexFormat.of().formatHex(content.getMessageDigest().digest());
             if (!actual.equalsIgnoreCase(expected)) {
@@ -111,15 +111,15 @@ public final class PackageOptions {
         }
     }
 
-    private static String listed(Path file) throws CommandException, IOException {
-        var sums = file.resolveSibling(SUMS);
+    private static String listedChecksum(Path file) throws CommandException, IOException {
+        var sums = file.resolveSibling(CHECKSUM_FILE);
         var lines = Files.exists(sums) ? Files.readAllLines(sums) : List.<String>of();
         return lines.stream()
                 .map(line -> line.split(" [ *]", 2))
                 .filter(parts -> parts.length == 2 && parts[1].equals(String.valueOf(file.getFileName())))
                 .map(parts -> parts[0])
                 .findFirst()
-                .orElseThrow(() -> CommandException.error(
-                        "no checksum for " + file + ": put the release's " + SUMS + " next to it, or use --sha256"));
+                .orElseThrow(() -> CommandException.error("no checksum for " + file + ": put the release's "
+                        + CHECKSUM_FILE + " next to it, or use --sha256"));
     }
 }

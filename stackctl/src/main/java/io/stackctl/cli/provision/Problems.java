@@ -6,10 +6,10 @@ import java.util.List;
 
 /** Collects the failed checks of all hosts, so that one run reports them all. */
 final class Problems {
-    private final List<String> found = new ArrayList<>();
+    private final List<String> messages = new ArrayList<>();
 
     void add(String problem) {
-        found.add(problem);
+        messages.add(problem);
     }
 
     void add(Host host, String problem) {
@@ -17,8 +17,8 @@ final class Problems {
     }
 
     void requireNone() throws CommandException {
-        if (!found.isEmpty()) {
-            throw CommandException.error(String.join("\n", found) + "\nNothing was changed.");
+        if (!messages.isEmpty()) {
+            throw CommandException.error(String.join("\n", messages) + "\nNothing was changed.");
         }
     }
 }

@@ -97,16 +97,16 @@ final class SshServer implements Server {
     }
 
     /** Output goes to files, because the process that holds the shared connection may inherit a pipe and keep it open. */
-    private String execute(List<String> words, Input input) throws CommandException, InterruptedException {
+    private String execute(List<String> arguments, Input input) throws CommandException, InterruptedException {
         try (var source = input.open()) {
-            var process = new ProcessBuilder(command(words))
+            var process = new ProcessBuilder(command(arguments))
                     .redirectOutput(directory.resolve("output").toFile())
                     .redirectError(directory.resolve("errors").toFile())
                     .start();
             try {
                 Thread.ofPlatform().daemon().name("ssh-input").start(() -> feed(source, process));
-                if (!process.waitFor(Limits.STEP.toSeconds(), TimeUnit.SECONDS)) {
-                    throw error("no result after " + Limits.STEP.toMinutes() + " minutes");
+                if (!process.waitFor(Limits.STEP_TIMEOUT.toSeconds(), TimeUnit.SECONDS)) {
+                    throw error("no result after " + Limits.STEP_TIMEOUT.toMinutes() + " minutes");
                 }
             } finally {
                 process.destroy();
@@ -131,7 +131,7 @@ final class SshServer implements Server {
 
     private String read(String name) throws IOException {
         try (var file = Files.newInputStream(directory.resolve(name))) {
-            return new String(file.readNBytes(Limits.OUTPUT_BYTES), StandardCharsets.UTF_8);
+            return new String(file.readNBytes(Limits.MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
         }
     }
 
@@ -139,7 +139,7 @@ final class SshServer implements Server {
         return CommandException.error(address.destination() + ": " + message);
     }
 
-    private List<String> command(List<String> words) {
+    private List<String> command(List<String> arguments) {
         var command = ssh(
                 "-T",
                 "-oControlMaster=auto",
@@ -147,8 +147,8 @@ final class SshServer implements Server {
                 "-oConnectTimeout=15",
                 "-oServerAliveInterval=15");
         command.add((sudo ? "sudo -n " : "")
-                + words.stream()
-                        .map(word -> "'" + word.replace("'", "'\\''") + "'")
+                + arguments.stream()
+                        .map(argument -> "'" + argument.replace("'", "'\\''") + "'")
                         .collect(Collectors.joining(" ")));
         return command;
     }

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /** A version such as {@code 1.0.0}. A build before that release has the suffix {@code ~TIME.COMMIT}, and one after it {@code +TIME.COMMIT}. */
 record Version(String text) {
     static final Comparator<Version> ORDER = Comparator.comparing(Version::numbers, Arrays::compare)
-            .thenComparingInt(Version::side)
+            .thenComparingInt(Version::suffixOrder)
             .thenComparing(Version::text);
 
     String release() {
@@ -25,7 +25,7 @@ record Version(String text) {
                 .toArray();
     }
 
-    private int side() {
+    private int suffixOrder() {
         return text.contains("~") ? -1 : text.contains("+") ? 1 : 0;
     }
 }

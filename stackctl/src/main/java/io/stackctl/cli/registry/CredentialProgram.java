@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
  */
 final class CredentialProgram {
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]+");
-    private static final String TOKEN = "<token>";
-    private static final String UNKNOWN = "credentials not found";
+    private static final String TOKEN_USERNAME = "<token>";
+    private static final String NOT_FOUND_MESSAGE = "credentials not found";
 
     private final String program;
     private final Map<String, String> environment;
@@ -45,15 +45,15 @@ final class CredentialProgram {
             try {
                 var response = new FutureTask<>(() -> exchange(process, server));
                 Thread.ofVirtual().name(program).start(response);
-                var text = response.get(Limits.CREDENTIAL_HELPER.toSeconds(), TimeUnit.SECONDS);
+                var text = response.get(Limits.CREDENTIAL_HELPER_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 return read(server, process.exitValue(), text);
             } finally {
                 process.destroyForcibly();
             }
-        } catch (TimeoutException late) {
-            throw failed(server, "no response within " + Limits.CREDENTIAL_HELPER.toSeconds() + " s");
+        } catch (TimeoutException timeout) {
+            throw error(server, "no response within " + Limits.CREDENTIAL_HELPER_TIMEOUT.toSeconds() + " s");
         } catch (ExecutionException | IOException failure) {
-            throw failed(server, "cannot run the helper");
+            throw error(server, "cannot run the helper");
         }
     }
 
@@ -76,29 +76,30 @@ final class CredentialProgram {
         } catch (IOException closedInput) {
             // The helper exited without reading its input; its output has the reason.
         }
-        var response = process.getInputStream().readNBytes(Limits.CREDENTIAL_BYTES);
+        var response = process.getInputStream().readNBytes(Limits.MAX_CREDENTIAL_BYTES);
         process.waitFor();
         return new String(response, StandardCharsets.UTF_8);
     }
 
     private Optional<RegistryLogin> read(String server, int code, String response) throws CommandException {
         if (code != 0) {
-            if (response.contains(UNKNOWN)) {
+            if (response.contains(NOT_FOUND_MESSAGE)) {
                 return Optional.empty();
             }
             var message = response.lines().findFirst().orElse("exited with code " + code);
-            throw failed(server, message);
+            throw error(server, message);
         }
         var json = DockerConfig.json(response.getBytes(StandardCharsets.UTF_8))
-                .orElseThrow(() -> failed(server, "the response is not a JSON object"));
+                .orElseThrow(() -> error(server, "the response is not a JSON object"));
         var user = DockerConfig.text(json, "Username").orElse("");
         var secret = DockerConfig.text(json, "Secret").orElse("");
-        var login =
-                user.equals(TOKEN) ? new RegistryLogin("", "", secret, "") : new RegistryLogin(user, secret, "", "");
-        return Optional.of(login).filter(found -> !found.isEmpty());
+        var credentials = user.equals(TOKEN_USERNAME)
+                ? new RegistryLogin("", "", secret, "")
+                : new RegistryLogin(user, secret, "", "");
+        return Optional.of(credentials).filter(found -> !found.isEmpty());
     }
 
-    private CommandException failed(String server, String why) {
-        return CommandException.error("cannot get the credentials for " + server + " from " + program + ": " + why);
+    private CommandException error(String server, String reason) {
+        return CommandException.error("cannot get the credentials for " + server + " from " + program + ": " + reason);
     }
 }

@@ -79,11 +79,11 @@ final class DockerConfig {
     }
 
     /** Returns the credentials stored in the file itself, under the registry's name or one of its URLs. */
-    Optional<RegistryLogin> login(String server) {
+    Optional<RegistryLogin> credentials(String server) {
         return root.flatMap(file -> mapping(file, "auths"))
                 .flatMap(auths -> mapping(auths, server).or(() -> byHost(auths, server)))
-                .map(DockerConfig::login)
-                .filter(login -> !login.isEmpty());
+                .map(DockerConfig::credentials)
+                .filter(credentials -> !credentials.isEmpty());
     }
 
     private static Optional<Yaml.Mapping> byHost(Yaml.Mapping auths, String server) {
@@ -101,7 +101,7 @@ final class DockerConfig {
     }
 
     /** Docker stores {@code user:password} in base64. */
-    private static RegistryLogin login(Yaml.Mapping entry) {
+    private static RegistryLogin credentials(Yaml.Mapping entry) {
         String pair = text(entry, "auth").flatMap(DockerConfig::decoded).orElse("");
         int colon = pair.indexOf(':');
         return new RegistryLogin(
@@ -123,12 +123,12 @@ final class DockerConfig {
         return yaml instanceof Yaml.Mapping mapping ? Optional.of(mapping) : Optional.empty();
     }
 
-    private static Optional<Yaml.Mapping> mapping(Yaml.Mapping in, String key) {
-        return in.get(key).flatMap(DockerConfig::mapping);
+    private static Optional<Yaml.Mapping> mapping(Yaml.Mapping parent, String key) {
+        return parent.get(key).flatMap(DockerConfig::mapping);
     }
 
-    static Optional<String> text(Yaml.Mapping in, String key) {
-        return in.get(key)
+    static Optional<String> text(Yaml.Mapping parent, String key) {
+        return parent.get(key)
                 .flatMap(value ->
                         value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Text(var text)
                                 ? Optional.of(text)

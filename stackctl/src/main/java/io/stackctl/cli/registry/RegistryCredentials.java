@@ -21,20 +21,20 @@ public final class RegistryCredentials {
             throws CommandException, InterruptedException {
         var hosts = new TreeSet<String>();
         images.forEach(image -> hosts.add(ImageRegistry.of(image)));
-        var variable = DockerConfig.ofVariable(context);
-        var file = DockerConfig.of(context.environment());
-        var logins = new TreeMap<String, String>();
+        var environmentConfig = DockerConfig.ofVariable(context);
+        var fileConfig = DockerConfig.of(context.environment());
+        var byHost = new TreeMap<String, String>();
         for (String host : hosts) {
             String server = host.equals(ImageRegistry.HUB) ? HUB : host;
-            var login = find(context, variable, server);
-            (login.isPresent() ? login : find(context, file, server))
-                    .ifPresent(found -> logins.put(host, found.encoded(server)));
+            var credentials = find(context, environmentConfig, server);
+            (credentials.isPresent() ? credentials : find(context, fileConfig, server))
+                    .ifPresent(found -> byHost.put(host, found.encoded(server)));
         }
-        if (logins.isEmpty() && !hosts.isEmpty()) {
+        if (byHost.isEmpty() && !hosts.isEmpty()) {
             context.printNotice("--with-registry-auth: no credentials found for " + String.join(", ", hosts)
                     + "; run docker login first");
         }
-        return logins;
+        return byHost;
     }
 
     private static Optional<RegistryLogin> find(CommandContext context, DockerConfig config, String server)
@@ -42,6 +42,6 @@ public final class RegistryCredentials {
         var helper = config.helper(server);
         return helper.isPresent()
                 ? new CredentialProgram(helper.get(), context.environment()).get(server)
-                : config.login(server);
+                : config.credentials(server);
     }
 }

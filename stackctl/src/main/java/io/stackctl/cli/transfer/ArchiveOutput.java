@@ -30,11 +30,11 @@ public final class ArchiveOutput {
         }
         try {
             if (piped) {
-                download.writeTo(checked(context.terminal().out()));
+                download.writeTo(failOnError(context.terminal().out()));
             } else {
-                try (var archive = AtomicNewFile.at(Path.of(file))) {
+                try (var archive = AtomicNewFile.create(Path.of(file))) {
                     download.writeTo(archive.output());
-                    archive.keep();
+                    archive.commit();
                 }
             }
         } catch (FileAlreadyExistsException _) {
@@ -46,11 +46,11 @@ public final class ArchiveOutput {
     }
 
     /** A print stream hides errors, and a backup that was not written must not exit with 0. */
-    private static OutputStream checked(PrintStream out) {
+    private static OutputStream failOnError(PrintStream out) {
         return new OutputStream() {
             @Override
-            public void write(int one) throws IOException {
-                write(new byte[] {(byte) one}, 0, 1);
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
             }
 
             @Override

@@ -7,16 +7,16 @@ import java.time.Duration;
 
 /** Prints how many bytes are copied to stderr: one updating line on a terminal, otherwise a line every few seconds. */
 public final class TransferLine implements AutoCloseable {
-    private static final Duration LIVE = Duration.ofMillis(200);
-    private static final Duration PLAIN = Duration.ofSeconds(5);
+    private static final Duration LIVE_INTERVAL = Duration.ofMillis(200);
+    private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
     private static final String CLEAR_LINE = "\r\u001b[K";
-    private static final int BAR = 20;
+    private static final int BAR_WIDTH = 20;
 
     private final CommandContext context;
     private final boolean quiet;
     private final boolean live;
-    private long began = System.nanoTime();
-    private long shown = began;
+    private long startedAt = System.nanoTime();
+    private long lastPrintedAt = startedAt;
     private boolean lineOpen;
 
     public TransferLine(CommandContext context, boolean quiet) {
@@ -28,8 +28,8 @@ public final class TransferLine implements AutoCloseable {
 
     /** Prints the title of a step, whose rate is measured from now. */
     public void step(String text) {
-        began = System.nanoTime();
-        shown = began;
+        startedAt = System.nanoTime();
+        lastPrintedAt = startedAt;
         if (!quiet) {
             printNotice(text);
         }
@@ -38,11 +38,11 @@ public final class TransferLine implements AutoCloseable {
     /** {@code total} is 0 if unknown. */
     public void copied(long bytes, long total) {
         long now = System.nanoTime();
-        if (quiet || now - shown < (live ? LIVE : PLAIN).toNanos()) {
+        if (quiet || now - lastPrintedAt < (live ? LIVE_INTERVAL : PLAIN_INTERVAL).toNanos()) {
             return;
         }
-        shown = now;
-        var line = text(bytes, total, now - began, live);
+        lastPrintedAt = now;
+        var line = text(bytes, total, now - startedAt, live);
         if (live) {
             write(CLEAR_LINE + line);
             lineOpen = true;
@@ -52,11 +52,11 @@ public final class TransferLine implements AutoCloseable {
     }
 
     static String text(long bytes, long total, long nanos, boolean bar) {
-        boolean known = total >= bytes && total > 0;
-        int filled = known ? (int) (bytes * BAR / total) : 0;
-        return "  " + (bar && known ? "[" + "=".repeat(filled) + " ".repeat(BAR - filled) + "] " : "")
+        boolean hasTotal = total >= bytes && total > 0;
+        int filled = hasTotal ? (int) (bytes * BAR_WIDTH / total) : 0;
+        return "  " + (bar && hasTotal ? "[" + "=".repeat(filled) + " ".repeat(BAR_WIDTH - filled) + "] " : "")
                 + ByteSizes.rounded(bytes, 1)
-                + (known ? " of " + ByteSizes.rounded(total, 1) + " (" + bytes * 100 / total + "%)" : "")
+                + (hasTotal ? " of " + ByteSizes.rounded(total, 1) + " (" + bytes * 100 / total + "%)" : "")
                 + ", " + ByteSizes.rounded((long) (bytes * 1e9 / nanos), 1) + "/s";
     }
 

@@ -8,7 +8,7 @@ import io.stackctl.cli.framework.CommandContext;
 public final class TransferProgress implements VolumeClient.Progress, AutoCloseable {
     private final TransferLine line;
     private final long size;
-    private boolean stepped;
+    private boolean started;
     private boolean committed;
 
     /** {@code size}: the total if only the client knows it, otherwise 0. */
@@ -19,7 +19,7 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
 
     @Override
     public void step(String text) {
-        stepped = true;
+        started = true;
         line.step(text);
     }
 
@@ -40,8 +40,8 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
     }
 
     /** Adds what a failure in the middle of an import or a move means for the data. */
-    public ClusterException explained(ClusterException failure, String volume) {
-        if (!stepped || committed) {
+    public ClusterException withRecoveryHint(ClusterException failure, String volume) {
+        if (!started || committed) {
             return failure;
         }
         return new ClusterException(

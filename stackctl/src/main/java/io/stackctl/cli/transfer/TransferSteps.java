@@ -3,7 +3,7 @@ package io.stackctl.cli.transfer;
 import io.stackctl.cli.client.VolumeClient;
 import java.util.function.Consumer;
 
-/** Passes on the steps and warnings of a transfer, without its byte counts. */
+/** Forwards the steps and warnings of a transfer, without its byte counts. */
 public record TransferSteps(Consumer<String> steps, Consumer<String> warnings) implements VolumeClient.Progress {
     @Override
     public void step(String text) {

@@ -35,16 +35,16 @@ import picocli.CommandLine.Parameters;
             "100%% is one CPU. On a terminal, the display refreshes until you press Ctrl-C."
         })
 public final class TopCommand implements Callable<Integer> {
-    private static final Duration EVERY = Duration.ofSeconds(2);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(2);
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** The longest wait for a slow node's first samples. */
-    private static final Duration FIRST = Duration.ofSeconds(15);
+    private static final Duration FIRST_SAMPLE_TIMEOUT = Duration.ofSeconds(15);
 
-    private static final String HOME = "\u001b[H\u001b[J";
+    private static final String CLEAR_SCREEN = "\u001b[H\u001b[J";
 
     /** The grouping of rows. */
-    public enum By {
+    public enum Grouping {
         TASK,
         SERVICE,
         NODE
@@ -63,10 +63,10 @@ public final class TopCommand implements Callable<Integer> {
             paramLabel = "task|service|node",
             description = "Show one row per task, service or node (default: ${DEFAULT-VALUE})",
             defaultValue = "task")
-    private By by = By.TASK;
+    private Grouping grouping = Grouping.TASK;
 
     @Option(names = "--no-stream", description = "Print one result and exit")
-    private boolean once;
+    private boolean noStream;
 
     @Mixin
     private final FormatOptions format = new FormatOptions();
@@ -79,31 +79,32 @@ public final class TopCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         var output = format.output();
         var listing = new Listing(UsageRows.LAYOUT, output, false);
-        boolean live =
-                !once && output instanceof Output.Table && context.terminal().outIsTerminal();
+        boolean live = !noStream
+                && output instanceof Output.Table
+                && context.terminal().outIsTerminal();
         try (var client = context.connect();
                 var samples = new UsageSamples(client)) {
             var services = services(client);
             samples.follow(UsageSamples.nodesOf(services));
-            long limit = System.nanoTime() + FIRST.toNanos();
-            while (!samples.complete() && System.nanoTime() - limit < 0) {
+            long deadline = System.nanoTime() + FIRST_SAMPLE_TIMEOUT.toNanos();
+            while (!samples.isComplete() && System.nanoTime() - deadline < 0) {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
             while (true) {
                 var hostnames = hostnames(client);
-                var text = listing.print(UsageRows.of(services, by, samples, hostnames));
+                var text = listing.print(UsageRows.of(services, grouping, samples, hostnames));
                 if (live) {
-                    context.terminal().out().writeBytes(HOME.getBytes(StandardCharsets.UTF_8));
+                    context.terminal().out().writeBytes(CLEAR_SCREEN.getBytes(StandardCharsets.UTF_8));
                 }
                 context.print(text);
                 context.terminal().flush();
-                samples.silent()
-                        .forEach((node, why) ->
-                                context.printNotice(hostnames.getOrDefault(node, node.value()) + ": " + why));
+                samples.failures()
+                        .forEach((node, reason) ->
+                                context.printNotice(hostnames.getOrDefault(node, node.value()) + ": " + reason));
                 if (!live) {
                     return ExitCode.SUCCESS.number();
                 }
-                TimeUnit.NANOSECONDS.sleep(EVERY.toNanos());
+                TimeUnit.NANOSECONDS.sleep(REFRESH_INTERVAL.toNanos());
                 services = services(client);
                 samples.follow(UsageSamples.nodesOf(services));
             }

@@ -3,7 +3,7 @@ package io.stackctl.cli.usage;
 import io.stackctl.cli.client.state.ServiceState;
 import io.stackctl.cli.listing.RowBuilder;
 import io.stackctl.cli.output.Layout;
-import io.stackctl.cli.usage.TopCommand.By;
+import io.stackctl.cli.usage.TopCommand.Grouping;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Task;
 import io.stackctl.template.Value;
@@ -34,28 +34,28 @@ final class UsageRows {
             "Tasks",
             "TASKS");
 
-    private final By by;
+    private final Grouping grouping;
     private final UsageSamples samples;
     private final Map<NodeId, String> hostnames;
     private final Map<String, Sum> sums = new TreeMap<>();
 
     private static final class Sum {
         private final Set<String> nodes = new TreeSet<>();
-        private double processor;
+        private double cpus;
         private long memory;
-        private long limit;
+        private long memoryLimit;
         private int tasks;
     }
 
-    private UsageRows(By by, UsageSamples samples, Map<NodeId, String> hostnames) {
-        this.by = by;
+    private UsageRows(Grouping grouping, UsageSamples samples, Map<NodeId, String> hostnames) {
+        this.grouping = grouping;
         this.samples = samples;
         this.hostnames = hostnames;
     }
 
     static List<Value.Struct> of(
-            List<ServiceState> services, By by, UsageSamples samples, Map<NodeId, String> hostnames) {
-        var rows = new UsageRows(by, samples, hostnames);
+            List<ServiceState> services, Grouping grouping, UsageSamples samples, Map<NodeId, String> hostnames) {
+        var rows = new UsageRows(grouping, samples, hostnames);
         for (var service : services) {
             service.tasks().stream().filter(task -> task.phase().started()).forEach(task -> rows.add(service, task));
         }
@@ -64,26 +64,26 @@ final class UsageRows {
 
     private void add(ServiceState service, Task task) {
         var node = task.node().map(id -> hostnames.getOrDefault(id, id.value())).orElse("");
-        var name = switch (by) {
+        var name = switch (grouping) {
             case TASK -> service.name() + "." + task.slot().suffix();
             case SERVICE -> service.name();
             case NODE -> node;
         };
-        var usage = samples.of(task.id());
+        var usage = samples.usageOf(task.id());
         if (usage.isEmpty()) {
             return;
         }
         var sum = sums.computeIfAbsent(name, _ -> new Sum());
         sum.nodes.add(node);
-        sum.processor += usage.get().processor();
+        sum.cpus += usage.get().cpus();
         sum.memory += usage.get().memory();
-        sum.limit = by == By.TASK ? usage.get().limit() : 0;
+        sum.memoryLimit = grouping == Grouping.TASK ? usage.get().memoryLimit() : 0;
         sum.tasks++;
     }
 
     private List<Value.Struct> sorted() {
         var rows = new ArrayList<>(sums.entrySet());
-        rows.sort(Comparator.comparingDouble((Map.Entry<String, Sum> row) -> -row.getValue().processor)
+        rows.sort(Comparator.comparingDouble((Map.Entry<String, Sum> row) -> -row.getValue().cpus)
                 .thenComparing(Map.Entry::getKey));
         return rows.stream().map(row -> row(row.getKey(), row.getValue())).toList();
     }
@@ -93,8 +93,8 @@ final class UsageRows {
         return new RowBuilder()
                 .put("Name", name)
                 .put("Node", sum.nodes.size() == 1 ? sum.nodes.iterator().next() : sum.nodes.size() + " nodes")
-                .put("CPUPerc", String.format(Locale.ROOT, "%.1f%%", 100 * sum.processor))
-                .put("MemUsage", sum.limit == 0 ? memory : memory + " / " + ByteSizes.rounded(sum.limit, 1))
+                .put("CPUPerc", String.format(Locale.ROOT, "%.1f%%", 100 * sum.cpus))
+                .put("MemUsage", sum.memoryLimit == 0 ? memory : memory + " / " + ByteSizes.rounded(sum.memoryLimit, 1))
                 .put("Tasks", Integer.toString(sum.tasks))
                 .row();
     }

@@ -20,22 +20,22 @@ import java.util.concurrent.ConcurrentMap;
 /** Collects task usage samples from nodes, with one thread per node. */
 public final class UsageSamples implements AutoCloseable {
     private final ClusterClient client;
-    private final ConcurrentMap<NodeId, Node> nodes = new ConcurrentHashMap<>();
+    private final ConcurrentMap<NodeId, NodeStream> nodes = new ConcurrentHashMap<>();
     private final ConcurrentMap<TaskId, Usage> tasks = new ConcurrentHashMap<>();
 
     /**
      * The usage of one task.
      *
-     * @param processor the average number of CPUs used since the previous sample
+     * @param cpus the average number of CPUs used since the previous sample
      * @param memory the memory usage in bytes
      */
-    public record Usage(double processor, long memory, long limit) {}
+    public record Usage(double cpus, long memory, long memoryLimit) {}
 
-    private static final class Node {
+    private static final class NodeStream {
         private Optional<RemoteCommand> remote = Optional.empty();
-        private Optional<ContainerClient.Usage> before = Optional.empty();
+        private Optional<ContainerClient.Usage> previous = Optional.empty();
         private Optional<String> problem = Optional.empty();
-        private boolean compared;
+        private boolean hasTwoSamples;
         private boolean closed;
     }
 
@@ -54,10 +54,10 @@ public final class UsageSamples implements AutoCloseable {
     }
 
     /** Starts collecting from the nodes that are not being followed yet. */
-    public void follow(Set<NodeId> wanted) {
-        for (var id : wanted) {
+    public void follow(Set<NodeId> nodeIds) {
+        for (var id : nodeIds) {
             if (!nodes.containsKey(id)) {
-                var node = new Node();
+                var node = new NodeStream();
                 nodes.put(id, node);
                 Thread.ofVirtual().name("usage-" + id).start(() -> listen(id, node));
             }
@@ -65,36 +65,36 @@ public final class UsageSamples implements AutoCloseable {
     }
 
     /** Forgets the nodes that failed, so that the next {@link #follow} asks them again. */
-    public void retrySilent() {
-        silent().keySet().forEach(nodes::remove);
+    public void retryFailed() {
+        failures().keySet().forEach(nodes::remove);
     }
 
-    public Optional<Usage> of(TaskId task) {
+    public Optional<Usage> usageOf(TaskId task) {
         return Optional.ofNullable(tasks.get(task));
     }
 
     /** Returns whether every node has either sent two samples or failed. */
-    boolean complete() {
+    boolean isComplete() {
         return nodes.values().stream().allMatch(node -> {
             synchronized (node) {
-                return node.compared || node.problem.isPresent();
+                return node.hasTwoSamples || node.problem.isPresent();
             }
         });
     }
 
     /** Returns the nodes that send no samples, with the reason. */
-    public Map<NodeId, String> silent() {
-        var silent = new TreeMap<NodeId, String>();
+    public Map<NodeId, String> failures() {
+        var failures = new TreeMap<NodeId, String>();
         nodes.forEach((id, node) -> {
             synchronized (node) {
-                node.problem.ifPresent(why -> silent.put(id, why));
+                node.problem.ifPresent(reason -> failures.put(id, reason));
             }
         });
-        return silent;
+        return failures;
     }
 
-    private void listen(NodeId id, Node node) {
-        try (var remote = client.containers().watch(id.value())) {
+    private void listen(NodeId id, NodeStream node) {
+        try (var remote = client.containers().watchUsage(id.value())) {
             synchronized (node) {
                 if (node.closed) {
                     return;
@@ -104,9 +104,9 @@ public final class UsageSamples implements AutoCloseable {
             while (remote.next() instanceof Output.Text text) {
                 var reported = ContainerClient.usage(text);
                 synchronized (node) {
-                    node.before.ifPresent(before -> compare(before, reported));
-                    node.compared |= node.before.isPresent();
-                    node.before = Optional.of(reported);
+                    node.previous.ifPresent(previous -> updateUsage(previous, reported));
+                    node.hasTwoSamples |= node.previous.isPresent();
+                    node.previous = Optional.of(reported);
                 }
             }
             fail(node, "the node stopped reporting its usage");
@@ -118,23 +118,23 @@ public final class UsageSamples implements AutoCloseable {
     }
 
     /** Drops the node's last values, which would otherwise be shown as current. */
-    private void fail(Node node, String why) {
+    private void fail(NodeStream node, String reason) {
         synchronized (node) {
-            node.problem = Optional.of(why);
-            node.before.ifPresent(last -> last.tasks().keySet().forEach(tasks::remove));
+            node.problem = Optional.of(reason);
+            node.previous.ifPresent(last -> last.tasks().keySet().forEach(tasks::remove));
         }
     }
 
-    private void compare(ContainerClient.Usage before, ContainerClient.Usage now) {
-        before.tasks().keySet().stream()
-                .filter(task -> !now.tasks().containsKey(task))
+    private void updateUsage(ContainerClient.Usage previous, ContainerClient.Usage current) {
+        previous.tasks().keySet().stream()
+                .filter(task -> !current.tasks().containsKey(task))
                 .forEach(tasks::remove);
-        double time = now.nanos() - before.nanos();
-        now.tasks().forEach((task, usage) -> {
-            var earlier = Optional.ofNullable(before.tasks().get(task));
-            if (earlier.isPresent() && time > 0) {
-                double worked = Math.max(0, usage.processor() - earlier.get().processor());
-                tasks.put(task, new Usage(worked / time, usage.memory(), usage.limit()));
+        double elapsedNanos = current.nanos() - previous.nanos();
+        current.tasks().forEach((task, usage) -> {
+            var earlier = Optional.ofNullable(previous.tasks().get(task));
+            if (earlier.isPresent() && elapsedNanos > 0) {
+                double cpuNanos = Math.max(0, usage.cpuNanos() - earlier.get().cpuNanos());
+                tasks.put(task, new Usage(cpuNanos / elapsedNanos, usage.memory(), usage.limit()));
             }
         });
     }

@@ -24,20 +24,20 @@ public sealed interface Awaited permits AwaitedStack, AwaitedService {
     /** The operation, such as {@code deploy of demo}. */
     String operation();
 
-    /** The success message; {@code took} is the time since the wait began. */
-    String converged(Duration took);
+    /** The success message; {@code elapsed} is the time since the wait began. */
+    String convergedMessage(Duration elapsed);
 
-    /** The message for a change that was superseded by revision or version {@code by}. */
-    String superseded(long by);
+    /** The message for a change that was superseded by revision or version {@code newerRevision}. */
+    String supersededMessage(long newerRevision);
 
-    String removed();
+    String removedMessage();
 
     /** The command that shows further progress. */
     String progressCommand();
 
     /** The command that rolls back the failed change; empty if there is nothing to roll back to. */
-    Optional<String> rollback(ClusterClient client) throws InterruptedException;
+    Optional<String> rollbackCommand(ClusterClient client) throws InterruptedException;
 
     /** A hint on how to resume waiting; empty if that is not possible. */
-    String again();
+    String resumeHint();
 }

@@ -41,17 +41,17 @@ public record AwaitedService(String id, String name, String verb) implements Awa
     }
 
     @Override
-    public String converged(Duration took) {
+    public String convergedMessage(Duration elapsed) {
         return "verify: Service " + name + " converged";
     }
 
     @Override
-    public String superseded(long by) {
+    public String supersededMessage(long newerRevision) {
         return operation() + " was superseded by a newer update";
     }
 
     @Override
-    public String removed() {
+    public String removedMessage() {
         return "service " + name + " was removed in the meantime";
     }
 
@@ -62,14 +62,14 @@ public record AwaitedService(String id, String name, String verb) implements Awa
 
     /** A new service has no previous spec, and neither has a service that was being rolled back. */
     @Override
-    public Optional<String> rollback(ClusterClient client) {
+    public Optional<String> rollbackCommand(ClusterClient client) {
         return UPDATE.equals(verb) || SCALING.equals(verb)
                 ? Optional.of("stackctl service rollback " + name)
                 : Optional.empty();
     }
 
     @Override
-    public String again() {
+    public String resumeHint() {
         return "";
     }
 }

@@ -47,17 +47,17 @@ public record AwaitedStack(String name, String verb) implements Awaited {
     }
 
     @Override
-    public String converged(Duration took) {
-        return "converged in " + Durations.brief(took);
+    public String convergedMessage(Duration elapsed) {
+        return "converged in " + Durations.brief(elapsed);
     }
 
     @Override
-    public String superseded(long by) {
-        return operation() + " was superseded by revision " + by;
+    public String supersededMessage(long newerRevision) {
+        return operation() + " was superseded by revision " + newerRevision;
     }
 
     @Override
-    public String removed() {
+    public String removedMessage() {
         return "stack " + name + " was removed "
                 + (verb.equals(DEPLOY) ? "while it was being deployed" : "in the meantime");
     }
@@ -69,7 +69,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
 
     /** Another rollback does not repair a rollback that has failed. */
     @Override
-    public Optional<String> rollback(ClusterClient client) throws InterruptedException {
+    public Optional<String> rollbackCommand(ClusterClient client) throws InterruptedException {
         try {
             return client.stacks().stream()
                     .map(summary -> summary.stack())
@@ -86,7 +86,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
     }
 
     @Override
-    public String again() {
+    public String resumeHint() {
         return "; or wait for it again with the same " + verb + " command";
     }
 }

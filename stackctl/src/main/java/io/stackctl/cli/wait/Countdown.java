@@ -6,10 +6,10 @@ import java.util.Optional;
 /** Measures a wait against its time limit, if it has one. */
 public final class Countdown {
     private final long started = System.nanoTime();
-    private final Optional<Duration> limit;
+    private final Optional<Duration> timeout;
 
-    public Countdown(Optional<Duration> limit) {
-        this.limit = limit;
+    public Countdown(Optional<Duration> timeout) {
+        this.timeout = timeout;
     }
 
     public Duration elapsed() {
@@ -17,16 +17,19 @@ public final class Countdown {
     }
 
     /** Never negative; empty without a limit. */
-    public Optional<Duration> left() {
-        return limit.map(all -> all.minus(elapsed())).map(left -> left.isNegative() ? Duration.ZERO : left);
+    public Optional<Duration> remaining() {
+        return timeout.map(total -> total.minus(elapsed()))
+                .map(remaining -> remaining.isNegative() ? Duration.ZERO : remaining);
     }
 
-    public boolean expired() {
-        return left().filter(Duration::isZero).isPresent();
+    public boolean hasExpired() {
+        return remaining().filter(Duration::isZero).isPresent();
     }
 
     /** Shortens the interval so that it does not outlast the limit. */
     public Duration atMost(Duration interval) {
-        return left().filter(left -> left.compareTo(interval) < 0).orElse(interval);
+        return remaining()
+                .filter(remaining -> remaining.compareTo(interval) < 0)
+                .orElse(interval);
     }
 }

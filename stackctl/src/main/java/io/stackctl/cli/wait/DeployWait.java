@@ -38,7 +38,7 @@ public final class DeployWait {
     private final Expectation expected;
     private final ProgressPrinter printer;
     private final FailureLogs logs;
-    private final Optional<Duration> limit;
+    private final Optional<Duration> timeout;
     private Countdown countdown;
     private boolean extended;
     private final TaskFailures failures = new TaskFailures();
@@ -50,20 +50,20 @@ public final class DeployWait {
             Awaited awaited,
             Expectation expected,
             ProgressPrinter printer,
-            Optional<Duration> limit) {
+            Optional<Duration> timeout) {
         this.context = context;
         this.client = client;
         this.awaited = awaited;
         this.expected = expected;
         this.printer = printer;
-        this.limit = limit;
-        this.countdown = new Countdown(limit);
+        this.timeout = timeout;
+        this.countdown = new Countdown(timeout);
         this.logs = new FailureLogs(client);
     }
 
     /** Returns the command's exit code. For any outcome but success, the reason has already been printed. */
     public ExitCode run() throws ClusterException, InterruptedException {
-        try (var _ = new Interruption(this::interrupted);
+        try (var _ = new Interruption(this::onInterrupt);
                 var feed = awaited.watch(client)) {
             return await(feed);
         } finally {
@@ -73,30 +73,30 @@ public final class DeployWait {
 
     private ExitCode await(StackFeed feed) throws ClusterException, InterruptedException {
         while (true) {
-            if (countdown.expired() && !extended && projectRollsBack()) {
+            if (countdown.hasExpired() && !extended && isProjectRollingBack()) {
                 extended = true;
-                countdown = new Countdown(limit);
+                countdown = new Countdown(timeout);
             }
-            if (countdown.expired()) {
-                return firstState(feed).orElseGet(this::timedOut);
+            if (countdown.hasExpired()) {
+                return awaitFirstStatus(feed).orElseGet(this::timedOut);
             }
             Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
             if (status.isEmpty()) {
-                printer.tick(context.clock().instant(), countdown.left());
+                printer.tick(context.clock().instant(), countdown.remaining());
                 continue;
             }
-            Optional<ExitCode> end = take(status.get());
-            if (end.isPresent()) {
-                return end.get();
+            Optional<ExitCode> exitCode = onStatus(status.get());
+            if (exitCode.isPresent()) {
+                return exitCode.get();
             }
         }
     }
 
     /** A project's unhealthy task fails the release only at the timeout, so the rollback needs a period of its own. */
-    private boolean projectRollsBack() {
+    private boolean isProjectRollingBack() {
         return last.filter(status -> status.phase() == StackPhase.ROLLING
                         && status.stackRevision() == expected.stackRevision() + 1
-                        && status.whyBack().isPresent())
+                        && status.rollbackReason().isPresent())
                 .filter(status ->
                         status.services().stream().anyMatch(service -> ProjectLifecycle.applies(service.spec())))
                 .isPresent();
@@ -106,62 +106,64 @@ public final class DeployWait {
      * If the timeout expires before the first status arrives, waits for that status so that the error can list what is
      * missing.
      */
-    private Optional<ExitCode> firstState(StackFeed feed) throws ClusterException, InterruptedException {
-        var status = last.isPresent() ? Optional.<StackStatus>empty() : feed.next(Limits.FIRST_STATE);
-        return status.isPresent() ? take(status.get()) : Optional.empty();
+    private Optional<ExitCode> awaitFirstStatus(StackFeed feed) throws ClusterException, InterruptedException {
+        var status = last.isPresent() ? Optional.<StackStatus>empty() : feed.next(Limits.FIRST_STATUS_TIMEOUT);
+        return status.isPresent() ? onStatus(status.get()) : Optional.empty();
     }
 
-    private Optional<ExitCode> take(StackStatus status) throws InterruptedException {
+    private Optional<ExitCode> onStatus(StackStatus status) throws InterruptedException {
         if (status.revision().compareTo(expected.revision()) < 0) {
             return Optional.empty();
         }
         List<ProgressEvent> events = awaited.events(last, status, expected);
         last = Optional.of(status);
         status.services().forEach(service -> service.tasks().forEach(failures::observe));
-        printer.show(awaited.view(status, expected), events, context.clock().instant(), countdown.left());
+        printer.show(awaited.view(status, expected), events, context.clock().instant(), countdown.remaining());
         for (ProgressEvent event : events) {
             if (event.failed().isPresent()
                     && failures.add(event.service(), event.failed().get())) {
-                printer.failed(event, logs.of(event), context.clock().instant());
+                printer.failed(event, logs.excerpt(event), context.clock().instant());
             }
         }
         var quarantine = ServiceState.quarantines(status.services()).stream().findFirst();
         if (quarantine.isPresent()) {
-            return end(
+            return finish(
                     ExitCode.FAILED,
                     awaited.operation() + " failed: " + quarantine.get().explanation());
         }
         return switch (Verdict.of(status, expected)) {
             case Verdict.InProgress _ -> Optional.empty();
             case Verdict.Converged _ -> Optional.of(converged());
-            case Verdict.Canary(var how) -> Optional.of(canary(how));
-            case Verdict.RolledBack(var why) ->
-                failed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", why, status);
-            case Verdict.Failed(var why) -> failed(ExitCode.FAILED, " failed and was not rolled back: ", why, status);
-            case Verdict.Superseded(long by) -> end(ExitCode.CONFLICT, awaited.superseded(by));
-            case Verdict.Gone _ -> end(ExitCode.CONFLICT, awaited.removed());
+            case Verdict.Canary(var summary) -> Optional.of(canary(summary));
+            case Verdict.RolledBack(var reason) ->
+                failed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", reason, status);
+            case Verdict.Failed(var reason) ->
+                failed(ExitCode.FAILED, " failed and was not rolled back: ", reason, status);
+            case Verdict.Superseded(long newerRevision) ->
+                finish(ExitCode.CONFLICT, awaited.supersededMessage(newerRevision));
+            case Verdict.Removed _ -> finish(ExitCode.CONFLICT, awaited.removedMessage());
         };
     }
 
     /** Ends with the cause, followed by the commands to run next. */
-    private Optional<ExitCode> failed(ExitCode code, String outcome, String why, StackStatus status)
+    private Optional<ExitCode> failed(ExitCode code, String outcome, String reason, StackStatus status)
             throws InterruptedException {
         var tasks = status.services().stream()
                 .flatMap(service -> service.tasks().stream())
                 .toList();
-        var next = new ArrayList<String>();
-        next.add(Stream.concat(failures.blamed(why, tasks).stream(), failures.all().stream())
-                .flatMap(group -> investigation(group.first(), status).stream())
+        var hints = new ArrayList<String>();
+        hints.add(Stream.concat(failures.referencedBy(reason, tasks).stream(), failures.all().stream())
+                .flatMap(group -> troubleshootingHint(group.first(), status).stream())
                 .findFirst()
                 .orElse("Show the tasks with: " + awaited.progressCommand()));
         if (code == ExitCode.FAILED) {
-            awaited.rollback(client).ifPresent(command -> next.add("Roll back with: " + command));
+            awaited.rollbackCommand(client).ifPresent(command -> hints.add("Roll back with: " + command));
         }
-        return end(code, awaited.operation() + outcome + failures.explain(why, tasks), next);
+        return finish(code, awaited.operation() + outcome + failures.explain(reason, tasks), hints);
     }
 
     /** Empty if the task's service is gone. A task that never ran has an error but no log. */
-    private static Optional<String> investigation(Task failed, StackStatus status) {
+    private static Optional<String> troubleshootingHint(Task failed, StackStatus status) {
         boolean ran = failed.status().container().isPresent() && failed.phase() != Phase.REJECTED;
         return status.services().stream()
                 .filter(service -> service.service().id().equals(failed.spec().service())
@@ -174,23 +176,23 @@ public final class DeployWait {
     }
 
     /** Prints how often each failure recurred, since only its first occurrence was shown. */
-    private void countRepeats(String ending) {
+    private void printRepeatCounts(String finalMessage) {
         printer.end();
-        failures.repeated(ending)
+        failures.repeated(finalMessage)
                 .forEach(
                         group -> printRemark((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
     }
 
     private ExitCode converged() {
-        countRepeats("");
+        printRepeatCounts("");
         if (expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
-            printRemark(awaited.converged(countdown.elapsed()));
+            printRemark(awaited.convergedMessage(countdown.elapsed()));
         } else {
-            printRemark(Expectation.unchanged(expected.unchecked()));
+            printRemark(Expectation.unchangedMessage(expected.unchecked()));
         }
         printer.end();
         warnOfNodes();
-        printer.over(Optional.empty());
+        printer.onFinished(Optional.empty());
         return ExitCode.SUCCESS;
     }
 
@@ -202,12 +204,13 @@ public final class DeployWait {
         });
     }
 
-    private ExitCode canary(String how) {
-        countRepeats("");
+    private ExitCode canary(String summary) {
+        printRepeatCounts("");
         warnOfNodes();
-        context.printNotice("canary of " + awaited.name() + " is serving: " + how + ". Continue with: stackctl promote "
-                + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
-        printer.over(Optional.empty());
+        context.printNotice(
+                "canary of " + awaited.name() + " is serving: " + summary + ". Continue with: stackctl promote "
+                        + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
+        printer.onFinished(Optional.empty());
         return ExitCode.SUCCESS;
     }
 
@@ -216,42 +219,43 @@ public final class DeployWait {
         printer.remark(text, context.clock().instant());
     }
 
-    private Optional<ExitCode> end(ExitCode code, String why) {
-        return end(code, why, List.of());
+    private Optional<ExitCode> finish(ExitCode code, String reason) {
+        return finish(code, reason, List.of());
     }
 
-    private Optional<ExitCode> end(ExitCode code, String why, List<String> next) {
-        countRepeats(why);
+    private Optional<ExitCode> finish(ExitCode code, String reason, List<String> hints) {
+        printRepeatCounts(reason);
         warnOfNodes();
-        context.printNotice(why);
-        next.forEach(context::printNotice);
-        over(why);
+        context.printNotice(reason);
+        hints.forEach(context::printNotice);
+        reportFailure(reason);
         return Optional.of(code);
     }
 
     private ExitCode timedOut() {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
-        countRepeats("");
+        printRepeatCounts("");
         warnOfNodes();
-        String why = "timeout after " + Durations.brief(limit.orElse(Duration.ZERO)) + ": " + awaited.name()
+        String reason = "timeout after " + Durations.brief(timeout.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
         context.printNotice(
-                why + "; the rollout continues in the cluster. Follow it with: " + awaited.progressCommand());
-        over(why);
+                reason + "; the rollout continues in the cluster. Follow it with: " + awaited.progressCommand());
+        reportFailure(reason);
         return ExitCode.TIMEOUT;
     }
 
-    private void interrupted() {
+    private void onInterrupt() {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the rollout of " + awaited.name()
-                        + " continues in the cluster. Follow it with: " + awaited.progressCommand() + awaited.again());
-        over("interrupted: the rollout continues in the cluster");
+                        + " continues in the cluster. Follow it with: " + awaited.progressCommand()
+                        + awaited.resumeHint());
+        reportFailure("interrupted: the rollout continues in the cluster");
     }
 
-    private void over(String why) {
-        printer.over(Optional.of(why));
-        context.workflow().ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), why));
+    private void reportFailure(String reason) {
+        printer.onFinished(Optional.of(reason));
+        context.workflow().ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), reason));
     }
 }

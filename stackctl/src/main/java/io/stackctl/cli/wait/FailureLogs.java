@@ -22,10 +22,10 @@ final class FailureLogs {
     }
 
     /** Returns the lines to print below the failure: the health check output and the tail of the log, if any. */
-    List<String> of(ProgressEvent failure) throws InterruptedException {
+    List<String> excerpt(ProgressEvent failure) throws InterruptedException {
         var lines = new ArrayList<String>();
         failure.failed().stream()
-                .flatMap(task -> TaskDescriptions.probe(task).stream())
+                .flatMap(task -> TaskDescriptions.healthcheckOutput(task).stream())
                 .forEach(line -> lines.add("  health check: " + line));
         log(failure).forEach(line -> lines.add("  | " + line));
         return lines;
@@ -39,8 +39,8 @@ final class FailureLogs {
         var lines = new ArrayList<String>();
         try {
             read(failure.failed().get(), lines);
-        } catch (ClusterException gone) {
-            lines.add("(cannot read the task's log: " + gone.getMessage() + ")");
+        } catch (ClusterException unavailable) {
+            lines.add("(cannot read the task's log: " + unavailable.getMessage() + ")");
         }
         return lines;
     }
@@ -49,10 +49,10 @@ final class FailureLogs {
         var request = new Requests.Logs(
                 "", List.of(task.id().value()), false, Optional.empty(), Optional.empty(), Optional.of((long)
                         Limits.LOG_EXCERPT_LINES));
-        long end = System.nanoTime() + Limits.LOG_EXCERPT_TIME.toNanos();
+        long deadline = System.nanoTime() + Limits.LOG_EXCERPT_TIMEOUT.toNanos();
         try (var feed = client.logs(request, _ -> {})) {
             while (lines.size() < Limits.LOG_EXCERPT_LINES) {
-                var line = feed.next(Duration.ofNanos(Math.max(0, end - System.nanoTime())));
+                var line = feed.next(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())));
                 if (line.isEmpty()) {
                     return;
                 }

@@ -23,17 +23,17 @@ final class TaskFailures {
     /** The IDs of tasks and containers, which make otherwise identical errors differ. */
     private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{64}|[0-9a-z]{25})\\b");
 
-    private final Map<Kind, Group> groups = new LinkedHashMap<>();
+    private final Map<GroupKey, Group> groups = new LinkedHashMap<>();
 
     /** By task ID. A rollback may remove a failed task, with its service, before the wait ends. */
-    private final Map<String, Kind> kinds = new HashMap<>();
+    private final Map<String, GroupKey> keysByTask = new HashMap<>();
 
     /** By task ID. A task loses its error when a rollback stops it. */
     private final Map<String, Task> unhealthy = new HashMap<>();
 
-    private record Kind(ServiceId service, String cause) {
-        static Kind of(Task task) {
-            return new Kind(
+    private record GroupKey(ServiceId service, String cause) {
+        static GroupKey of(Task task) {
+            return new GroupKey(
                     task.spec().service(),
                     ID.matcher(TaskDescriptions.cause(task)).replaceAll(""));
         }
@@ -50,7 +50,7 @@ final class TaskFailures {
             if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
                 return "a task was not serving within x-progress-deadline"
                         + first.obstacle()
-                                .map(why -> ": " + TaskDescriptions.oneLine(why))
+                                .map(message -> ": " + TaskDescriptions.oneLine(message))
                                 .orElse("");
             }
             return count + (count == 1 ? " task failed: " : " tasks failed: ") + TaskDescriptions.cause(first);
@@ -59,26 +59,27 @@ final class TaskFailures {
 
     /** Counts a failure, and returns whether to show it: only the first with each of a service's first few causes. */
     boolean add(String service, Task task) {
-        var kind = Kind.of(task);
-        if (kinds.size() < Limits.FAILED_TASKS) {
-            kinds.put(task.id().value(), kind);
+        var key = GroupKey.of(task);
+        if (keysByTask.size() < Limits.MAX_FAILED_TASKS) {
+            keysByTask.put(task.id().value(), key);
         }
-        if (groups.computeIfPresent(kind, (_, same) -> new Group(service, same.first(), same.count() + 1)) != null) {
+        if (groups.computeIfPresent(key, (_, existing) -> new Group(service, existing.first(), existing.count() + 1))
+                != null) {
             return false;
         }
         long causes = groups.keySet().stream()
-                .filter(other -> other.service().equals(kind.service()))
+                .filter(other -> other.service().equals(key.service()))
                 .count();
-        if (causes == Limits.FAILURES_OF_SERVICE) {
+        if (causes == Limits.MAX_FAILURES_PER_SERVICE) {
             return false;
         }
-        groups.put(kind, new Group(service, task, 1));
+        groups.put(key, new Group(service, task, 1));
         return true;
     }
 
     /** Remembers whether a running task is unhealthy, in case a rollout later fails because of it. */
     void observe(Task task) {
-        if (task.status().unhealthy() && unhealthy.size() < Limits.FAILED_TASKS) {
+        if (task.status().unhealthy() && unhealthy.size() < Limits.MAX_FAILED_TASKS) {
             unhealthy.put(task.id().value(), task);
         } else if (task.alive() && !task.status().unhealthy()) {
             unhealthy.remove(task.id().value());
@@ -86,17 +87,17 @@ final class TaskFailures {
     }
 
     /** Replaces each task ID in a rollout's status message with that task's cause of failure, where it is known. */
-    String explain(String why, List<Task> tasks) {
+    String explain(String message, List<Task> tasks) {
         return FAILED_TASK
-                .matcher(why)
+                .matcher(message)
                 .replaceAll(match -> Matcher.quoteReplacement(
                         group(match, tasks).map(group -> ": " + group.text()).orElse(match.group())));
     }
 
     /** Returns the failures that the status message blames. */
-    List<Group> blamed(String why, List<Task> tasks) {
+    List<Group> referencedBy(String message, List<Task> tasks) {
         return FAILED_TASK
-                .matcher(why)
+                .matcher(message)
                 .results()
                 .flatMap(match -> group(match, tasks).stream())
                 .toList();
@@ -104,7 +105,7 @@ final class TaskFailures {
 
     private Optional<Group> group(MatchResult failed, List<Task> tasks) {
         var id = failed.group(1);
-        return Optional.ofNullable(kinds.get(id))
+        return Optional.ofNullable(keysByTask.get(id))
                 .map(groups::get)
                 .or(() -> Optional.ofNullable(unhealthy.get(id)).map(task -> new Group("", task, 1)))
                 .or(() -> tasks.stream()
@@ -115,12 +116,12 @@ final class TaskFailures {
                         .map(task -> new Group("", task, 1)));
     }
 
-    /** Returns the failures that occurred more than once and whose count {@code ending} does not already give. */
-    List<Group> repeated(String ending) {
+    /** Returns the failures that occurred more than once and whose count {@code finalMessage} does not already give. */
+    List<Group> repeated(String finalMessage) {
         return all().stream()
                 .filter(group -> group.count() > 1)
-                .filter(group ->
-                        !ending.contains(group.text()) && !ending.contains(group.count() + " tasks failed to start"))
+                .filter(group -> !finalMessage.contains(group.text())
+                        && !finalMessage.contains(group.count() + " tasks failed to start"))
                 .toList();
     }
 

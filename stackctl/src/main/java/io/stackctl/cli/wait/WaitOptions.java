@@ -25,7 +25,7 @@ public final class WaitOptions {
             names = "--timeout",
             paramLabel = "DURATION",
             description = "Maximum time to wait, such as 90s or 10m; 0 waits indefinitely (default: 10m)")
-    public Duration timeout = Limits.WAIT;
+    public Duration timeout = Limits.WAIT_TIMEOUT;
 
     @Option(
             names = "--progress",
@@ -44,7 +44,7 @@ public final class WaitOptions {
     }
 
     /** Returns the timeout, or empty to wait indefinitely. */
-    public Optional<Duration> limit() {
+    public Optional<Duration> timeLimit() {
         return timeout.isZero() ? Optional.empty() : Optional.of(timeout);
     }
 
@@ -52,24 +52,30 @@ public final class WaitOptions {
         return printer(context, subject, Collections.emptySortedMap());
     }
 
-    /** {@code places} holds the services' locations in the compose files, by short name. */
-    public ProgressPrinter printer(CommandContext context, String subject, SortedMap<String, SourceLocation> places) {
+    /** {@code locations} holds the services' locations in the compose files, by short name. */
+    public ProgressPrinter printer(
+            CommandContext context, String subject, SortedMap<String, SourceLocation> locations) {
         var terminal = context.terminal();
         boolean live = terminal.errIsTerminal()
                 && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
         return switch (quiet ? ProgressChoice.QUIET : progress) {
-            case AUTO -> live ? live(context, subject) : inPipeline(context, plain(context, subject), subject, places);
+            case AUTO ->
+                live ? live(context, subject) : withCiAnnotations(context, plain(context, subject), subject, locations);
             case TTY -> live(context, subject);
-            case PLAIN -> inPipeline(context, plain(context, subject), subject, places);
+            case PLAIN -> withCiAnnotations(context, plain(context, subject), subject, locations);
             case JSON -> ProgressPrinters.json(terminal.err(), subject);
-            case QUIET -> inPipeline(context, ProgressPrinters.quiet(terminal.err(), subject), subject, places);
+            case QUIET ->
+                withCiAnnotations(context, ProgressPrinters.quiet(terminal.err(), subject), subject, locations);
         };
     }
 
-    private static ProgressPrinter inPipeline(
-            CommandContext context, ProgressPrinter printer, String subject, SortedMap<String, SourceLocation> places) {
+    private static ProgressPrinter withCiAnnotations(
+            CommandContext context,
+            ProgressPrinter printer,
+            String subject,
+            SortedMap<String, SourceLocation> locations) {
         return context.workflow()
-                .map(commands -> ProgressPrinters.gitHub(printer, commands, subject, places))
+                .map(commands -> ProgressPrinters.gitHub(printer, commands, subject, locations))
                 .orElse(printer);
     }
 

@@ -34,7 +34,7 @@ class WorkTreeTest {
         project.run("git", "add", "-N", "va");
         project.run("git", "update-index", "--index-version", Integer.toString(indexVersion));
 
-        var tree = WorkTree.around(directory.resolve("sub"));
+        var tree = WorkTree.containing(directory.resolve("sub"));
 
         assertThat(names.stream().filter(name -> tree.ignores(directory.resolve(name))))
                 .containsExactlyInAnyOrderElementsOf(

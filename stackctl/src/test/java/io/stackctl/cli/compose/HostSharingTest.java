@@ -35,7 +35,7 @@ class HostSharingTest {
     }
 
     private static Map<String, String> labels(HostSharing sharing) {
-        return sharing.marked().services().stream()
+        return sharing.withPeerLabels().services().stream()
                 .filter(service -> service.labels().containsKey(Colocation.LABEL))
                 .collect(Collectors.toMap(
                         service -> service.name(), service -> service.labels().get(Colocation.LABEL)));
@@ -105,7 +105,7 @@ class HostSharingTest {
         var stack = of("proxy: network_mode: host", "app: ports: ['127.0.0.1:8001:80']")
                 .apply(false, notes::add);
 
-        assertThat(stack.services()).noneMatch(Colocation::any);
+        assertThat(stack.services()).noneMatch(Colocation::hasPeers);
         assertThat(notes).singleElement().asString().startsWith("WARNING: services app, proxy");
         assertThatThrownBy(
                         () -> of("db: init: true", "agent: pid: 'service:db'").apply(false, notes::add))

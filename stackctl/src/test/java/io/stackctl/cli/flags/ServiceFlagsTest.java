@@ -32,11 +32,11 @@ class ServiceFlagsTest {
     private Path directory = Path.of("");
 
     private static ServiceSpec create(String... given) throws FlagException {
-        return edited(NewService.of("web", "app:1"), ServiceFlags.ofCreate(), given);
+        return edited(NewService.of("web", "app:1"), ServiceFlags.createFlags(), given);
     }
 
     private static ServiceSpec update(ServiceSpec spec, String... given) throws FlagException {
-        return edited(spec, ServiceFlags.ofUpdate(), given);
+        return edited(spec, ServiceFlags.updateFlags(), given);
     }
 
     private static ServiceSpec edited(ServiceSpec spec, List<Flag> flags, String... given) throws FlagException {
@@ -44,7 +44,7 @@ class ServiceFlagsTest {
             var name = given[i];
             assertThat(flags).anyMatch(flag -> flag.names().contains(name));
         }
-        return ServiceFlags.edited(spec, flags, flag -> values(flag, given), USER);
+        return ServiceFlags.applyAll(spec, flags, flag -> values(flag, given), USER);
     }
 
     private static List<String> values(Flag flag, String... given) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** The reason that progress output, {@code ps} and the dashboard show for a task that is not running yet. */
 class TaskWaitsTest {
     private static String after(int seconds, Task task, ServiceState service) {
-        return TaskDescriptions.waiting(task, service, task.status().at().plusSeconds(seconds));
+        return TaskDescriptions.waitReason(task, service, task.status().at().plusSeconds(seconds));
     }
 
     private static String reason(int seconds, Phase phase, String message) {

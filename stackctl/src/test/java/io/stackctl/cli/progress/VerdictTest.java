@@ -109,8 +109,8 @@ class VerdictTest {
                             service("web")
                                     .progress(new Progress.RolledBack("task 3 failed", START))
                                     .build()),
-                    of("the stack is gone", StackPhase.ABSENT, new Verdict.Gone()),
-                    of("the stack is being removed", StackPhase.REMOVING, new Verdict.Gone(), WHOLE),
+                    of("the stack is gone", StackPhase.ABSENT, new Verdict.Removed()),
+                    of("the stack is being removed", StackPhase.REMOVING, new Verdict.Removed(), WHOLE),
                     of(
                             "a pruned service is still being removed",
                             StackPhase.SETTLED,

@@ -84,7 +84,7 @@ class UpgradeOrderTest {
         hosts.nodes.computeIfPresent("d", (_, node) -> node.with(Map.of(), Instant.EPOCH));
         assertThatThrownBy(this::upgrade).hasMessageContaining("node d was not found over SSH");
         upgrade("d");
-        assertThat(hosts.nodes.values()).allMatch(node -> node.labels().containsKey(Host.LABEL));
+        assertThat(hosts.nodes.values()).allMatch(node -> node.labels().containsKey(Host.SSH_LABEL));
     }
 
     @Test

@@ -71,9 +71,9 @@ class DockerCommandsTest {
 
     DockerCommandsTest(@TempDir Path directory) throws IOException {
         runtime = new DockerRuntime(URI.create(engine.host()), WorkerFixture.OWNER);
-        var files = SecretFiles.at(directory.resolve("secrets"), new FakeMemoryMount());
+        var files = SecretFiles.open(directory.resolve("secrets"), new FakeMemoryMount());
         var leases = new Leases(clock, directory.resolve("lease"));
-        worker = Worker.on(
+        worker = Worker.create(
                 WorkerFixture.OWNER,
                 runtime,
                 files,
@@ -190,7 +190,7 @@ class DockerCommandsTest {
         docker("pause", container);
 
         Await.until("the container is healthy again", LIMIT, () -> {
-            clock.pass(AgentLimits.PAUSE);
+            clock.pass(AgentLimits.PAUSE_TIMEOUT);
             return docker("inspect", "-f", "{{.State.Status}} {{.State.Health.Status}}", container)
                     .contains("running healthy");
         });
@@ -202,9 +202,9 @@ class DockerCommandsTest {
         assign(idle("t1").image(TestImages.HEALTH));
         var container = container("t1", Phase.RUNNING);
         try (var _ = runtime.pause(List.of(container), LIMIT)) {
-            var end = Instant.now().plus(AgentLimits.PAUSE_POLL.multipliedBy(2));
+            var end = Instant.now().plus(AgentLimits.PAUSE_POLL_INTERVAL.multipliedBy(2));
             Await.until("the runner has polled", LIMIT, () -> {
-                clock.pass(AgentLimits.PAUSE);
+                clock.pass(AgentLimits.PAUSE_TIMEOUT);
                 return Instant.now().isAfter(end);
             });
             assertThat(runtime.inspect(container).orElseThrow().paused()).isTrue();

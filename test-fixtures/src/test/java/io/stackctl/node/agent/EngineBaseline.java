@@ -45,12 +45,12 @@ public final class EngineBaseline implements AutoCloseable {
     public EngineBaseline(String engine, Path directory) throws IOException {
         this.directory = directory;
         this.runtime = new DockerRuntime(URI.create(engine), owner);
-        this.files = SecretFiles.at(directory, mount);
+        this.files = SecretFiles.open(directory, mount);
     }
 
     /** Creates the network, creates and starts the containers, and returns the elapsed time. */
     public Duration start(int replicas, String image) throws Exception {
-        return start(replicas, image, AgentLimits.STARTS_IN_FLIGHT);
+        return start(replicas, image, AgentLimits.MAX_STARTS_IN_FLIGHT);
     }
 
     /** Like {@link #start(int, String)}, with this many containers at a time. */

@@ -89,7 +89,7 @@ class WorkerOnEngineTest {
     @BeforeEach
     void open() throws IOException {
         secrets = Files.createTempDirectory(directory, "secrets");
-        files = SecretFiles.at(secrets, mount);
+        files = SecretFiles.open(secrets, mount);
         startWorker();
     }
 
@@ -103,8 +103,8 @@ class WorkerOnEngineTest {
     private void startWorker() {
         reporter = new Reporter();
         runtime = new DockerRuntime(URI.create(engine.host()), OWNER);
-        var leases = Leases.at(secrets.resolveSibling("lease"));
-        worker = Worker.on(
+        var leases = Leases.open(secrets.resolveSibling("lease"));
+        worker = Worker.create(
                 OWNER,
                 runtime,
                 files,
@@ -268,7 +268,7 @@ class WorkerOnEngineTest {
         engine.crash();
         mount.unmount(secrets);
         engine.boot();
-        files = SecretFiles.at(secrets, mount);
+        files = SecretFiles.open(secrets, mount);
         startWorker();
         worker.resume(nodeState.build(), recorded);
 

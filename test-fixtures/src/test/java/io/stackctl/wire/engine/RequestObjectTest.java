@@ -13,7 +13,7 @@ class RequestObjectTest {
     void aFieldMayBeginWithASmallLetter() throws Exception {
         var mode = JsonNodeFactory.instance.objectNode();
         mode.putObject("replicated").put("Replicas", 2);
-        assertThat(new RequestObject("Mode", mode).part("Replicated").count("Replicas"))
+        assertThat(new RequestObject("Mode", mode).object("Replicated").count("Replicas"))
                 .isEqualTo(2);
     }
 

@@ -42,14 +42,14 @@ public final class ClockCheck implements ConditionCheck {
         }
         // A heartbeat that was delayed makes the leader's clock seem late, never early.
         var leaderTime = origins.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
-        var ahead = Duration.between(leaderTime, clock.instant());
-        if (ahead.abs().compareTo(TrustLimits.CLOCK_SKEW_WARNING) <= 0) {
+        var skew = Duration.between(leaderTime, clock.instant());
+        if (skew.abs().compareTo(TrustLimits.CLOCK_SKEW_WARNING) <= 0) {
             return Optional.empty();
         }
-        var limit = ahead.abs().compareTo(TrustLimits.CLOCK_SKEW_REFUSED) > 0
-                ? TrustLimits.CLOCK_SKEW_REFUSED.toMinutes() + " minutes"
+        var limit = skew.abs().compareTo(TrustLimits.MAX_CLOCK_SKEW) > 0
+                ? TrustLimits.MAX_CLOCK_SKEW.toMinutes() + " minutes"
                 : TrustLimits.CLOCK_SKEW_WARNING.toSeconds() + " s";
-        return Optional.of("its clock is more than " + limit + (ahead.isPositive() ? " ahead of" : " behind")
+        return Optional.of("its clock is more than " + limit + (skew.isPositive() ? " ahead of" : " behind")
                 + " the leader's; synchronize both hosts with a time service");
     }
 }

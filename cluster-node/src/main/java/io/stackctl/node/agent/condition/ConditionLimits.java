@@ -5,10 +5,10 @@ import java.time.Duration;
 /** How often the agent checks its node, and how long a result must last to be reported. */
 final class ConditionLimits {
     /** The default interval between two runs of a check. */
-    static final Duration CHECK_EVERY = Duration.ofSeconds(5);
+    static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
     /** How long a problem must last to become a condition, and how long it must be gone for the condition to end. */
-    static final Duration HOLD = Duration.ofSeconds(10);
+    static final Duration HOLD_TIME = Duration.ofSeconds(10);
 
     /**
      * A condition that returns within this time must be gone twice as long as before to end again, up to this time.
@@ -16,12 +16,12 @@ final class ConditionLimits {
     static final Duration FLAP_WINDOW = Duration.ofMinutes(10);
 
     /** The minimum interval between changes of a condition's message. */
-    static final Duration MESSAGE_EVERY = Duration.ofMinutes(1);
+    static final Duration MIN_MESSAGE_INTERVAL = Duration.ofMinutes(1);
 
     /** How often the engine is asked for its root directory, and how soon again if it does not respond. */
-    static final Duration ENGINE_DIRECTORY_EVERY = Duration.ofMinutes(5);
+    static final Duration ENGINE_DIRECTORY_INTERVAL = Duration.ofMinutes(5);
 
-    static final Duration ENGINE_DIRECTORY_RETRY = Duration.ofSeconds(10);
+    static final Duration ENGINE_DIRECTORY_RETRY_DELAY = Duration.ofSeconds(10);
 
     /** The number of recent heartbeats from which the leader's time is estimated. */
     static final int CLOCK_SAMPLES = 3;

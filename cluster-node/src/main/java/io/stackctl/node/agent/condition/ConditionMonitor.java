@@ -36,18 +36,18 @@ public final class ConditionMonitor implements AutoCloseable {
 
     /** Adds the check for a kind. Call it before {@link #start}. */
     public void watch(Kind kind, ConditionCheck check) {
-        watch(kind, ConditionLimits.CHECK_EVERY, check);
+        watch(kind, ConditionLimits.CHECK_INTERVAL, check);
     }
 
     /** Like {@link #watch(Kind, ConditionCheck)}, with the pause between two runs of the check. */
-    public synchronized void watch(Kind kind, Duration every, ConditionCheck check) {
+    public synchronized void watch(Kind kind, Duration interval, ConditionCheck check) {
         var verdict = new Verdict();
         if (verdicts.putIfAbsent(kind, verdict) != null) {
             throw new IllegalStateException("there already is a check for " + kind);
         }
         threads.add(Thread.ofVirtual()
                 .name("condition-" + kind.label())
-                .unstarted(() -> keepChecking(kind, every, check, verdict)));
+                .unstarted(() -> checkLoop(kind, interval, check, verdict)));
     }
 
     public synchronized void start() {
@@ -72,18 +72,18 @@ public final class ConditionMonitor implements AutoCloseable {
         return new ConditionReport(problems, undecided);
     }
 
-    private void keepChecking(Kind kind, Duration every, ConditionCheck check, Verdict verdict) {
+    private void checkLoop(Kind kind, Duration interval, ConditionCheck check, Verdict verdict) {
         boolean bugLogged = false;
         try {
             while (true) {
                 // The pause comes first, so that checks do not compete with the daemon's startup.
-                Thread.sleep(every);
+                Thread.sleep(interval);
                 try {
                     if (observe(kind, verdict, check.problem().map(ConditionMonitor::oneLine))) {
                         onChange.run();
                     }
-                } catch (IOException unknown) {
-                    LOG.debug("cannot check the node condition {}: {}", kind.label(), unknown.getMessage());
+                } catch (IOException failure) {
+                    LOG.debug("cannot check the node condition {}: {}", kind.label(), failure.getMessage());
                     skip(verdict);
                 } catch (RuntimeException bug) {
                     // A bug in a diagnostic must not stop the daemon.
@@ -103,24 +103,24 @@ public final class ConditionMonitor implements AutoCloseable {
         verdict.skip();
     }
 
-    private boolean observe(Kind kind, Verdict verdict, Optional<String> found) {
-        boolean had;
+    private boolean observe(Kind kind, Verdict verdict, Optional<String> problem) {
+        boolean hadProblem;
         synchronized (this) {
-            had = verdict.problem().isPresent();
-            if (!verdict.observe(found, uptime.get())) {
+            hadProblem = verdict.problem().isPresent();
+            if (!verdict.observe(problem, uptime.get())) {
                 return false;
             }
         }
-        if (found.isPresent()) {
-            LOG.warn("node condition {}: {}", kind.label(), found.get());
-        } else if (had) {
+        if (problem.isPresent()) {
+            LOG.warn("node condition {}: {}", kind.label(), problem.get());
+        } else if (hadProblem) {
             LOG.info("node condition {} has ended", kind.label());
         }
         return true;
     }
 
     private static String oneLine(String text) {
-        return Strings.atMost(text.strip().replaceAll("\\s+", " "), NodeCondition.MESSAGE_LENGTH);
+        return Strings.truncate(text.strip().replaceAll("\\s+", " "), NodeCondition.MAX_MESSAGE_LENGTH);
     }
 
     @Override

@@ -29,22 +29,22 @@ public final class DiskCheck {
         this.runtime = runtime;
     }
 
-    public Optional<String> low() throws IOException, InterruptedException {
+    public Optional<String> checkLow() throws IOException, InterruptedException {
         return find(
                         DiskUsage::lowOnSpace,
                         DiskUsage::lowOnInodes,
                         "little space is left for ",
                         "few inodes are left for ")
-                .map(found -> found + REMEDY);
+                .map(problem -> problem + REMEDY);
     }
 
-    public Optional<String> full() throws IOException, InterruptedException {
+    public Optional<String> checkFull() throws IOException, InterruptedException {
         return find(DiskUsage::outOfSpace, DiskUsage::outOfInodes, "no space is left for ", "no inodes are left for ")
-                .map(found -> found + ", so the node gets no new tasks" + REMEDY);
+                .map(problem -> problem + ", so the node gets no new tasks" + REMEDY);
     }
 
     private Optional<String> find(
-            Predicate<DiskUsage> lacksSpace, Predicate<DiskUsage> lacksInodes, String ofSpace, String ofInodes)
+            Predicate<DiskUsage> lacksSpace, Predicate<DiskUsage> lacksInodes, String spacePrefix, String inodesPrefix)
             throws IOException, InterruptedException {
         var withoutSpace = new ArrayList<String>();
         var withoutInodes = new ArrayList<String>();
@@ -58,10 +58,10 @@ public final class DiskCheck {
         }
         var parts = new ArrayList<String>();
         if (!withoutSpace.isEmpty()) {
-            parts.add(ofSpace + String.join(" and ", withoutSpace));
+            parts.add(spacePrefix + String.join(" and ", withoutSpace));
         }
         if (!withoutInodes.isEmpty()) {
-            parts.add(ofInodes + String.join(" and ", withoutInodes));
+            parts.add(inodesPrefix + String.join(" and ", withoutInodes));
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", parts));
     }
@@ -79,11 +79,11 @@ public final class DiskCheck {
         queryLock.lockInterruptibly();
         try {
             if (System.nanoTime() - nextQueryAt >= 0) {
-                var pause = ConditionLimits.ENGINE_DIRECTORY_EVERY;
+                var pause = ConditionLimits.ENGINE_DIRECTORY_INTERVAL;
                 try {
                     engineDirectory = runtime.describe().rootDirectory();
                 } catch (RuntimeFailure _) {
-                    pause = ConditionLimits.ENGINE_DIRECTORY_RETRY;
+                    pause = ConditionLimits.ENGINE_DIRECTORY_RETRY_DELAY;
                 }
                 nextQueryAt = System.nanoTime() + pause.toNanos();
             }

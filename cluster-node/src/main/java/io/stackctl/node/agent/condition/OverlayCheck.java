@@ -36,7 +36,7 @@ public final class OverlayCheck implements ConditionCheck {
         this(
                 transit,
                 OverlayCheck::responds,
-                host -> ProbeResult.on(new PeerAddress(host, daemonPort)) == ProbeResult.OPENED);
+                host -> ProbeResult.probe(new PeerAddress(host, daemonPort)) == ProbeResult.OPENED);
     }
 
     OverlayCheck(
@@ -50,11 +50,11 @@ public final class OverlayCheck implements ConditionCheck {
 
     @Override
     public Optional<String> problem() throws IOException {
-        var known = transit.get();
-        var others = known.map(OverlayCheck::neighbors).orElse(List.of());
+        var network = transit.get();
+        var others = network.map(OverlayCheck::neighbors).orElse(List.of());
         if (others.isEmpty()
                 || others.stream()
-                        .anyMatch(other -> throughTunnel.test(known.get().own(), other.getKey()))) {
+                        .anyMatch(other -> throughTunnel.test(network.get().own(), other.getKey()))) {
             return Optional.empty();
         }
         // A host that is off or still booting is silent too, until the leader marks it down.
@@ -63,7 +63,7 @@ public final class OverlayCheck implements ConditionCheck {
         }
         return Optional.of(
                 "other nodes do not respond on the overlay network, although their daemons do; open UDP port "
-                        + known.get().port() + " between all nodes");
+                        + network.get().port() + " between all nodes");
     }
 
     /** The next nodes in address order, so that each node is probed by about one other. */
@@ -80,12 +80,12 @@ public final class OverlayCheck implements ConditionCheck {
     }
 
     /** The other kernel refuses the connection, so this needs nothing from its daemon. */
-    private static boolean responds(Ipv4Address own, Ipv4Address other) {
+    private static boolean responds(Ipv4Address localAddress, Ipv4Address other) {
         try (var socket = new Socket()) {
             // Fails without the tunnel interface. The packet would otherwise leave by the default route.
-            socket.bind(new InetSocketAddress(own.toString(), 0));
-            socket.connect(
-                    new InetSocketAddress(other.toString(), ProbeLimits.PORT), (int) ProbeLimits.CONNECT.toMillis());
+            socket.bind(new InetSocketAddress(localAddress.toString(), 0));
+            socket.connect(new InetSocketAddress(other.toString(), ProbeLimits.PORT), (int)
+                    ProbeLimits.CONNECT_TIMEOUT.toMillis());
             return true;
         } catch (ConnectException failure) {
             return String.valueOf(failure.getMessage()).contains("refused");

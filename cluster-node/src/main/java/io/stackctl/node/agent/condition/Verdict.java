@@ -11,7 +11,7 @@ final class Verdict {
     private Optional<String> problem = Optional.empty();
     private Duration changedAt = Duration.ZERO;
     private Optional<Duration> clearedAt = Optional.empty();
-    private Duration clearAfter = ConditionLimits.HOLD;
+    private Duration clearAfter = ConditionLimits.HOLD_TIME;
 
     /** The latest unbroken run of passes or of failures. */
     private Optional<Streak> streak = Optional.empty();
@@ -33,38 +33,38 @@ final class Verdict {
     }
 
     /** Records a result, and returns whether the verdict has changed. */
-    boolean observe(Optional<String> found, Duration now) {
-        var current = streak.filter(known -> known.failing() == found.isPresent())
-                .orElseGet(() -> new Streak(found.isPresent(), now));
+    boolean observe(Optional<String> result, Duration now) {
+        var current = streak.filter(previous -> previous.failing() == result.isPresent())
+                .orElseGet(() -> new Streak(result.isPresent(), now));
         streak = Optional.of(current);
-        if (decided && found.equals(problem)) {
+        if (decided && result.equals(problem)) {
             return false;
         }
-        if (found.isPresent() && problem.isPresent()) {
-            return lasted(changedAt, now, ConditionLimits.MESSAGE_EVERY) && change(found, now);
+        if (result.isPresent() && problem.isPresent()) {
+            return lasted(changedAt, now, ConditionLimits.MIN_MESSAGE_INTERVAL) && change(result, now);
         }
-        if (!lasted(current.since(), now, problem.isPresent() ? clearAfter : ConditionLimits.HOLD)) {
+        if (!lasted(current.since(), now, problem.isPresent() ? clearAfter : ConditionLimits.HOLD_TIME)) {
             return false;
         }
         if (problem.isPresent()) {
             clearedAt = Optional.of(now);
-        } else if (found.isPresent()) {
+        } else if (result.isPresent()) {
             clearAfter = clearedAt
-                    .filter(then -> !lasted(then, now, ConditionLimits.FLAP_WINDOW))
+                    .filter(time -> !lasted(time, now, ConditionLimits.FLAP_WINDOW))
                     .map(_ -> Collections.min(List.of(clearAfter.multipliedBy(2), ConditionLimits.FLAP_WINDOW)))
-                    .orElse(ConditionLimits.HOLD);
+                    .orElse(ConditionLimits.HOLD_TIME);
         }
-        return change(found, now);
+        return change(result, now);
     }
 
-    private boolean change(Optional<String> found, Duration now) {
+    private boolean change(Optional<String> result, Duration now) {
         decided = true;
-        problem = found;
+        problem = result;
         changedAt = now;
         return true;
     }
 
-    private static boolean lasted(Duration since, Duration now, Duration least) {
-        return now.minus(since).compareTo(least) >= 0;
+    private static boolean lasted(Duration since, Duration now, Duration minimum) {
+        return now.minus(since).compareTo(minimum) >= 0;
     }
 }

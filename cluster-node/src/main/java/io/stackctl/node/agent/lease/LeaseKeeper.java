@@ -34,9 +34,9 @@ public final class LeaseKeeper implements AutoCloseable {
     private final ContainerRuntime runtime;
     private final Leases leases;
     private final Supplier<List<TaskAssignment>> tasks;
-    private final Consumer<TaskKey> stopped;
-    private final Consumer<TaskKey> idle;
-    private final Set<TaskKey> ending = ConcurrentHashMap.newKeySet();
+    private final Consumer<TaskKey> onStopped;
+    private final Consumer<TaskKey> onNotRunning;
+    private final Set<TaskKey> stopping = ConcurrentHashMap.newKeySet();
     /** Tasks that the engine failed to stop. The stop is retried often, but logged only once. */
     private final Set<TaskKey> failing = ConcurrentHashMap.newKeySet();
 
@@ -47,20 +47,20 @@ public final class LeaseKeeper implements AutoCloseable {
      * Creates a keeper for one run of the node.
      *
      * @param tasks the tasks that have a lease and have not ended
-     * @param stopped called for each task that was stopped
-     * @param idle called for each task whose lease has expired and that is not running
+     * @param onStopped called for each task that was stopped
+     * @param onNotRunning called for each task whose lease has expired and that is not running
      */
     public LeaseKeeper(
             ContainerRuntime runtime,
             Leases leases,
             Supplier<List<TaskAssignment>> tasks,
-            Consumer<TaskKey> stopped,
-            Consumer<TaskKey> idle) {
+            Consumer<TaskKey> onStopped,
+            Consumer<TaskKey> onNotRunning) {
         this.runtime = runtime;
         this.leases = leases;
         this.tasks = tasks;
-        this.stopped = stopped;
-        this.idle = idle;
+        this.onStopped = onStopped;
+        this.onNotRunning = onNotRunning;
         this.thread = Thread.ofVirtual().name("leases").unstarted(this::run);
     }
 
@@ -76,24 +76,26 @@ public final class LeaseKeeper implements AutoCloseable {
     /**
      * Stops tasks whose leases expired while the daemon was down. Blocks until they have stopped or a timeout passes.
      */
-    public void endOverdue(Collection<TaskAssignment> kept) {
+    public void stopOverdue(Collection<TaskAssignment> savedTasks) {
         var threads = new ArrayList<Thread>();
-        for (var task : kept) {
-            if (overdue(task)) {
-                threads.add(Thread.ofVirtual().start(() -> end(task)));
+        for (var task : savedTasks) {
+            if (isOverdue(task)) {
+                threads.add(Thread.ofVirtual().start(() -> stop(task)));
             }
         }
-        Threads.await(threads, AgentLimits.LEASE_OVERDUE);
+        Threads.await(threads, AgentLimits.EXPIRED_LEASE_STOP_TIMEOUT);
     }
 
-    private boolean overdue(TaskAssignment task) {
-        return leases.untilStop(task).filter(left -> !left.isPositive()).isPresent();
+    private boolean isOverdue(TaskAssignment task) {
+        return leases.untilStop(task)
+                .filter(remaining -> !remaining.isPositive())
+                .isPresent();
     }
 
     private void run() {
         try {
             while (true) {
-                wakeUp.await(pass());
+                wakeUp.await(checkLeases());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping. The next daemon reads the lease times from disk.
@@ -101,36 +103,36 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     /** Stops overdue tasks and returns the time until the next check. */
-    private Duration pass() {
+    private Duration checkLeases() {
         var wait = IDLE;
         for (var task : tasks.get()) {
-            var left = leases.untilStop(task).orElse(IDLE);
-            if (!left.isPositive()) {
-                left = AgentLimits.LEASE_POLL;
-                if (ending.add(task.key())) {
+            var remaining = leases.untilStop(task).orElse(IDLE);
+            if (!remaining.isPositive()) {
+                remaining = AgentLimits.LEASE_POLL_INTERVAL;
+                if (stopping.add(task.key())) {
                     Thread.ofVirtual().name("lease-" + task.key().task()).start(() -> {
-                        end(task);
-                        ending.remove(task.key());
+                        stop(task);
+                        stopping.remove(task.key());
                     });
                 }
             }
-            wait = left.compareTo(wait) < 0 ? left : wait;
+            wait = remaining.compareTo(wait) < 0 ? remaining : wait;
         }
         return wait;
     }
 
-    private void end(TaskAssignment task) {
+    private void stop(TaskAssignment task) {
         try {
-            var running = running(task);
+            var running = runningContainer(task);
             if (running.isEmpty()) {
-                idle.accept(task.key());
-            } else if (overdue(task)) {
-                leases.end(task.key());
+                onNotRunning.accept(task.key());
+            } else if (isOverdue(task)) {
+                leases.markExpired(task.key());
                 LOG.warn(
                         "stopping task {}: its lease expired without contact with a manager",
                         task.key().task());
                 runtime.stop(running.get(), leases.stopGrace(task));
-                stopped.accept(task.key());
+                onStopped.accept(task.key());
             }
             failing.remove(task.key());
         } catch (RuntimeFailure failure) {
@@ -143,17 +145,17 @@ public final class LeaseKeeper implements AutoCloseable {
         }
     }
 
-    private Optional<String> running(TaskAssignment task) throws RuntimeFailure {
-        var named = runtime.inspect(Labels.containerName(task));
-        if (named.isEmpty()) {
+    private Optional<String> runningContainer(TaskAssignment task) throws RuntimeFailure {
+        var byName = runtime.inspect(Labels.containerName(task));
+        if (byName.isEmpty()) {
             // The container may have been renamed.
             return runtime.containers().stream()
                     .filter(container -> container.running()
                             && container.task().equals(task.key().task().value()))
-                    .map(ContainerRuntime.OwnContainer::container)
+                    .map(ContainerRuntime.ContainerSummary::container)
                     .findFirst();
         }
-        return named.filter(state -> state.condition() == Condition.RUNNING
+        return byName.filter(state -> state.condition() == Condition.RUNNING
                         && state.label(Labels.TASK)
                                 .equals(Optional.of(task.key().task().value())))
                 .map(state -> state.container());
@@ -161,6 +163,6 @@ public final class LeaseKeeper implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
     }
 }

@@ -30,22 +30,22 @@ public final class Leases {
 
     private final BootClock clock;
     private final Path file;
-    private final String boot;
-    private final Set<TaskKey> ended = ConcurrentHashMap.newKeySet();
-    private Optional<Duration> renewed;
-    private boolean keeps = true;
+    private final String bootId;
+    private final Set<TaskKey> expired = ConcurrentHashMap.newKeySet();
+    private Optional<Duration> renewedAt;
+    private boolean lastSaveSucceeded = true;
     private volatile boolean assignmentsCurrent;
     private volatile Runnable onRevival = () -> {};
 
     public Leases(BootClock clock, Path file) {
         this.clock = clock;
         this.file = file;
-        this.boot = clock.boot();
-        this.renewed = kept();
+        this.bootId = clock.bootId();
+        this.renewedAt = load();
     }
 
     /** Loads the leases that an earlier daemon saved in this file. */
-    public static Leases at(Path file) {
+    public static Leases open(Path file) {
         return new Leases(new KernelClock(), file);
     }
 
@@ -64,15 +64,15 @@ public final class Leases {
     }
 
     /** Records that a leader acknowledged the heartbeat sent at this time. */
-    public void renew(Duration sent) {
+    public void renew(Duration sentAt) {
         boolean revived;
         synchronized (this) {
-            if (renewed.isPresent() && renewed.get().compareTo(sent) >= 0) {
+            if (renewedAt.isPresent() && renewedAt.get().compareTo(sentAt) >= 0) {
                 return;
             }
-            revived = renewed.isEmpty() || sent.minus(renewed.get()).compareTo(AgentLimits.LEASE_REVIVED) > 0;
-            renewed = Optional.of(sent);
-            keep(sent);
+            revived = renewedAt.isEmpty() || sentAt.minus(renewedAt.get()).compareTo(AgentLimits.LEASE_STALE_AFTER) > 0;
+            renewedAt = Optional.of(sentAt);
+            save(sentAt);
         }
         if (revived) {
             onRevival.run();
@@ -80,8 +80,8 @@ public final class Leases {
     }
 
     /** Expires all leases immediately. */
-    public synchronized void lapse() {
-        renewed = Optional.empty();
+    public synchronized void expireAll() {
+        renewedAt = Optional.empty();
     }
 
     /** Records that the node's tasks are those that its current session has assigned. */
@@ -98,9 +98,9 @@ public final class Leases {
     }
 
     /** Returns whether the task may start: it has no lease, or it is known to be wanted and its lease is not about to expire. */
-    public boolean allow(TaskAssignment task) {
+    public boolean allowsStart(TaskAssignment task) {
         return untilStop(task)
-                .map(left -> assignmentsCurrent && left.compareTo(AgentLimits.LEASE_START) > 0)
+                .map(remaining -> assignmentsCurrent && remaining.compareTo(AgentLimits.MIN_LEASE_TO_START) > 0)
                 .orElse(true);
     }
 
@@ -113,10 +113,10 @@ public final class Leases {
     /** Returns the stop grace period that remains before the task's lease expires. */
     Duration stopGrace(TaskAssignment task) {
         var lease = lease(task).orElseThrow();
-        var usual = task.spec().container().stopGrace();
-        var late = until(lease.stopsAfter(usual)).negated();
-        var left = lease.stopGrace(usual).minus(late);
-        return left.isNegative() ? Duration.ZERO : left;
+        var configured = task.spec().container().stopGrace();
+        var overdueBy = until(lease.stopsAfter(configured)).negated();
+        var remaining = lease.stopGrace(configured).minus(overdueBy);
+        return remaining.isNegative() ? Duration.ZERO : remaining;
     }
 
     private static Optional<Lease> lease(TaskAssignment task) {
@@ -124,56 +124,57 @@ public final class Leases {
     }
 
     private synchronized Duration until(Duration afterRenewal) {
-        return renewed.map(since -> since.plus(afterRenewal).minus(clock.uptime()))
+        return renewedAt
+                .map(since -> since.plus(afterRenewal).minus(clock.uptime()))
                 .orElse(Duration.ZERO);
     }
 
     /** Records that the task is being stopped because its lease expired. */
-    void end(TaskKey task) {
-        ended.add(task);
+    void markExpired(TaskKey task) {
+        expired.add(task);
     }
 
-    public boolean ended(TaskKey task) {
-        return ended.contains(task);
+    public boolean hasExpired(TaskKey task) {
+        return expired.contains(task);
     }
 
     public void forget(TaskKey task) {
-        ended.remove(task);
+        expired.remove(task);
     }
 
-    private Optional<Duration> kept() {
+    private Optional<Duration> load() {
         try {
             if (!Files.exists(file)) {
                 return Optional.empty();
             }
             var fields = Files.readString(file).strip().split(" ", 2);
-            if (fields.length < 2 || !fields[0].equals(boot)) {
+            if (fields.length < 2 || !fields[0].equals(bootId)) {
                 return Optional.empty();
             }
-            var sent = Duration.ofMillis(Long.parseLong(fields[1]));
+            var sentAt = Duration.ofMillis(Long.parseLong(fields[1]));
             // A containerized host has its own uptime but shares the boot ID of the outer host.
-            return Optional.of(sent).filter(then -> then.compareTo(clock.uptime()) <= 0);
+            return Optional.of(sentAt).filter(time -> time.compareTo(clock.uptime()) <= 0);
         } catch (IOException | NumberFormatException unreadable) {
             LOG.warn("treating leases as expired: cannot read {}: {}", file, unreadable.toString());
             return Optional.empty();
         }
     }
 
-    private void keep(Duration sent) {
+    private void save(Duration sentAt) {
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
             var next = file.resolveSibling(file.getFileName() + ".new");
-            Files.writeString(next, boot + " " + sent.toMillis());
+            Files.writeString(next, bootId + " " + sentAt.toMillis());
             Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
-            keeps = true;
+            lastSaveSucceeded = true;
         } catch (IOException failure) {
-            if (keeps) {
+            if (lastSaveSucceeded) {
                 LOG.warn(
                         "cannot save leases to {}: {}; they will expire early if the daemon restarts",
                         file,
                         failure.toString());
             }
-            keeps = false;
+            lastSaveSucceeded = false;
         }
     }
 }

@@ -9,25 +9,25 @@ import java.util.Optional;
 
 /** Reassembles the secrets and configs that a manager sends in chunks, one at a time. */
 public final class ContentAssembler {
-    private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
-    private Optional<ContentKey> arriving = Optional.empty();
+    private final ByteArrayOutputStream buffer = new ByteArrayOutputStream();
+    private Optional<ContentKey> currentKey = Optional.empty();
 
     /** Adds a chunk, and returns the complete content if it was the last. */
     public Optional<Bytes> add(ContentKey key, ContentPiece piece) throws LinkBroken {
         if (piece.getOffset() == 0) {
-            arrived.reset();
-            arriving = Optional.of(key);
+            buffer.reset();
+            currentKey = Optional.of(key);
         }
-        if (!arriving.equals(Optional.of(key)) || piece.getOffset() != arrived.size()) {
+        if (!currentKey.equals(Optional.of(key)) || piece.getOffset() != buffer.size()) {
             throw new LinkBroken("received a chunk of " + key.id() + " out of order");
         }
-        arrived.writeBytes(piece.getContent().toByteArray());
-        if (arrived.size() < piece.getSize()) {
+        buffer.writeBytes(piece.getContent().toByteArray());
+        if (buffer.size() < piece.getSize()) {
             return Optional.empty();
         }
-        var whole = Bytes.of(arrived.toByteArray());
-        arrived.reset();
-        arriving = Optional.empty();
-        return Optional.of(whole);
+        var content = Bytes.of(buffer.toByteArray());
+        buffer.reset();
+        currentKey = Optional.empty();
+        return Optional.of(content);
     }
 }

@@ -32,7 +32,7 @@ public final class GrpcManagerLink implements ManagerLink {
 
     /** Creates a link to a single manager. The caller owns the channel. */
     public GrpcManagerLink(Supplier<? extends Channel> channel) {
-        this(ManagerChannels.always(channel));
+        this(ManagerChannels.fixed(channel));
     }
 
     public GrpcManagerLink(ManagerChannels channels) {
@@ -47,9 +47,9 @@ public final class GrpcManagerLink implements ManagerLink {
 
     @Override
     public Session open() {
-        var arrivals = new InboundActivityTracer();
-        var stub = AgentsGrpc.newBlockingV2Stub(channels.current()).withInterceptors(arrivals);
-        return new GrpcSession(stub.session(), arrivals);
+        var activity = new InboundActivityTracer();
+        var stub = AgentsGrpc.newBlockingV2Stub(channels.current()).withInterceptors(activity);
+        return new GrpcSession(stub.session(), activity);
     }
 
     @Override
@@ -96,35 +96,35 @@ public final class GrpcManagerLink implements ManagerLink {
 
     private final class GrpcSession implements Session {
         private final BlockingClientCall<AgentMessage, ManagerMessage> call;
-        private final InboundActivityTracer arrivals;
+        private final InboundActivityTracer activity;
 
         /** The silence after which the manager counts as lost. */
-        private volatile Duration timeout = Limits.MANAGER_SILENCE;
+        private volatile Duration timeout = Limits.MIN_MANAGER_TIMEOUT;
 
         private volatile boolean welcomed;
 
-        GrpcSession(BlockingClientCall<AgentMessage, ManagerMessage> call, InboundActivityTracer arrivals) {
+        GrpcSession(BlockingClientCall<AgentMessage, ManagerMessage> call, InboundActivityTracer activity) {
             this.call = call;
-            this.arrivals = arrivals;
+            this.activity = activity;
         }
 
         @Override
         public void send(AgentMessage message) throws LinkBroken, InterruptedException {
-            var limit = message.hasHello() ? AgentLimits.MANAGER_DIAL : timeout;
+            var limit = message.hasHello() ? AgentLimits.MANAGER_DIAL_TIMEOUT : timeout;
             try {
                 if (!call.write(message, limit.toMillis(), TimeUnit.MILLISECONDS)) {
                     channels.failed(Optional.empty());
                     throw new LinkBroken("the session has ended");
                 }
-            } catch (TimeoutException silence) {
+            } catch (TimeoutException timedOut) {
                 channels.failed(Optional.empty());
-                throw new LinkBroken("timed out sending to the manager", silence);
+                throw new LinkBroken("timed out sending to the manager", timedOut);
             } catch (IllegalStateException cancelled) {
                 // The session's other thread has closed it.
                 throw new LinkBroken("the session has ended", cancelled);
             } catch (StatusException failure) {
                 // A send can also detect a dead manager, which must not be redialed forever.
-                throw ended(failure);
+                throw handleFailure(failure);
             }
         }
 
@@ -134,33 +134,33 @@ public final class GrpcManagerLink implements ManagerLink {
             while (true) {
                 try {
                     var message = Optional.ofNullable(call.read(wait.toNanos(), TimeUnit.NANOSECONDS));
-                    message.ifPresent(this::note);
+                    message.ifPresent(this::updateTimeout);
                     return message;
-                } catch (TimeoutException silence) {
+                } catch (TimeoutException timedOut) {
                     // On a slow link, a partly received message counts as a sign of life while bytes keep arriving.
-                    wait = timeout.minus(arrivals.silence());
+                    wait = timeout.minus(activity.idleTime());
                     if (!wait.isPositive()) {
                         channels.failed(Optional.empty());
-                        throw new LinkBroken("timed out waiting for a message from the manager", silence);
+                        throw new LinkBroken("timed out waiting for a message from the manager", timedOut);
                     }
                 } catch (StatusException failure) {
-                    throw ended(failure);
+                    throw handleFailure(failure);
                 }
             }
         }
 
-        private void note(ManagerMessage message) {
+        private void updateTimeout(ManagerMessage message) {
             welcomed = true;
             long millis = Math.max(
                     message.getWelcome().getHeartbeatMillis(),
                     message.getMembership().getHeartbeatMillis());
             if (millis > 0) {
-                var missed = Duration.ofMillis(millis).multipliedBy(Limits.HEARTBEATS_MISSED);
-                timeout = Collections.max(List.of(missed, Limits.MANAGER_SILENCE));
+                var missed = Duration.ofMillis(millis).multipliedBy(Limits.MAX_MISSED_HEARTBEATS);
+                timeout = Collections.max(List.of(missed, Limits.MIN_MANAGER_TIMEOUT));
             }
         }
 
-        private LinkBroken ended(StatusException failure) {
+        private LinkBroken handleFailure(StatusException failure) {
             if (failure.getStatus().getCode() == Status.Code.ALREADY_EXISTS) {
                 onDuplicate.accept(String.valueOf(failure.getStatus().getDescription()));
             }
@@ -178,7 +178,7 @@ public final class GrpcManagerLink implements ManagerLink {
         }
 
         @Override
-        public void outdated() {
+        public void markOutdated() {
             channels.failed(Optional.empty());
         }
 

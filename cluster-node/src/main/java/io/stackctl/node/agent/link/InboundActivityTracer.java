@@ -11,11 +11,11 @@ import java.time.Duration;
 
 /** Records when a call last received bytes, including those of an incomplete message. */
 final class InboundActivityTracer extends ClientStreamTracer.Factory implements ClientInterceptor {
-    private volatile long last = System.nanoTime();
+    private volatile long lastReceivedAt = System.nanoTime();
 
     /** The time since bytes were last received. */
-    Duration silence() {
-        return Duration.ofNanos(System.nanoTime() - last);
+    Duration idleTime() {
+        return Duration.ofNanos(System.nanoTime() - lastReceivedAt);
     }
 
     @Override
@@ -28,7 +28,7 @@ final class InboundActivityTracer extends ClientStreamTracer.Factory implements 
         return new ClientStreamTracer() {
             @Override
             public void inboundWireSize(long bytes) {
-                last = System.nanoTime();
+                lastReceivedAt = System.nanoTime();
             }
         };
     }

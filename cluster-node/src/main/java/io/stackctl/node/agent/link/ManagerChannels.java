@@ -22,7 +22,7 @@ public interface ManagerChannels {
     void membershipReceived(MembershipUpdate membership);
 
     /** Always uses the same manager, such as the manager in this process. */
-    static ManagerChannels always(Supplier<? extends Channel> channel) {
+    static ManagerChannels fixed(Supplier<? extends Channel> channel) {
         return new ManagerChannels() {
             @Override
             public Channel current() {

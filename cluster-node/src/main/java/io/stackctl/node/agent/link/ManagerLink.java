@@ -37,7 +37,7 @@ public interface ManagerLink {
         default void membershipReceived(MembershipUpdate membership) {}
 
         /** Reports that this manager's state is outdated, so that another manager is tried. */
-        default void outdated() {}
+        default void markOutdated() {}
 
         /** Closes the sending side. */
         void finish();

@@ -30,9 +30,9 @@ public final class ConnectivityProber implements AutoCloseable {
     private final NodeId self;
     private final int port;
     private final Function<Ipv4Address, Optional<Boolean>> encrypted;
-    private Optional<Running> running = Optional.empty();
+    private Optional<ActiveProbe> running = Optional.empty();
 
-    private record Running(String id, ProbeResponder responder) {}
+    private record ActiveProbe(String id, ProbeResponder responder) {}
 
     /** {@code port} is the UDP and TCP port that other nodes send to; 0 picks a free port. */
     public ConnectivityProber(NodeId self, int port) {
@@ -68,7 +68,7 @@ public final class ConnectivityProber implements AutoCloseable {
                     .map(ConnectivityProber::address)
                     .collect(Collectors.toSet());
             var responder = ProbeResponder.open(address(request.getOwn()), port, probeToken(request), members);
-            running = Optional.of(new Running(request.getId(), responder));
+            running = Optional.of(new ActiveProbe(request.getId(), responder));
             CompletableFuture.delayedExecutor(ProbeLimits.RESPONDER_LIFETIME.toMillis(), TimeUnit.MILLISECONDS)
                     .execute(responder::close);
             report.setUdpPort(responder.udpPort()).setTcpPort(responder.tcpPort());
@@ -80,7 +80,7 @@ public final class ConnectivityProber implements AutoCloseable {
     private void probePaths(ProbeRequest request, ProbeReport.Builder report) {
         var targets = request.getPaths().getTargetsList();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            var paths = targets.subList(0, Math.min(targets.size(), ProbeLimits.TARGETS)).stream()
+            var paths = targets.subList(0, Math.min(targets.size(), ProbeLimits.MAX_TARGETS)).stream()
                     .map(target -> probePath(request, target, threads))
                     .toList();
             paths.forEach(path -> report.addPaths(path.join()));
@@ -92,43 +92,44 @@ public final class ConnectivityProber implements AutoCloseable {
             ProbeRequest request, ProbeTargetMessage target, Executor threads) {
         var daemon = CompletableFuture.supplyAsync(
                 () -> target.getDaemon().isEmpty() ? "" : probeDaemon(target.getDaemon()), threads);
-        var encrypted = CompletableFuture.supplyAsync(() -> encrypted(new Ipv4Address(target.getAddress())), threads);
-        return CompletableFuture.supplyAsync(() -> tunnel(request, target), threads)
+        var encrypted =
+                CompletableFuture.supplyAsync(() -> probeEncrypted(new Ipv4Address(target.getAddress())), threads);
+        return CompletableFuture.supplyAsync(() -> probeTunnel(request, target), threads)
                 .thenCombine(daemon, NodePathMessage.Builder::setDaemonProblem)
                 .thenCombine(encrypted, NodePathMessage.Builder::setEncrypted)
                 .thenApply(NodePathMessage.Builder::build);
     }
 
-    private NodePathMessage.Builder tunnel(ProbeRequest request, ProbeTargetMessage target) {
+    private NodePathMessage.Builder probeTunnel(ProbeRequest request, ProbeTargetMessage target) {
         var path = NodePathMessage.newBuilder().setFrom(self.value()).setTo(target.getNodeId());
-        var own = address(request.getOwn());
-        int mtu = mtu(own);
+        var localAddress = address(request.getOwn());
+        int mtu = mtu(localAddress);
         if (target.getUdpPort() > 0 && mtu > 0) {
-            var probe = new NetworkPathProbe(own, probeToken(request), mtu);
-            int passes = probe.largest(new InetSocketAddress(address(target.getAddress()), target.getUdpPort()));
-            path.setTunnel(true).setMtu(mtu).setPasses(passes).setDatagrams(passes > 0);
-            if (passes > 0) {
+            var probe = new NetworkPathProbe(localAddress, probeToken(request), mtu);
+            int pathMtu = probe.pathMtu(new InetSocketAddress(address(target.getAddress()), target.getUdpPort()));
+            path.setTunnel(true).setMtu(mtu).setPasses(pathMtu).setDatagrams(pathMtu > 0);
+            if (pathMtu > 0) {
                 path.setStreamProblem(
-                        probe.stream(new InetSocketAddress(address(target.getAddress()), target.getTcpPort())));
+                        probe.probeTcp(new InetSocketAddress(address(target.getAddress()), target.getTcpPort())));
             }
         }
         return path;
     }
 
     /** Retries, because two nodes that just began sharing a network may still be exchanging keys. */
-    private EncryptedPathMessage encrypted(Ipv4Address other) {
-        long end = System.nanoTime() + ProbeLimits.HANDSHAKE.toNanos();
+    private EncryptedPathMessage probeEncrypted(Ipv4Address other) {
+        long deadline = System.nanoTime() + ProbeLimits.HANDSHAKE_TIMEOUT.toNanos();
         var responds = encrypted.apply(other);
-        while (responds.equals(Optional.of(false)) && System.nanoTime() - end < 0) {
+        while (responds.equals(Optional.of(false)) && System.nanoTime() - deadline < 0) {
             try {
-                TimeUnit.NANOSECONDS.sleep(ProbeLimits.DATAGRAM.toNanos());
+                TimeUnit.NANOSECONDS.sleep(ProbeLimits.DATAGRAM_TIMEOUT.toNanos());
             } catch (InterruptedException _) {
                 Thread.currentThread().interrupt();
                 break;
             }
             responds = encrypted.apply(other);
         }
-        return responds.map(does -> does
+        return responds.map(responded -> responded
                         ? EncryptedPathMessage.ENCRYPTED_PATH_RESPONDS
                         : EncryptedPathMessage.ENCRYPTED_PATH_SILENT)
                 .orElse(EncryptedPathMessage.ENCRYPTED_PATH_UNSPECIFIED);
@@ -136,7 +137,7 @@ public final class ConnectivityProber implements AutoCloseable {
 
     private static String probeDaemon(String daemon) {
         return PeerAddress.parse(daemon)
-                .map(address -> switch (ProbeResult.on(address)) {
+                .map(address -> switch (ProbeResult.probe(address)) {
                     case OPENED -> "";
                     case REFUSED -> daemon + " refused the connection";
                     case SILENCE -> daemon + " does not respond";
@@ -160,10 +161,10 @@ public final class ConnectivityProber implements AutoCloseable {
     }
 
     /** Returns 0 if no interface has the address. */
-    private static int mtu(InetAddress own) {
+    private static int mtu(InetAddress localAddress) {
         try {
-            var face = NetworkInterface.getByInetAddress(own);
-            return face == null ? 0 : face.getMTU();
+            var networkInterface = NetworkInterface.getByInetAddress(localAddress);
+            return networkInterface == null ? 0 : networkInterface.getMTU();
         } catch (IOException gone) {
             return 0;
         }

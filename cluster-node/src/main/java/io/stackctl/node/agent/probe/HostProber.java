@@ -16,47 +16,47 @@ import java.util.function.Function;
 
 /** Reports port conflicts, missing paths and firewall problems on this host to the managers. */
 public final class HostProber {
-    private final Function<PortSpec, Optional<String>> holders;
+    private final Function<PortSpec, Optional<String>> portOwners;
     private final Function<Optional<Integer>, FirewallFaults> firewall;
     private final MissingPaths paths = new MissingPaths();
 
     /**
-     * @param holders finds the other process that occupies a published port
+     * @param portOwners finds the other process that occupies a published port
      * @param firewall checks the firewall, given the tunnel port
      */
     public HostProber(
-            Function<PortSpec, Optional<String>> holders, Function<Optional<Integer>, FirewallFaults> firewall) {
-        this.holders = holders;
+            Function<PortSpec, Optional<String>> portOwners, Function<Optional<Integer>, FirewallFaults> firewall) {
+        this.portOwners = portOwners;
         this.firewall = firewall;
     }
 
     public HostReport probe(HostQuery query) {
         var report = HostReport.newBuilder().setId(query.getId());
         for (int index = 0;
-                index < query.getPortsCount() && report.getTakenCount() < ProbeLimits.TAKEN_PORTS;
+                index < query.getPortsCount() && report.getTakenCount() < ProbeLimits.MAX_OCCUPIED_PORTS;
                 index++) {
-            var holder = holder(query.getPorts(index));
-            if (holder.isPresent()) {
-                report.addTaken(TakenPortMessage.newBuilder().setIndex(index).setHolder(holder.get()));
+            var owner = portOwner(query.getPorts(index));
+            if (owner.isPresent()) {
+                report.addTaken(TakenPortMessage.newBuilder().setIndex(index).setHolder(owner.get()));
             }
         }
-        report.addAllMissingPaths(paths.among(query.getPathsList()));
+        report.addAllMissingPaths(paths.find(query.getPathsList()));
         if (query.getFirewall()) {
             var faults = firewall.apply(Optional.of(query.getTunnelPort()).filter(port -> port > 0));
             var message = HostFirewallMessage.newBuilder()
-                    .addAllDropping(faults.dropping())
+                    .addAllDropping(faults.droppingChains())
                     .setAcceptRule(FirewallFaults.ACCEPT_RULE);
             faults.closeWait().ifPresent(time -> message.setCloseWaitSeconds(time.toSeconds()));
-            faults.connectionsRefused().ifPresent(message::setConnectionsRefused);
+            faults.conntrackError().ifPresent(message::setConnectionsRefused);
             report.setFirewall(message).setResticVersion(Restic.version().orElse(""));
         }
         return report.build();
     }
 
-    private Optional<String> holder(PortSpecMessage port) {
+    private Optional<String> portOwner(PortSpecMessage port) {
         try {
-            return holders.apply(PortCodec.fromMessage(port));
-        } catch (DecodeException ofNewerManager) {
+            return portOwners.apply(PortCodec.fromMessage(port));
+        } catch (DecodeException unsupported) {
             return Optional.empty();
         }
     }

@@ -16,17 +16,17 @@ final class MissingPaths {
     private final AtomicBoolean stuck = new AtomicBoolean();
 
     /** Returns no paths if the file system does not respond in time. */
-    synchronized List<String> among(List<String> paths) {
+    synchronized List<String> find(List<String> paths) {
         if (paths.isEmpty() || inContainer() || !stuck.compareAndSet(false, true)) {
             return List.of();
         }
-        var found = new CompletableFuture<List<String>>();
+        var result = new CompletableFuture<List<String>>();
         Thread.ofPlatform().daemon().name("path-check").start(() -> {
             var missing = paths.stream().filter(MissingPaths::isMissing).toList();
             stuck.set(false);
-            found.complete(missing);
+            result.complete(missing);
         });
-        return found.completeOnTimeout(List.of(), ProbeLimits.PATHS.toMillis(), TimeUnit.MILLISECONDS)
+        return result.completeOnTimeout(List.of(), ProbeLimits.FILE_CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .join();
     }
 

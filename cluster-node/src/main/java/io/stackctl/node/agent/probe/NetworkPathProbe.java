@@ -17,36 +17,36 @@ import java.util.stream.IntStream;
 /** Probes one network path through the tunnel with small packets, MTU-sized packets and a TCP connection. */
 final class NetworkPathProbe {
     /** The size of the IPv4 and UDP headers. */
-    private static final int HEADERS = 28;
+    private static final int HEADER_BYTES = 28;
 
     /** The granularity of the path MTU search, which matches the MTUs that providers use. */
     private static final int STEP = 10;
 
-    private static final int SIZES_AT_ONCE = 24;
-    private static final int SMALL = 100;
+    private static final int SIZES_PER_ROUND = 24;
+    private static final int SMALL_PACKET_BYTES = 100;
 
-    private final InetAddress own;
+    private final InetAddress localAddress;
     private final byte[] token;
     private final int mtu;
 
     /** {@code mtu} is the MTU of the interface that has the node's own address. */
-    NetworkPathProbe(InetAddress own, byte[] token, int mtu) {
-        this.own = own;
+    NetworkPathProbe(InetAddress localAddress, byte[] token, int mtu) {
+        this.localAddress = localAddress;
         this.token = token;
-        this.mtu = Math.min(mtu, ProbeLimits.PACKET);
+        this.mtu = Math.min(mtu, ProbeLimits.MAX_PACKET_BYTES);
     }
 
     /** Returns the size, including headers, of the largest packet that was echoed; 0 if even small packets are lost. */
-    int largest(InetSocketAddress to) {
-        try (var socket = new DatagramSocket(new InetSocketAddress(own, 0))) {
-            socket.connect(to);
-            if (comesBack(socket, List.of(SMALL)) == 0) {
+    int pathMtu(InetSocketAddress target) {
+        try (var socket = new DatagramSocket(new InetSocketAddress(localAddress, 0))) {
+            socket.connect(target);
+            if (largestEchoed(socket, List.of(SMALL_PACKET_BYTES)) == 0) {
                 return 0;
             }
-            if (comesBack(socket, List.of(mtu)) == mtu) {
+            if (largestEchoed(socket, List.of(mtu)) == mtu) {
                 return mtu;
             }
-            return between(socket, SMALL, mtu);
+            return searchMtu(socket, SMALL_PACKET_BYTES, mtu);
         } catch (IOException unusable) {
             return 0;
         }
@@ -56,12 +56,12 @@ final class NetworkPathProbe {
      * Narrows the range in rounds. With an interface MTU of 9000 and a path MTU of 1500, a linear search would take 30
      * seconds.
      */
-    private int between(DatagramSocket socket, int passes, int fails) throws IOException {
-        int largest = passes;
-        int smallestLost = fails;
+    private int searchMtu(DatagramSocket socket, int passingSize, int failingSize) throws IOException {
+        int largest = passingSize;
+        int smallestLost = failingSize;
         var sizes = sizes(largest, smallestLost);
         while (!sizes.isEmpty()) {
-            int passed = comesBack(socket, sizes);
+            int passed = largestEchoed(socket, sizes);
             var lost = sizes.stream().filter(size -> size > passed).toList();
             largest = Math.max(largest, passed);
             smallestLost = lost.isEmpty() ? smallestLost : lost.getLast();
@@ -71,21 +71,21 @@ final class NetworkPathProbe {
     }
 
     /** Returns evenly spaced sizes between the bounds, or all sizes if there are few, largest first. */
-    private static List<Integer> sizes(int passes, int fails) {
-        int first = passes / STEP + 1;
-        int last = (fails - 1) / STEP;
-        int distance = Math.max(1, Math.ceilDiv(last - first + 1, SIZES_AT_ONCE));
+    private static List<Integer> sizes(int passingSize, int failingSize) {
+        int first = passingSize / STEP + 1;
+        int last = (failingSize - 1) / STEP;
+        int distance = Math.max(1, Math.ceilDiv(last - first + 1, SIZES_PER_ROUND));
         return IntStream.iterate(last, step -> step >= first, step -> step - distance)
                 .mapToObj(step -> step * STEP)
                 .toList();
     }
 
     /** Returns the largest size that was echoed, or 0. {@code sizes} is in descending order. */
-    private int comesBack(DatagramSocket socket, List<Integer> sizes) throws IOException {
+    private int largestEchoed(DatagramSocket socket, List<Integer> sizes) throws IOException {
         int largest = 0;
-        for (int round = 0; round < ProbeLimits.DATAGRAM_TRIES && largest == 0; round++) {
+        for (int round = 0; round < ProbeLimits.DATAGRAM_ATTEMPTS && largest == 0; round++) {
             for (int size : sizes) {
-                send(socket, size - HEADERS);
+                send(socket, size - HEADER_BYTES);
             }
             largest = receive(socket, sizes.getFirst());
         }
@@ -102,19 +102,19 @@ final class NetworkPathProbe {
 
     private static int receive(DatagramSocket socket, int expected) throws IOException {
         int largest = 0;
-        long end = System.nanoTime() + ProbeLimits.DATAGRAM.toNanos();
-        var packet = new DatagramPacket(new byte[ProbeLimits.PACKET], ProbeLimits.PACKET);
+        long deadline = System.nanoTime() + ProbeLimits.DATAGRAM_TIMEOUT.toNanos();
+        var packet = new DatagramPacket(new byte[ProbeLimits.MAX_PACKET_BYTES], ProbeLimits.MAX_PACKET_BYTES);
         while (largest < expected) {
-            long left = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-            if (left <= 0) {
+            long remaining = TimeUnit.NANOSECONDS.toMillis(deadline - System.nanoTime());
+            if (remaining <= 0) {
                 break;
             }
-            socket.setSoTimeout((int) left);
+            socket.setSoTimeout((int) remaining);
             try {
-                packet.setLength(ProbeLimits.PACKET);
+                packet.setLength(ProbeLimits.MAX_PACKET_BYTES);
                 socket.receive(packet);
-                largest = Math.max(largest, packet.getLength() + HEADERS);
-            } catch (SocketTimeoutException silence) {
+                largest = Math.max(largest, packet.getLength() + HEADER_BYTES);
+            } catch (SocketTimeoutException timedOut) {
                 break;
             }
         }
@@ -122,13 +122,15 @@ final class NetworkPathProbe {
     }
 
     /** Sends bulk data over TCP and reads the echo. Returns the error, or an empty string on success. */
-    String stream(InetSocketAddress to) {
+    String probeTcp(InetSocketAddress target) {
         var socket = new Socket();
-        var done = new CompletableFuture<String>();
-        Thread.startVirtualThread(() -> done.complete(exchange(socket, to)));
-        return done.completeOnTimeout(
+        var result = new CompletableFuture<String>();
+        Thread.startVirtualThread(() -> result.complete(exchange(socket, target)));
+        return result.completeOnTimeout(
                         "the data transfer timed out",
-                        ProbeLimits.CONNECT.plus(ProbeLimits.STREAM).toMillis(),
+                        ProbeLimits.CONNECT_TIMEOUT
+                                .plus(ProbeLimits.STREAM_TIMEOUT)
+                                .toMillis(),
                         TimeUnit.MILLISECONDS)
                 .thenApply(message -> {
                     close(socket);
@@ -137,20 +139,20 @@ final class NetworkPathProbe {
                 .join();
     }
 
-    private String exchange(Socket socket, InetSocketAddress to) {
+    private String exchange(Socket socket, InetSocketAddress target) {
         try {
-            socket.bind(new InetSocketAddress(own, 0));
-            socket.connect(to, (int) ProbeLimits.CONNECT.toMillis());
+            socket.bind(new InetSocketAddress(localAddress, 0));
+            socket.connect(target, (int) ProbeLimits.CONNECT_TIMEOUT.toMillis());
         } catch (IOException failure) {
             return "cannot connect: " + failure.getMessage();
         }
         try {
-            socket.setSoTimeout((int) ProbeLimits.STREAM.toMillis());
+            socket.setSoTimeout((int) ProbeLimits.STREAM_TIMEOUT.toMillis());
             socket.getOutputStream().write(token);
             socket.getOutputStream().write(new byte[ProbeLimits.STREAM_BYTES]);
-            int arrived = socket.getInputStream().readNBytes(ProbeLimits.STREAM_BYTES).length;
-            return arrived == ProbeLimits.STREAM_BYTES ? "" : "the connection closed after " + arrived + " bytes";
-        } catch (SocketTimeoutException silence) {
+            int received = socket.getInputStream().readNBytes(ProbeLimits.STREAM_BYTES).length;
+            return received == ProbeLimits.STREAM_BYTES ? "" : "the connection closed after " + received + " bytes";
+        } catch (SocketTimeoutException timedOut) {
             return "the data transfer timed out";
         } catch (IOException broken) {
             return "the connection failed: " + broken.getMessage();

@@ -21,23 +21,23 @@ public final class PendingProbeResults {
         this.host = host;
     }
 
-    /** Starts the probe without blocking. {@code ready} is called when {@link #next} has the result. */
-    public void start(ManagerMessage request, Runnable ready) {
+    /** Starts the probe without blocking. {@code onReady} is called when {@link #next} has the result. */
+    public void start(ManagerMessage request, Runnable onReady) {
         Thread.startVirtualThread(() -> {
             var response = AgentMessage.newBuilder();
             if (request.hasProbe()) {
-                keep("ways " + request.getProbe().getId(), response.setProbed(prober.probe(request.getProbe())));
+                enqueue("ways " + request.getProbe().getId(), response.setProbed(prober.probe(request.getProbe())));
             } else {
                 var query = request.getHostQuery();
-                keep("host " + query.getId(), response.setHostReport(host.probe(query)));
+                enqueue("host " + query.getId(), response.setHostReport(host.probe(query)));
             }
-            ready.run();
+            onReady.run();
         });
     }
 
-    private synchronized void keep(String probe, AgentMessage.Builder response) {
+    private synchronized void enqueue(String probe, AgentMessage.Builder response) {
         unsent.put(probe, response.build());
-        if (unsent.size() > ProbeLimits.PENDING_RESULTS) {
+        if (unsent.size() > ProbeLimits.MAX_PENDING_RESULTS) {
             unsent.pollFirstEntry();
         }
     }

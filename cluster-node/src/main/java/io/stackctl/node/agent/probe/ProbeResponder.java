@@ -22,7 +22,7 @@ final class ProbeResponder implements AutoCloseable {
     private final Set<InetAddress> members;
     private final DatagramSocket datagrams;
     private final ServerSocket streams;
-    private final Semaphore open = new Semaphore(ProbeLimits.STREAMS);
+    private final Semaphore connectionPermits = new Semaphore(ProbeLimits.MAX_STREAMS);
     private final Set<InetAddress> senders = ConcurrentHashMap.newKeySet();
 
     private ProbeResponder(byte[] token, Set<InetAddress> members, DatagramSocket datagrams, ServerSocket streams) {
@@ -35,14 +35,15 @@ final class ProbeResponder implements AutoCloseable {
     /**
      * Starts responding.
      *
-     * @param own the address to listen on
+     * @param localAddress the address to listen on
      * @param port the UDP and TCP port; 0 picks a free port
      * @param token the token that starts all data of this probe
      */
-    static ProbeResponder open(InetAddress own, int port, byte[] token, Set<InetAddress> members) throws IOException {
-        var datagrams = new DatagramSocket(new InetSocketAddress(own, port));
+    static ProbeResponder open(InetAddress localAddress, int port, byte[] token, Set<InetAddress> members)
+            throws IOException {
+        var datagrams = new DatagramSocket(new InetSocketAddress(localAddress, port));
         try {
-            var streams = new ServerSocket(port, ProbeLimits.STREAMS, own);
+            var streams = new ServerSocket(port, ProbeLimits.MAX_STREAMS, localAddress);
             var responder = new ProbeResponder(token, members, datagrams, streams);
             Thread.ofVirtual().name("probe-datagrams").start(responder::serveDatagrams);
             Thread.ofVirtual().name("probe-streams").start(responder::serveStreams);
@@ -67,14 +68,14 @@ final class ProbeResponder implements AutoCloseable {
     }
 
     private void serveDatagrams() {
-        var packet = new DatagramPacket(new byte[ProbeLimits.PACKET], ProbeLimits.PACKET);
+        var packet = new DatagramPacket(new byte[ProbeLimits.MAX_PACKET_BYTES], ProbeLimits.MAX_PACKET_BYTES);
         while (!datagrams.isClosed()) {
             try {
-                packet.setLength(ProbeLimits.PACKET);
+                packet.setLength(ProbeLimits.MAX_PACKET_BYTES);
                 datagrams.receive(packet);
-                boolean ours = packet.getLength() >= token.length
+                boolean hasToken = packet.getLength() >= token.length
                         && Arrays.equals(packet.getData(), 0, token.length, token, 0, token.length);
-                if (ours && members.contains(packet.getAddress())) {
+                if (hasToken && members.contains(packet.getAddress())) {
                     senders.add(packet.getAddress());
                     datagrams.send(packet);
                 }
@@ -88,7 +89,7 @@ final class ProbeResponder implements AutoCloseable {
         while (!streams.isClosed()) {
             try {
                 var socket = streams.accept();
-                if (members.contains(socket.getInetAddress()) && open.tryAcquire()) {
+                if (members.contains(socket.getInetAddress()) && connectionPermits.tryAcquire()) {
                     Thread.startVirtualThread(() -> respond(socket));
                 } else {
                     socket.close();
@@ -101,16 +102,16 @@ final class ProbeResponder implements AutoCloseable {
 
     private void respond(Socket socket) {
         try (socket) {
-            socket.setSoTimeout((int) ProbeLimits.STREAM.toMillis());
-            var begin = socket.getInputStream().readNBytes(token.length);
-            if (Arrays.equals(begin, token)) {
+            socket.setSoTimeout((int) ProbeLimits.STREAM_TIMEOUT.toMillis());
+            var prefix = socket.getInputStream().readNBytes(token.length);
+            if (Arrays.equals(prefix, token)) {
                 var data = socket.getInputStream().readNBytes(ProbeLimits.STREAM_BYTES);
                 socket.getOutputStream().write(data);
             }
         } catch (IOException _) {
             // The sender reports the failure.
         } finally {
-            open.release();
+            connectionPermits.release();
         }
     }
 

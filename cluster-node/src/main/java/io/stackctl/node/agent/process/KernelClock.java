@@ -8,20 +8,19 @@ import java.time.Duration;
 
 /** Reads the boot ID and uptime from {@code /proc}. */
 public final class KernelClock implements BootClock {
-    private static final Path BOOT = Path.of("/proc/sys/kernel/random/boot_id");
+    private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
     private static final Path UPTIME = Path.of("/proc/uptime");
 
     @Override
-    public String boot() {
-        return read(BOOT);
+    public String bootId() {
+        return read(BOOT_ID);
     }
 
     /** Rounded down to a hundredth of a second. */
     @Override
     public Duration uptime() {
-        var message = read(UPTIME);
-        long hundredths =
-                Long.parseLong(message.substring(0, message.indexOf(' ')).replace(".", ""));
+        var text = read(UPTIME);
+        long hundredths = Long.parseLong(text.substring(0, text.indexOf(' ')).replace(".", ""));
         return Duration.ofMillis(10 * hundredths);
     }
 

@@ -12,35 +12,37 @@ import java.util.Optional;
 public final class KernelProcesses implements Processes {
     private static final Path PROCESSES = Path.of("/proc");
     /** The initial PID namespace, in which all processes are visible. The number is a kernel constant. */
-    private static final String ALL = "pid:[4026531836]";
+    private static final String INITIAL_PID_NAMESPACE = "pid:[4026531836]";
 
     /**
      * Field indexes count from after the process name, which may contain any character and ends at the last
      * parenthesis.
      */
-    private static final int STATE = 0;
+    private static final int STATE_FIELD = 0;
 
-    private static final int START = 19;
+    private static final int START_TIME_FIELD = 19;
 
     @Override
-    public Optional<Seen> of(ContainerState container) {
+    public Optional<ProcessIdentity> mainProcess(ContainerState container) {
         try {
             // If the daemon runs in another PID namespace, this PID belongs to a different process.
-            boolean its = container.pid() > 0
+            boolean inContainer = container.pid() > 0
                     && Files.readString(directory(container.pid()).resolve("cgroup"))
                             .contains(container.container());
-            return its ? Optional.of(new Seen(container.pid(), stat(container.pid())[START])) : Optional.empty();
+            return inContainer
+                    ? Optional.of(new ProcessIdentity(container.pid(), stat(container.pid())[START_TIME_FIELD]))
+                    : Optional.empty();
         } catch (IOException _) {
             return Optional.empty();
         }
     }
 
     @Override
-    public boolean lives(Seen process) {
+    public boolean isAlive(ProcessIdentity process) {
         try {
             var stat = stat(process.pid());
-            boolean ended = stat[STATE].equals("Z") || stat[STATE].equals("X");
-            return !ended && stat[START].equals(process.start());
+            boolean ended = stat[STATE_FIELD].equals("Z") || stat[STATE_FIELD].equals("X");
+            return !ended && stat[START_TIME_FIELD].equals(process.startTime());
         } catch (NoSuchFileException _) {
             return false;
         } catch (IOException ending) {
@@ -50,15 +52,15 @@ public final class KernelProcesses implements Processes {
     }
 
     @Override
-    public boolean none(String container) {
-        try (var numbers = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
+    public boolean hasNoProcess(String container) {
+        try (var directories = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
             if (!Files.readSymbolicLink(PROCESSES.resolve("self/ns/pid"))
                     .toString()
-                    .equals(ALL)) {
+                    .equals(INITIAL_PID_NAMESPACE)) {
                 return false;
             }
-            for (var process : numbers) {
-                if (isOf(process, container)) {
+            for (var process : directories) {
+                if (belongsTo(process, container)) {
                     return false;
                 }
             }
@@ -71,7 +73,9 @@ public final class KernelProcesses implements Processes {
     @Override
     public Optional<OpenPorts> openPorts(ContainerState container) {
         try {
-            return of(container).isPresent() ? Optional.of(OpenPorts.of(directory(container.pid()))) : Optional.empty();
+            return mainProcess(container).isPresent()
+                    ? Optional.of(OpenPorts.of(directory(container.pid())))
+                    : Optional.empty();
         } catch (IOException ended) {
             return Optional.empty();
         }
@@ -80,7 +84,7 @@ public final class KernelProcesses implements Processes {
     @Override
     public void hangUp(String container, long pid) {
         try {
-            if (!container.isEmpty() && pid > 0 && isOf(directory(pid), container)) {
+            if (!container.isEmpty() && pid > 0 && belongsTo(directory(pid), container)) {
                 var _ = new ProcessBuilder("/bin/sh", "-c", "kill -s HUP \"$0\"", Long.toString(pid))
                         .redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -91,7 +95,7 @@ public final class KernelProcesses implements Processes {
         }
     }
 
-    private static boolean isOf(Path process, String container) throws IOException {
+    private static boolean belongsTo(Path process, String container) throws IOException {
         try {
             return Files.readString(process.resolve("cgroup")).contains(container);
         } catch (IOException ended) {
@@ -104,7 +108,7 @@ public final class KernelProcesses implements Processes {
 
     private static String[] stat(long pid) throws IOException {
         var line = Files.readString(directory(pid).resolve("stat"));
-        return line.substring(line.lastIndexOf(')') + 2).split(" ", START + 2);
+        return line.substring(line.lastIndexOf(')') + 2).split(" ", START_TIME_FIELD + 2);
     }
 
     private static Path directory(long pid) {

@@ -14,50 +14,50 @@ import java.util.Set;
 /**
  * The TCP ports that are listening in a network namespace.
  *
- * @param outside ports bound to an address that is reachable from outside
+ * @param external ports bound to an address that is reachable from outside
  * @param loopback ports bound to {@code 127.0.0.1} or {@code ::1}, reachable only inside the container
  */
-public record OpenPorts(Set<Integer> outside, Set<Integer> loopback) {
+public record OpenPorts(Set<Integer> external, Set<Integer> loopback) {
     public static final OpenPorts NONE = new OpenPorts(Set.of(), Set.of());
 
     /** The relevant columns of proc_pid_net(5), and the state code of a listening socket. */
     private static final int LOCAL_ADDRESS = 1;
 
     private static final int STATE = 3;
-    private static final String LISTENS = "0A";
+    private static final String LISTEN_STATE = "0A";
 
     public OpenPorts {
-        outside = Set.copyOf(outside);
+        external = Set.copyOf(external);
         loopback = Set.copyOf(loopback);
     }
 
     /** Reads the ports in a process's network namespace. {@code process} is its directory in /proc. */
     static OpenPorts of(Path process) throws IOException {
-        var outside = new HashSet<Integer>();
+        var external = new HashSet<Integer>();
         var loopback = new HashSet<Integer>();
         for (var table : List.of("net/tcp", "net/tcp6")) {
             var file = process.resolve(table);
             // A kernel without IPv6 has no tcp6 table.
             for (var line : Files.exists(file) ? Files.readAllLines(file) : List.<String>of()) {
                 var columns = line.strip().split(" +", STATE + 2);
-                if (columns[STATE].equals(LISTENS)) {
+                if (columns[STATE].equals(LISTEN_STATE)) {
                     int colon = columns[LOCAL_ADDRESS].indexOf(':');
                     int port =
                             HexFormat.fromHexDigits(columns[LOCAL_ADDRESS], colon + 1, columns[LOCAL_ADDRESS].length());
-                    boolean inside = isLoopback(columns[LOCAL_ADDRESS].substring(0, colon));
-                    (inside ? loopback : outside).add(port);
+                    boolean onLoopback = isLoopback(columns[LOCAL_ADDRESS].substring(0, colon));
+                    (onLoopback ? loopback : external).add(port);
                 }
             }
         }
-        return new OpenPorts(outside, loopback);
+        return new OpenPorts(external, loopback);
     }
 
     /** The kernel prints an address as 32-bit words in host byte order. */
     private static boolean isLoopback(String address) throws IOException {
-        var written = ByteBuffer.wrap(HexFormat.of().parseHex(address)).order(ByteOrder.nativeOrder());
-        var bytes = ByteBuffer.allocate(written.capacity());
-        while (written.hasRemaining()) {
-            bytes.putInt(written.getInt());
+        var hostOrder = ByteBuffer.wrap(HexFormat.of().parseHex(address)).order(ByteOrder.nativeOrder());
+        var bytes = ByteBuffer.allocate(hostOrder.capacity());
+        while (hostOrder.hasRemaining()) {
+            bytes.putInt(hostOrder.getInt());
         }
         return InetAddress.getByAddress(bytes.array()).isLoopbackAddress();
     }

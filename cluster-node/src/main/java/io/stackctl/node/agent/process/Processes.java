@@ -9,13 +9,13 @@ public interface Processes {
      * Returns the main process of a running container; empty if it is not visible, for example from another PID
      * namespace.
      */
-    Optional<Seen> of(ContainerState container);
+    Optional<ProcessIdentity> mainProcess(ContainerState container);
 
     /** Returns whether this exact process is still alive. */
-    boolean lives(Seen process);
+    boolean isAlive(ProcessIdentity process);
 
     /** Returns whether the container with this ID has no process; false if that cannot be determined. */
-    boolean none(String container);
+    boolean hasNoProcess(String container);
 
     /** Returns the listening ports of a running container; empty if they cannot be determined. */
     Optional<OpenPorts> openPorts(ContainerState container);
@@ -23,6 +23,6 @@ public interface Processes {
     /** Sends SIGHUP to a process, but only if it belongs to the container with this ID. */
     void hangUp(String container, long pid);
 
-    /** A process. {@code start} distinguishes it from a later process with the same PID. */
-    record Seen(long pid, String start) {}
+    /** A process. {@code startTime} distinguishes it from a later process with the same PID. */
+    record ProcessIdentity(long pid, String startTime) {}
 }

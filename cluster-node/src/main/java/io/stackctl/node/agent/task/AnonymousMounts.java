@@ -27,7 +27,7 @@ final class AnonymousMounts {
 
     AnonymousMounts(TaskRunnerContext context, TaskAssignment assigned) throws RuntimeFailure {
         var spec = assigned.spec();
-        var ofImage = AnonymousVolumes.uncovered(
+        var imagePaths = AnonymousVolumes.uncovered(
                 spec,
                 context.runtime()
                         .image(spec.container().image())
@@ -39,10 +39,10 @@ final class AnonymousMounts {
                 assigned.version(),
                 assigned.slot(),
                 assigned.desired(),
-                AnonymousVolumes.withImagePaths(spec, ofImage),
+                AnonymousVolumes.withImagePaths(spec, imagePaths),
                 assigned.addresses(),
                 assigned.files());
-        this.paths = new TreeSet<>(ofImage);
+        this.paths = new TreeSet<>(imagePaths);
         paths.addAll(AnonymousVolumes.declared(spec));
         paths.addAll(AnonymousVolumes.paths(spec));
     }
@@ -59,10 +59,10 @@ final class AnonymousMounts {
         }
         int generation = AnonymousVolumes.generation(task.spec());
         if (generation == 0) {
-            return continued(container);
+            return inheritLegacyVolumes(container);
         }
         var engine = context.runtime().volumes();
-        if (generation == AnonymousVolumes.FIRST && engine.isPresent()) {
+        if (generation == AnonymousVolumes.FIRST_GENERATION && engine.isPresent()) {
             for (var mount : container.mounts()) {
                 if (mount instanceof MountSpec.Volume volume
                         && paths.contains(AnonymousVolumes.clean(volume.target()))) {
@@ -80,12 +80,12 @@ final class AnonymousMounts {
             return;
         }
         var path = AnonymousVolumes.clean(mount.target());
-        var earlier = predecessors().stream()
+        var previous = predecessors().stream()
                 .flatMap(container ->
                         Optional.ofNullable(container.anonymousVolumes().get(path)).stream())
                 .filter(AnonymousVolumes::isEngineName)
                 .findFirst();
-        var source = earlier.isPresent() ? engine.find(earlier.get()) : Optional.<EngineVolumes.Volume>empty();
+        var source = previous.isPresent() ? engine.find(previous.get()) : Optional.<EngineVolumes.Volume>empty();
         if (source.isEmpty()) {
             return;
         }
@@ -98,7 +98,7 @@ final class AnonymousMounts {
         } catch (IOException failure) {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.REFUSED,
-                    "cannot move the data at " + path + " from anonymous volume " + earlier.orElseThrow()
+                    "cannot move the data at " + path + " from anonymous volume " + previous.orElseThrow()
                             + " to volume " + name + ": " + failure.getMessage());
         }
     }
@@ -107,21 +107,21 @@ final class AnonymousMounts {
      * Earlier versions did not record which services belong to a project. So the volumes of a container that they
      * created pass to its replacements, until the service changes.
      */
-    private ContainerDefinition continued(ContainerDefinition container) throws RuntimeFailure {
+    private ContainerDefinition inheritLegacyVolumes(ContainerDefinition container) throws RuntimeFailure {
         var version = Optional.of(Long.toString(task.version().value()));
-        var earlier = predecessors().stream()
+        var previous = predecessors().stream()
                 .findFirst()
                 .filter(last -> !task.spec().mode().job()
                         && last.label(Labels.VERSION).equals(version)
                         && !last.label(Labels.ANONYMOUS_VOLUMES).equals(Optional.of(Labels.NEW_VOLUMES)));
-        if (earlier.isEmpty()) {
+        if (previous.isEmpty()) {
             return container.withLabel(Labels.ANONYMOUS_VOLUMES, Labels.NEW_VOLUMES);
         }
         var mounts = new ArrayList<>(container.mounts());
-        earlier.get().anonymousVolumes().forEach((path, name) -> {
+        previous.get().anonymousVolumes().forEach((path, name) -> {
             if (paths.contains(path)) {
-                boolean readOnly = mounts.stream().anyMatch(mount -> isAt(mount, path) && mount.readOnly());
-                mounts.removeIf(mount -> isAt(mount, path));
+                boolean readOnly = mounts.stream().anyMatch(mount -> hasTarget(mount, path) && mount.readOnly());
+                mounts.removeIf(mount -> hasTarget(mount, path));
                 mounts.add(new MountSpec.Volume(
                         Optional.of(name),
                         path,
@@ -135,7 +135,7 @@ final class AnonymousMounts {
         return container.withMounts(mounts).withLabel(Labels.ANONYMOUS_VOLUMES, Labels.INHERITED_VOLUMES);
     }
 
-    private static boolean isAt(MountSpec mount, String path) {
+    private static boolean hasTarget(MountSpec mount, String path) {
         return AnonymousVolumes.clean(mount.target()).equals(path);
     }
 

@@ -34,9 +34,9 @@ public final class ClusterSockets implements TaskSockets {
             return false;
         }
         var source = bind.source();
-        boolean ofEngine = DockerSocket.isEnginePath(source) || engine.equals("unix://" + source);
-        boolean ofDaemon = source.equals(daemon) || source.equals("/var" + daemon);
-        return ofEngine ? DockerSocket.of(container) == DockerSocket.CLUSTER : ofDaemon;
+        boolean isEngineSocket = DockerSocket.isEnginePath(source) || engine.equals("unix://" + source);
+        boolean isDaemonSocket = source.equals(daemon) || source.equals("/var" + daemon);
+        return isEngineSocket ? DockerSocket.of(container) == DockerSocket.CLUSTER : isDaemonSocket;
     }
 
     @Override

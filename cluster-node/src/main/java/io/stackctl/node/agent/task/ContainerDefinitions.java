@@ -63,8 +63,8 @@ public final class ContainerDefinitions {
     private static List<String> environment(TaskAssignment task, TaskTemplate template) throws RuntimeFailure {
         var environment = new ArrayList<String>();
         for (var variable : task.spec().container().command().environment()) {
-            int value = variable.indexOf('=') + 1;
-            environment.add(variable.substring(0, value) + template.expand(variable.substring(value)));
+            int valueStart = variable.indexOf('=') + 1;
+            environment.add(variable.substring(0, valueStart) + template.expand(variable.substring(valueStart)));
         }
         task.spec()
                 .resources()
@@ -78,12 +78,12 @@ public final class ContainerDefinitions {
     private static List<MountSpec> mounts(TaskAssignment task, TaskTemplate template) throws RuntimeFailure {
         var mounts = new ArrayList<MountSpec>();
         for (var mount : AnonymousVolumes.mounts(task.spec())) {
-            mounts.add(expanded(mount, template));
+            mounts.add(expand(mount, template));
         }
         return mounts;
     }
 
-    private static MountSpec expanded(MountSpec mount, TaskTemplate template) throws RuntimeFailure {
+    private static MountSpec expand(MountSpec mount, TaskTemplate template) throws RuntimeFailure {
         var target = template.expand(mount.target());
         return switch (mount) {
             case MountSpec.Bind bind ->
@@ -102,11 +102,11 @@ public final class ContainerDefinitions {
                         volume.readOnly(),
                         volume.noCopy(),
                         volume.subpath(),
-                        expanded(volume.labels(), template),
+                        expand(volume.labels(), template),
                         volume.driver().isPresent()
                                 ? Optional.of(new MountSpec.Driver(
                                         volume.driver().get().name(),
-                                        expanded(volume.driver().get().options(), template)))
+                                        expand(volume.driver().get().options(), template)))
                                 : volume.driver());
             case MountSpec.Tmpfs tmpfs ->
                 new MountSpec.Tmpfs(target, tmpfs.readOnly(), tmpfs.sizeBytes(), tmpfs.mode());
@@ -115,7 +115,7 @@ public final class ContainerDefinitions {
         };
     }
 
-    private static SortedMap<String, String> expanded(SortedMap<String, String> values, TaskTemplate template)
+    private static SortedMap<String, String> expand(SortedMap<String, String> values, TaskTemplate template)
             throws RuntimeFailure {
         var expanded = new TreeMap<String, String>();
         for (var entry : values.entrySet()) {
@@ -143,7 +143,7 @@ public final class ContainerDefinitions {
                     network.ipv6().map(subnet -> subnet.beside(address)),
                     Optional.of(network.gateway())));
         }
-        return new Networking.Own(endpoints);
+        return new Networking.ClusterNetworks(endpoints);
     }
 
     private static SortedMap<String, String> options(TaskAssignment task, NetworkAssignment network) {
@@ -168,24 +168,25 @@ public final class ContainerDefinitions {
                 .append(networks.getFirst().gateway())
                 .append('\n');
         // Queries for external domains would get no response.
-        boolean closed = naming.servers().isEmpty()
+        boolean internalOnly = naming.servers().isEmpty()
                 && networks.stream().allMatch(network -> network.spec().internal());
         var inherited = new ResolverDefaults(
-                closed ? List.of() : defaults.search(),
+                internalOnly ? List.of() : defaults.search(),
                 defaults.options().stream().filter(NOT_INHERITED.negate()).toList());
-        var chosen = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
+        var effective = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
         // A single dot means no search domains.
-        var search =
-                chosen.search().stream().filter(domain -> !domain.equals(".")).toList();
+        var search = effective.search().stream()
+                .filter(domain -> !domain.equals("."))
+                .toList();
         if (!search.isEmpty()) {
             text.append("search ").append(String.join(" ", search)).append('\n');
         }
-        var options = new ArrayList<>(chosen.options());
+        var options = new ArrayList<>(effective.options());
         // Use the resolver's maximum number of attempts, so that queries survive a daemon restart.
-        for (var usual : List.of("attempts:5", "ndots:0")) {
-            var name = usual.substring(0, usual.indexOf(':') + 1);
+        for (var defaultOption : List.of("attempts:5", "ndots:0")) {
+            var name = defaultOption.substring(0, defaultOption.indexOf(':') + 1);
             if (options.stream().noneMatch(option -> option.startsWith(name))) {
-                options.addFirst(usual);
+                options.addFirst(defaultOption);
             }
         }
         return Optional.of(text.append("options ")

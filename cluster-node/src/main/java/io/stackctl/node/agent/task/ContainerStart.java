@@ -18,7 +18,7 @@ final class ContainerStart {
     }
 
     /** Records the container's state as the engine reports it. */
-    void observed(ContainerState container) {
+    void recordState(ContainerState container) {
         neverRan = container.condition() == ContainerState.Condition.CREATED;
     }
 
@@ -29,7 +29,7 @@ final class ContainerStart {
 
     /** What the task must wait for; empty if it may start now. */
     Optional<String> obstacle(TaskAssignment task) {
-        return context.leases().allow(task)
+        return context.leases().allowsStart(task)
                 ? context.staleTasks().obstacle(task)
                 : Optional.of("waiting for a manager to confirm this node's lease");
     }
@@ -38,35 +38,35 @@ final class ContainerStart {
     void run(TaskAssignment task, ContainerState container, StartQueue queue)
             throws RuntimeFailure, InterruptedException {
         var spec = task.spec().container();
-        var fromHost = spec.mounts().stream()
+        var hostMounts = spec.mounts().stream()
                 .filter(mount -> !context.sockets().redirects(spec, mount))
                 .toList();
-        var missing = MountRules.missing(fromHost, context.onDisk());
+        var missing = MountRules.missingSource(hostMounts, context.pathExists());
         if (missing.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, missing.get());
         }
         context.sockets().beforeStart(spec);
-        var turn = queue.await(task);
-        if (turn.isEmpty()) {
+        var permit = queue.await(task);
+        if (permit.isEmpty()) {
             return;
         }
-        if (!context.leases().allow(task)) {
-            turn.get().close();
+        if (!context.leases().allowsStart(task)) {
+            permit.get().close();
             return;
         }
-        outage.starts();
+        outage.startRequested();
         neverRan = false;
         try {
             context.runtime().start(container.container());
         } catch (RuntimeFailure failure) {
-            throw failure.unreachable() ? failure : failed(container, failure);
+            throw failure.unreachable() ? failure : handleFailure(container, failure);
         } finally {
-            turn.get().close();
+            permit.get().close();
         }
     }
 
     /** A failed start may have run part of the way, so it is retried only if the container or one of its networks was pruned. */
-    private RuntimeFailure failed(ContainerState container, RuntimeFailure failure) throws RuntimeFailure {
+    private RuntimeFailure handleFailure(ContainerState container, RuntimeFailure failure) throws RuntimeFailure {
         var message = "starting container failed: " + failure.text();
         if (!failure.objectRemoved()) {
             return new RuntimeFailure(Kind.REFUSED, message);

@@ -35,14 +35,15 @@ final class ContainerStop {
             context.runtime()
                     .stop(container.container(), graceEnd.compareTo(now) > 0 ? graceEnd.minus(now) : Duration.ZERO);
         } catch (RuntimeFailure failure) {
-            if (failure.unreachable() && !failure.late()) {
+            if (failure.unreachable() && !failure.isTimeout()) {
                 throw failure;
             }
             var running = context.runtime()
                     .inspect(container.container())
                     .filter(state -> state.condition() == Condition.RUNNING);
             if (running.isPresent()) {
-                var cause = stuck.map(Stuck::cause).orElse(failure.late() ? "it survives SIGKILL" : failure.text());
+                var cause =
+                        stuck.map(Stuck::cause).orElse(failure.isTimeout() ? "it survives SIGKILL" : failure.text());
                 stuck = Optional.of(new Stuck(running.get(), graceEnd, cause));
                 throw new RuntimeFailure(Kind.UNSTOPPABLE, cause);
             }
@@ -62,19 +63,22 @@ final class ContainerStop {
     void report(Instructions instructions, TaskStatusTracker tracker) {
         var task = instructions.assignment();
         var state = stuck.orElseThrow();
-        var hold = TaskAbandonment.obstacle(
+        var obstacle = TaskAbandonment.obstacle(
                 task.spec(), task.slot(), state.container().anonymousVolumes().keySet());
         boolean overdue = context.leases().now().minus(state.graceEnd()).compareTo(AgentLimits.KILL_TIMEOUT) >= 0;
-        if (!tracker.phase().terminal() && hold.isEmpty() && overdue) {
-            hold = isolate(state.container());
-            if (hold.isEmpty()) {
+        if (!tracker.phase().terminal() && obstacle.isEmpty() && overdue) {
+            obstacle = isolate(state.container());
+            if (obstacle.isEmpty()) {
                 LOG.warn(
                         "abandoning container {}, which cannot be stopped: {}",
                         state.container().name(),
                         state.cause());
                 var error = Task.STOP_FAILURE + "it was disconnected and left on its node: " + state.cause();
-                tracker.is(Statuses.abandoned(
-                        tracker.status(), instructions.ends(), context.clock().instant(), error));
+                tracker.setStatus(Statuses.abandoned(
+                        tracker.status(),
+                        instructions.mustStop(),
+                        context.clock().instant(),
+                        error));
             }
         }
         if (tracker.phase().terminal()) {
@@ -82,9 +86,10 @@ final class ContainerStop {
             return;
         }
 
-        tracker.blocked(Task.STOP_FAILURE + hold.map(why -> why + ": ").orElse("") + state.cause());
+        tracker.setBlocked(
+                Task.STOP_FAILURE + obstacle.map(reason -> reason + ": ").orElse("") + state.cause());
         if (tracker.phase() == Phase.RUNNING && !tracker.status().halted()) {
-            tracker.is(tracker.status().halt()); // Takes an unhealthy task out of the load balancers.
+            tracker.setStatus(tracker.status().halt()); // Takes an unhealthy task out of the load balancers.
         }
     }
 

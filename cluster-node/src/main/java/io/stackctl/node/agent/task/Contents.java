@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class Contents {
     private static final Logger LOG = LoggerFactory.getLogger(Contents.class);
 
-    private volatile SortedMap<ContentKey, Bytes> known = Immutable.emptyMap();
+    private volatile SortedMap<ContentKey, Bytes> contents = Immutable.emptyMap();
 
     private final ProjectVolumes volumes = new ProjectVolumes();
 
@@ -41,7 +41,7 @@ public final class Contents {
     }
 
     /** Sets where the encrypted layers of large project files are downloaded to. */
-    public void keepLayersIn(BlobStore store) {
+    public void storeLayersIn(BlobStore store) {
         downloads = Optional.of(store);
     }
 
@@ -50,18 +50,18 @@ public final class Contents {
     }
 
     Optional<Bytes> find(ContentKey key) {
-        return Optional.ofNullable(known.get(key));
+        return Optional.ofNullable(contents.get(key));
     }
 
     /** Adds the new contents and drops those that no task references. Must not be called concurrently. */
-    public void update(NodePicture nodeState, Map<ContentKey, Bytes> arrived) {
+    public void update(NodePicture nodeState, Map<ContentKey, Bytes> received) {
         volumes.update(nodeState);
-        var all = new TreeMap<>(known);
-        all.putAll(arrived);
-        var named = new TreeSet<ContentKey>();
-        nodeState.tasks().values().forEach(task -> task.files().forEach(file -> named.add(file.content())));
-        all.keySet().retainAll(named);
-        known = Immutable.sorted((Map<ContentKey, Bytes>) all);
+        var merged = new TreeMap<>(contents);
+        merged.putAll(received);
+        var referenced = new TreeSet<ContentKey>();
+        nodeState.tasks().values().forEach(task -> task.files().forEach(file -> referenced.add(file.content())));
+        merged.keySet().retainAll(referenced);
+        contents = Immutable.sorted((Map<ContentKey, Bytes>) merged);
         downloads.ifPresent(store -> dropUnusedLayers(nodeState, store));
     }
 
@@ -72,7 +72,7 @@ public final class Contents {
                 .map(AssignedFile::content)
                 .collect(Collectors.toSet());
         // After a restart, the layers that tasks need are unknown until the contents have arrived again.
-        if (retained.equals(Optional.of(large)) || !known.keySet().containsAll(large)) {
+        if (retained.equals(Optional.of(large)) || !contents.keySet().containsAll(large)) {
             return;
         }
         retained = Optional.of(large);

@@ -22,8 +22,8 @@ import java.util.Optional;
 final class EngineOutage {
     private final Processes processes;
     private final BootClock clock;
-    private Optional<Processes.Seen> process = Optional.empty();
-    private Optional<Duration> silentSince = Optional.empty();
+    private Optional<Processes.ProcessIdentity> process = Optional.empty();
+    private Optional<Duration> unreachableSince = Optional.empty();
     /** The container may have been started, and the engine has not reported its state since. */
     private boolean mayHaveStarted;
 
@@ -41,30 +41,30 @@ final class EngineOutage {
     void recordState(Optional<ContainerState> container) {
         var running = container.filter(state -> state.condition() == Condition.RUNNING);
         mayHaveStarted = running.isPresent();
-        process = running.flatMap(processes::of);
+        process = running.flatMap(processes::mainProcess);
         untraceable = running.isPresent() && process.isEmpty();
     }
 
     /** Records that the engine is being asked to start the container. */
-    void starts() {
+    void startRequested() {
         mayHaveStarted = true;
         process = Optional.empty();
     }
 
     /** Records that the engine is responding. */
     void engineResponded() {
-        silentSince = Optional.empty();
+        unreachableSince = Optional.empty();
     }
 
-    /** Returns the status to report while the engine is unreachable. {@code ending} means that the task should stop. */
-    Status statusDuringOutage(Status status, boolean ending, Instant now) {
-        var since = silentSince.orElseGet(clock::uptime);
-        silentSince = Optional.of(since);
-        if (status.phase().terminal() || !idle(status)) {
+    /** Returns the status to report while the engine is unreachable. {@code stopping} means that the task should stop. */
+    Status statusDuringOutage(Status status, boolean stopping, Instant now) {
+        var since = unreachableSince.orElseGet(clock::uptime);
+        unreachableSince = Optional.of(since);
+        if (status.phase().terminal() || !hasNoProcess(status)) {
             return status;
         }
-        if (ending) {
-            return Statuses.onRequest(status, Optional.empty(), now);
+        if (stopping) {
+            return Statuses.shutdown(status, Optional.empty(), now);
         }
         if (clock.uptime().minus(since).compareTo(AgentLimits.ENGINE_GRACE) >= 0) {
             return Statuses.engineLost(status, now);
@@ -73,13 +73,14 @@ final class EngineOutage {
     }
 
     /** Returns true only if the task is known to have no process. */
-    private boolean idle(Status status) {
+    private boolean hasNoProcess(Status status) {
         if (untraceable) {
             return false;
         }
         return !mayHaveStarted
-                || process.map(seen -> !processes.lives(seen))
-                        .orElseGet(
-                                () -> status.container().filter(processes::none).isPresent());
+                || process.map(identity -> !processes.isAlive(identity))
+                        .orElseGet(() -> status.container()
+                                .filter(processes::hasNoProcess)
+                                .isPresent());
     }
 }

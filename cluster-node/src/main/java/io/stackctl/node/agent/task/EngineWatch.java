@@ -22,7 +22,7 @@ public final class EngineWatch implements AutoCloseable {
     private final TaskRunnerContext context;
     private final Listener listener;
     /** The container events that start or end its membership in a network. */
-    private static final Set<String> ENDS = Set.of("start", "die");
+    private static final Set<String> ATTACHMENT_EVENTS = Set.of("start", "die");
 
     private final Thread thread;
     private volatile Runnable onChange = () -> {};
@@ -70,13 +70,13 @@ public final class EngineWatch implements AutoCloseable {
     }
 
     private void run() {
-        var pauses = context.retry().pauses();
+        var backoff = context.retry().backoff();
         boolean reconnecting = false;
         try {
             while (!Thread.currentThread().isInterrupted()) {
                 try (var events = context.runtime().events()) {
                     stream = Optional.of(events);
-                    pauses.reset();
+                    backoff.reset();
                     connected = true;
                     context.networks().invalidate();
                     if (reconnecting) {
@@ -98,7 +98,7 @@ public final class EngineWatch implements AutoCloseable {
                     connected = false;
                     onChange.run();
                 }
-                TimeUnit.NANOSECONDS.sleep(pauses.next().toNanos());
+                TimeUnit.NANOSECONDS.sleep(backoff.next().toNanos());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping.
@@ -121,14 +121,14 @@ public final class EngineWatch implements AutoCloseable {
             case EngineEvent.OfImage _ -> listener.imagesChanged();
             case EngineEvent.Disconnected(var container) -> listener.disconnected(container);
             case EngineEvent.NetworkRemoved(var name) -> {
-                if (context.networks().removed(name)) {
+                if (context.networks().recordRemoval(name)) {
                     listener.networksChanged();
                 }
             }
             case EngineEvent.OfContainer(var task, var action) -> {
                 if (!task.isEmpty()) {
                     listener.taskChanged(task);
-                } else if (ENDS.contains(action)) {
+                } else if (ATTACHMENT_EVENTS.contains(action)) {
                     // A standalone container may have joined or left a network of the cluster.
                     onChange.run();
                 }
@@ -140,6 +140,6 @@ public final class EngineWatch implements AutoCloseable {
     public void close() {
         thread.interrupt();
         stream.ifPresent(EventStream::close);
-        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
     }
 }

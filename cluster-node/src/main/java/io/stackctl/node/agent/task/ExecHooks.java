@@ -41,7 +41,7 @@ final class ExecHooks {
     }
 
     private Optional<String> execute(String title, Hook hook, ContainerOperations container) {
-        var order = new ContainerCommand.Order(
+        var options = new ContainerCommand.ExecConfig(
                 hook.command(),
                 hook.environment(),
                 hook.user().orElse(""),
@@ -49,7 +49,7 @@ final class ExecHooks {
                 Optional.empty(),
                 false,
                 hook.privileged());
-        try (var command = container.exec(order)) {
+        try (var command = container.exec(options)) {
             current = Optional.of(command);
             if (abandoned) {
                 return Optional.empty();

@@ -10,7 +10,7 @@ final class HookOutput {
 
     void add(Bytes chunk) {
         tail.append(new String(chunk.toArray(), StandardCharsets.UTF_8));
-        int excess = tail.length() - AgentLimits.PROBE_OUTPUT;
+        int excess = tail.length() - AgentLimits.MAX_PROBE_OUTPUT_LENGTH;
         if (excess > 0) {
             tail.delete(0, Character.isLowSurrogate(tail.charAt(excess)) ? excess + 1 : excess);
         }

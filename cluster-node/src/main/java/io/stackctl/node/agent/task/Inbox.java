@@ -7,33 +7,33 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Holds a runner's latest orders and a wake-up flag. New orders replace old ones and signals coalesce, so nothing
+ * Holds a runner's latest instructions and a wake-up flag. New instructions replace old ones and signals coalesce, so nothing
  * queues up.
  */
 public final class Inbox {
     private Instructions instructions;
-    private boolean signalled;
+    private boolean signaled;
 
     /**
-     * The orders for one task.
+     * The instructions for one task.
      *
      * @param confirmed whether a manager has sent a state since the daemon started; until then nothing is created or
      *     started
-     * @param gone whether the managers have deleted the task, so that it must be removed
+     * @param deleted whether the managers have deleted the task, so that it must be removed
      */
-    public record Instructions(TaskAssignment assignment, boolean confirmed, boolean gone) {
+    public record Instructions(TaskAssignment assignment, boolean confirmed, boolean deleted) {
         /** Whether a manager has ordered the task to stop. */
-        public boolean ends() {
-            return confirmed && (gone || assignment.desired().compareTo(Desired.SHUTDOWN) >= 0);
+        public boolean mustStop() {
+            return confirmed && (deleted || assignment.desired().compareTo(Desired.SHUTDOWN) >= 0);
         }
     }
 
     Inbox(Instructions instructions) {
         this.instructions = instructions;
-        this.signalled = true;
+        this.signaled = true;
     }
 
-    /** Unchanged orders do not wake the runner. */
+    /** Unchanged instructions do not wake the runner. */
     synchronized void put(Instructions latest) {
         if (!latest.equals(instructions)) {
             instructions = latest;
@@ -42,7 +42,7 @@ public final class Inbox {
     }
 
     synchronized void signal() {
-        signalled = true;
+        signaled = true;
         notifyAll();
     }
 
@@ -50,21 +50,21 @@ public final class Inbox {
         return instructions;
     }
 
-    /** Waits for a signal or the timeout, and returns the latest orders. */
-    synchronized Instructions await(Optional<Duration> atMost) throws InterruptedException {
-        long end = System.nanoTime() + atMost.orElse(Duration.ZERO).toNanos();
-        while (!signalled) {
-            if (atMost.isEmpty()) {
+    /** Waits for a signal or the timeout, and returns the latest instructions. */
+    synchronized Instructions await(Optional<Duration> timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.orElse(Duration.ZERO).toNanos();
+        while (!signaled) {
+            if (timeout.isEmpty()) {
                 wait();
                 continue;
             }
-            long left = end - System.nanoTime();
-            if (left <= 0) {
+            long remaining = deadline - System.nanoTime();
+            if (remaining <= 0) {
                 break;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+            TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
-        signalled = false;
+        signaled = false;
         return instructions;
     }
 }

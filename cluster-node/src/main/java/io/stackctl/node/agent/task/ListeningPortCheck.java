@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
 /** Checks whether a task without a health check accepts connections yet. Used by one runner; not thread-safe. */
 final class ListeningPortCheck {
     /** The poll interval is the time waited so far divided by this value, so polling slows down over time. */
-    private static final int PART = 16;
+    private static final int POLL_DIVISOR = 16;
 
     private final TaskRunnerContext context;
     private final BootClock clock;
-    private Optional<Duration> since = Optional.empty();
+    private Optional<Duration> waitingSince = Optional.empty();
     /** Whether the task has been a load balancer backend. From then on, the load balancers' target ports apply. */
-    private boolean served;
+    private boolean wasBackend;
 
     ListeningPortCheck(TaskRunnerContext context) {
         this.context = context;
@@ -40,14 +40,14 @@ final class ListeningPortCheck {
      * @param ready whether the task should get traffic: it listens, has no port to wait for, or the wait has timed out
      * @param problem the message for the user if the task does not listen; empty at first, because most tasks start
      *     listening quickly
-     * @param again the delay until the next check
+     * @param recheckDelay the delay until the next check
      */
-    record Result(boolean ready, Optional<String> problem, Optional<Duration> again) {
+    record Result(boolean ready, Optional<String> problem, Optional<Duration> recheckDelay) {
         private static final Result READY = new Result(true, Optional.empty(), Optional.empty());
 
         /** Also true if the task has no port to listen on. */
-        boolean listens() {
-            return again.isEmpty();
+        boolean isListening() {
+            return recheckDelay.isEmpty();
         }
     }
 
@@ -56,19 +56,19 @@ final class ListeningPortCheck {
         // If the ports were visible before and are not now, the process has exited. The engine will report that.
         var open = ports.isEmpty()
                 ? Optional.<OpenPorts>empty()
-                : context.processes().openPorts(container).or(() -> since.map(_ -> OpenPorts.NONE));
-        if (open.isEmpty() || ports.stream().anyMatch(open.get().outside()::contains)) {
+                : context.processes().openPorts(container).or(() -> waitingSince.map(_ -> OpenPorts.NONE));
+        if (open.isEmpty() || ports.stream().anyMatch(open.get().external()::contains)) {
             return Result.READY;
         }
-        var from = since.orElseGet(clock::uptime);
-        since = Optional.of(from);
-        var waited = clock.uptime().minus(from);
+        var start = waitingSince.orElseGet(clock::uptime);
+        waitingSince = Optional.of(start);
+        var waited = clock.uptime().minus(start);
         return new Result(
                 waited.compareTo(waitLimit(task)) >= 0,
-                waited.compareTo(AgentLimits.LISTEN_SILENCE) >= 0
+                waited.compareTo(AgentLimits.LISTEN_REPORT_DELAY) >= 0
                         ? Optional.of(problem(ports, open.get()))
                         : Optional.empty(),
-                Optional.of(pause(waited)));
+                Optional.of(pollInterval(waited)));
     }
 
     /**
@@ -80,12 +80,12 @@ final class ListeningPortCheck {
         if (isSandboxed(task)) {
             return ports;
         }
-        var targets = context.publications().targets(task.key());
-        served |= !targets.isEmpty();
+        var targets = context.publishedPorts().targets(task.key());
+        wasBackend |= !targets.isEmpty();
         ports.addAll(targets);
         for (var port : task.spec().ports()) {
-            boolean counts = port.mode() == PortSpec.PublishMode.HOST || !served;
-            if (port.protocol() == PortSpec.Protocol.TCP && counts) {
+            boolean applies = port.mode() == PortSpec.PublishMode.HOST || !wasBackend;
+            if (port.protocol() == PortSpec.Protocol.TCP && applies) {
                 ports.add(port.target());
             }
         }
@@ -103,17 +103,20 @@ final class ListeningPortCheck {
         return half.compareTo(AgentLimits.LISTEN_TIMEOUT) < 0 ? half : AgentLimits.LISTEN_TIMEOUT;
     }
 
-    private static Duration pause(Duration waited) {
-        var part = waited.dividedBy(PART);
-        if (part.compareTo(AgentLimits.LISTEN_POLL) < 0) {
-            return AgentLimits.LISTEN_POLL;
+    private static Duration pollInterval(Duration waited) {
+        var interval = waited.dividedBy(POLL_DIVISOR);
+        if (interval.compareTo(AgentLimits.MIN_LISTEN_POLL_INTERVAL) < 0) {
+            return AgentLimits.MIN_LISTEN_POLL_INTERVAL;
         }
-        return part.compareTo(AgentLimits.LISTEN_POLL_LONGEST) < 0 ? part : AgentLimits.LISTEN_POLL_LONGEST;
+        return interval.compareTo(AgentLimits.MAX_LISTEN_POLL_INTERVAL) < 0
+                ? interval
+                : AgentLimits.MAX_LISTEN_POLL_INTERVAL;
     }
 
     private static String problem(Set<Integer> ports, OpenPorts open) {
-        var inside = ports.stream().filter(open.loopback()::contains).findFirst();
-        return inside.map(port -> "the container listens on port " + port
+        var loopbackPort = ports.stream().filter(open.loopback()::contains).findFirst();
+        return loopbackPort
+                .map(port -> "the container listens on port " + port
                         + " only on the loopback interface; configure it to listen on 0.0.0.0 instead of 127.0.0.1")
                 .orElseGet(() -> "nothing in the container is listening on port "
                         + ports.stream().map(String::valueOf).collect(Collectors.joining(" or ")));

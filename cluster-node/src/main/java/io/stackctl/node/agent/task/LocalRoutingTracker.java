@@ -27,26 +27,28 @@ public final class LocalRoutingTracker {
     }
 
     /** Blocks until this node routes no new connections to the task, or a timeout passes. */
-    synchronized void awaitNone(TaskAssignment task) throws InterruptedException {
-        long end = System.nanoTime() + AgentLimits.OWN_TRAFFIC.toNanos();
-        for (long left = end - System.nanoTime(); left > 0 && reaches(task); left = end - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+    synchronized void awaitUnrouted(TaskAssignment task) throws InterruptedException {
+        long deadline = System.nanoTime() + AgentLimits.LOCAL_DRAIN_TIMEOUT.toNanos();
+        for (long remaining = deadline - System.nanoTime();
+                remaining > 0 && routesTo(task);
+                remaining = deadline - System.nanoTime()) {
+            TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
     }
 
-    private boolean reaches(TaskAssignment task) {
-        return applied.filter(nodeState -> publishes(nodeState, task)
-                        || task.addresses().stream().anyMatch(address -> names(nodeState, address)))
+    private boolean routesTo(TaskAssignment task) {
+        return applied.filter(nodeState -> isBackend(nodeState, task)
+                        || task.addresses().stream().anyMatch(address -> resolvesTo(nodeState, address)))
                 .isPresent();
     }
 
-    private static boolean publishes(NodePicture nodeState, TaskAssignment task) {
+    private static boolean isBackend(NodePicture nodeState, TaskAssignment task) {
         return nodeState.frontends().stream()
                 .flatMap(frontend -> frontend.backends().stream())
                 .anyMatch(backend -> backend.task().equals(task.key()));
     }
 
-    private static boolean names(NodePicture nodeState, TaskAddress task) {
+    private static boolean resolvesTo(NodePicture nodeState, TaskAddress task) {
         boolean byServiceAddress = nodeState
                 .services()
                 .getOrDefault(task.network(), Table.empty())

@@ -37,7 +37,7 @@ final class MountRules {
     }
 
     /** Returns an error if a bind mount source does not exist, which prevents the container from starting. */
-    static Optional<String> missing(List<MountSpec> mounts, Predicate<Path> onDisk) {
+    static Optional<String> missingSource(List<MountSpec> mounts, Predicate<Path> onDisk) {
         for (var mount : mounts) {
             if (mount instanceof MountSpec.Bind bind && !bind.createSource() && !onDisk.test(Path.of(bind.source()))) {
                 return Optional.of("invalid bind mount source, source path not found: " + bind.source());

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Finds the containers on this node whose namespaces a task joins. Only tasks of the desired node state are considered. */
 public final class NamespaceOwners {
-    static final String WAIT = "waiting for the container whose namespaces it joins";
+    static final String WAIT_MESSAGE = "waiting for the container whose namespaces it joins";
 
     private volatile Collection<TaskAssignment> tasks = List.of();
 
@@ -28,7 +28,7 @@ public final class NamespaceOwners {
     /** The specs of the tasks that are meant to run on this node. */
     List<ServiceSpec> specs() {
         return tasks.stream()
-                .filter(NamespaceOwners::runs)
+                .filter(NamespaceOwners::shouldRun)
                 .map(TaskAssignment::spec)
                 .toList();
     }
@@ -56,17 +56,17 @@ public final class NamespaceOwners {
 
     /** The task that created the namespace, at the end of a chain of owners; the task itself if it joins none. */
     Optional<TaskAssignment> owner(TaskAssignment task, SharedNamespaces.Kind kind) {
-        var known = tasks;
+        var snapshot = tasks;
         var current = Optional.of(task);
         // A longer chain is a cycle.
-        for (int links = 0; links <= known.size() && current.isPresent(); links++) {
+        for (int links = 0; links <= snapshot.size() && current.isPresent(); links++) {
             var spec = current.get().spec();
             var name = SharedNamespaces.of(spec).get(kind);
             if (name == null) {
                 return current;
             }
-            current = known.stream()
-                    .filter(other -> runs(other)
+            current = snapshot.stream()
+                    .filter(other -> shouldRun(other)
                             && other.spec().name().equals(name)
                             && SharedNamespaces.joins(spec, other.spec()))
                     .findFirst();
@@ -74,7 +74,7 @@ public final class NamespaceOwners {
         return Optional.empty();
     }
 
-    private static boolean runs(TaskAssignment task) {
+    private static boolean shouldRun(TaskAssignment task) {
         return task.desired() == Desired.RUNNING;
     }
 }

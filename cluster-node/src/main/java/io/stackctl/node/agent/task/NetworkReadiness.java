@@ -36,9 +36,11 @@ public final class NetworkReadiness {
 
     /** Returns whether the task may start, after waiting at most {@code timeout} for that. */
     synchronized boolean await(TaskAssignment task, Duration timeout) throws InterruptedException {
-        long end = System.nanoTime() + timeout.toNanos();
-        for (long left = timeout.toNanos(); left > 0 && !isReady(task); left = end - System.nanoTime()) {
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+        long deadline = System.nanoTime() + timeout.toNanos();
+        for (long remaining = timeout.toNanos();
+                remaining > 0 && !isReady(task);
+                remaining = deadline - System.nanoTime()) {
+            TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
         return isReady(task);
     }

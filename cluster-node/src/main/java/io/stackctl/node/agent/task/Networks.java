@@ -23,11 +23,11 @@ import java.util.function.BooleanSupplier;
 public final class Networks {
     private final ContainerRuntime runtime;
     private final NetworkJoiner joiner;
-    private volatile SortedMap<NetworkId, NetworkAssignment> wanted = Immutable.emptyMap();
+    private volatile SortedMap<NetworkId, NetworkAssignment> desired = Immutable.emptyMap();
     /** Keeps creation and removal from overlapping. */
-    private final ReentrantLock engine = new ReentrantLock();
+    private final ReentrantLock engineLock = new ReentrantLock();
 
-    /** The networks known to exist. Changed only while {@link #engine} is held. */
+    /** The networks known to exist. Changed only while {@link #engineLock} is held. */
     private final SortedMap<NetworkId, NetworkAssignment> created = new ConcurrentSkipListMap<>();
 
     /** Removals of wanted networks that the engine has reported since {@link #created} was compared with its list. */
@@ -48,23 +48,23 @@ public final class Networks {
         this.joiner = joiner;
     }
 
-    public void want(SortedMap<NetworkId, NetworkAssignment> networks) {
-        wanted = networks;
+    public void setDesired(SortedMap<NetworkId, NetworkAssignment> networks) {
+        desired = networks;
     }
 
     /** Returns whether exactly these networks are already wanted. */
-    public boolean wants(SortedMap<NetworkId, NetworkAssignment> networks) {
-        return wanted.equals(networks);
+    public boolean matchesDesired(SortedMap<NetworkId, NetworkAssignment> networks) {
+        return desired.equals(networks);
     }
 
     /** Returns the networks in the desired node state. */
     public List<NetworkAssignment> all() {
-        return List.copyOf(wanted.values());
+        return List.copyOf(desired.values());
     }
 
     /** Returns the network, if it is in the desired node state. */
     Optional<NetworkAssignment> find(NetworkId id) {
-        return Optional.ofNullable(wanted.get(id));
+        return Optional.ofNullable(desired.get(id));
     }
 
     /** Creates a wanted network unless it is known to exist. */
@@ -79,12 +79,12 @@ public final class Networks {
             if (postpone.getAsBoolean()) {
                 return false;
             }
-            if (engine.tryLock(AgentLimits.NETWORK_POLL.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (engineLock.tryLock(AgentLimits.NETWORK_POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
                 try {
                     create(network);
                     return true;
                 } finally {
-                    engine.unlock();
+                    engineLock.unlock();
                 }
             }
         }
@@ -108,8 +108,8 @@ public final class Networks {
     }
 
     /** Notes that the engine removed the network with this name, and returns whether it is wanted. Does not block. */
-    boolean removed(String name) {
-        boolean needed = wanted.values().stream()
+    boolean recordRemoval(String name) {
+        boolean needed = desired.values().stream()
                 .anyMatch(network -> network.id().value().equals(name)
                         || network.spec().name().equals(name));
         if (needed) {
@@ -140,7 +140,7 @@ public final class Networks {
      */
     public Setup ensureAll(BooleanSupplier overdue) throws InterruptedException {
         int before = completed.get();
-        return ensureEach(wanted.values(), () -> completed.get() != before && overdue.getAsBoolean());
+        return ensureEach(desired.values(), () -> completed.get() != before && overdue.getAsBoolean());
     }
 
     /** A failure does not prevent creating the remaining networks, unless the engine is unreachable. */
@@ -170,11 +170,11 @@ public final class Networks {
      * Forgets which networks exist, because they may have been removed, for example while the engine was unreachable.
      */
     void invalidate() {
-        engine.lock();
+        engineLock.lock();
         try {
             created.clear();
         } finally {
-            engine.unlock();
+            engineLock.unlock();
         }
     }
 
@@ -185,36 +185,36 @@ public final class Networks {
     void sweep() throws RuntimeFailure, InterruptedException {
         // List outside the lock: a busy engine is slow, and must not delay tasks or DNS and load balancer updates.
         var listed = runtime.networks();
-        engine.lockInterruptibly();
+        engineLock.lockInterruptibly();
         try {
             sweep(listed);
         } finally {
-            engine.unlock();
+            engineLock.unlock();
         }
     }
 
     private void sweep(List<String> listed) throws RuntimeFailure, InterruptedException {
-        var joinable = wanted.values().stream()
+        var attachable = desired.values().stream()
                 .filter(network -> network.range().isPresent())
                 .toList();
-        joinable.forEach(network -> created.remove(network.id()));
+        attachable.forEach(network -> created.remove(network.id()));
         // The applier reports other failures. Unused networks are still removed.
-        var outage = ensureEach(joinable, () -> false).failure().filter(RuntimeFailure::unreachable);
+        var outage = ensureEach(attachable, () -> false).failure().filter(RuntimeFailure::unreachable);
         if (outage.isPresent()) {
             throw outage.get();
         }
-        var there = new TreeSet<>(listed);
+        var existing = new TreeSet<>(listed);
         // Include networks created since the list was read.
-        created.keySet().forEach(id -> there.add(id.value()));
-        for (var name : there) {
+        created.keySet().forEach(id -> existing.add(id.value()));
+        for (var name : existing) {
             var id = new NetworkId(name);
-            if (wanted.containsKey(id)) {
+            if (desired.containsKey(id)) {
                 continue;
             }
             try {
                 created.remove(id);
                 // Check again: a thread that has just come to want the network may have seen it as created.
-                if (!wanted.containsKey(id)) {
+                if (!desired.containsKey(id)) {
                     runtime.removeNetwork(name);
                     completed.incrementAndGet();
                 }

@@ -15,21 +15,21 @@ import java.util.stream.Collectors;
 /** Tracks the services' published ports and whether this node can serve them. */
 public final class NodePublishedPorts {
     private final PortProbe probe;
-    private volatile Map<ServiceId, List<Frontend>> wanted = Map.of();
+    private volatile Map<ServiceId, List<Frontend>> frontends = Map.of();
     private volatile Predicate<Frontend> heldByOwnTask = _ -> false;
 
     public NodePublishedPorts(PortProbe probe) {
         this.probe = probe;
     }
 
-    public void want(NodePicture nodeState) {
+    public void update(NodePicture nodeState) {
         heldByOwnTask = nodeState::isHeldByOwnTask;
-        wanted = nodeState.frontends().stream().collect(Collectors.groupingBy(Frontend::service));
+        frontends = nodeState.frontends().stream().collect(Collectors.groupingBy(Frontend::service));
     }
 
     /** Returns why this node cannot serve one of the service's published ports; empty if it can serve all. */
     Optional<String> obstacle(ServiceId service) {
-        return wanted.getOrDefault(service, List.of()).stream()
+        return frontends.getOrDefault(service, List.of()).stream()
                 .filter(heldByOwnTask.negate())
                 .flatMap(frontend -> probe.obstacle(frontend).stream())
                 .findFirst();
@@ -39,7 +39,7 @@ public final class NodePublishedPorts {
      * Returns the container's TCP ports that connections are routed to; empty until the managers let the task serve.
      */
     Set<Integer> targets(TaskKey task) {
-        return wanted.getOrDefault(task.service(), List.of()).stream()
+        return frontends.getOrDefault(task.service(), List.of()).stream()
                 .filter(frontend -> frontend.protocol() == PortSpec.Protocol.TCP)
                 .flatMap(frontend -> frontend.backends().stream())
                 .filter(backend -> backend.task().equals(task))

@@ -11,7 +11,7 @@ final class OutdatedSocketCheck {
 
     static void check(TaskSockets sockets, ServiceSpec spec, ContainerState container, TaskStatusTracker tracker) {
         if (container.label(Labels.SOCKET_MOUNT).isEmpty() && sockets.redirectsAny(spec.container())) {
-            tracker.warns(
+            tracker.setWarning(
                     DockerSocket.OUTDATED
                             + " does not reach the cluster; to replace the task, run stackctl service update --force "
                             + spec.name(),

@@ -29,7 +29,7 @@ final class PreStartHooks {
     private final Runnable signal;
     private Optional<Images.Pull> pull = Optional.empty();
 
-    /** {@code signal} is called when a pull has news. */
+    /** {@code signal} is called when the status of a pull changes. */
     PreStartHooks(TaskRunnerContext context, Runnable signal) {
         this.context = context;
         this.signal = signal;
@@ -89,10 +89,10 @@ final class PreStartHooks {
         }
         var modes = context.namespaces().modes(context.runtime(), task);
         if (modes.isEmpty()) {
-            return Optional.of(NamespaceOwners.WAIT);
+            return Optional.of(NamespaceOwners.WAIT_MESSAGE);
         }
-        var definition = definition(task, main, index, networks).joining(modes.get());
-        try (var _ = context.starts().acquire(FairLimit.stackOf(task.spec()))) {
+        var definition = definition(task, main, index, networks).withSharedNamespaces(modes.get());
+        try (var _ = context.startLimit().acquire(FairLimit.stackOf(task.spec()))) {
             context.runtime().start(context.runtime().create(definition).container());
         } catch (RuntimeFailure failure) {
             throw failure.unreachable()
@@ -111,14 +111,14 @@ final class PreStartHooks {
                 pull = Optional.of(started);
                 return false;
             }
-            new ScopeCheck(context, task).mayUse(image);
+            new ScopeCheck(context, task).recordAccess(image);
         }
         if (context.images().present(image)) {
-            new ScopeCheck(context, task).image(image);
+            new ScopeCheck(context, task).checkImage(image);
             return true;
         }
         pull = Optional.of(context.images()
-                .pull(task, image, context.logins().find(task.key().service(), image), signal));
+                .pull(task, image, context.credentials().find(task.key().service(), image), signal));
         return false;
     }
 
@@ -128,8 +128,8 @@ final class PreStartHooks {
             throws RuntimeFailure {
         var hook = hooks(task).get(index);
         var template = new TaskTemplate(task, context.owner().node(), context.runtime()::describe);
-        var ofTask = ContainerDefinitions.of(task, context.owner(), networks, List.of(), template);
-        var environment = new ArrayList<>(ofTask.environment());
+        var taskDefinition = ContainerDefinitions.of(task, context.owner(), networks, List.of(), template);
+        var environment = new ArrayList<>(taskDefinition.environment());
         var overridden =
                 hook.environment().stream().map(PreStartHooks::variableName).toList();
         environment.removeIf(variable -> overridden.contains(variableName(variable)));
@@ -149,7 +149,7 @@ final class PreStartHooks {
         var container = spec.container().withCommand(command).withHealthcheck(Healthcheck.OFF);
         return new ContainerDefinition(
                 name(task, index),
-                ofTask.task(),
+                taskDefinition.task(),
                 spec.withContainer(
                         container.withPrivileges(container.privileges().withPrivileged(hook.privileged()))),
                 Labels.ofHook(task, context.owner()),
@@ -157,7 +157,7 @@ final class PreStartHooks {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                ofTask.networking(),
+                taskDefinition.networking(),
                 Optional.of(main.container()));
     }
 

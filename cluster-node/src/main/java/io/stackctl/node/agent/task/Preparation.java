@@ -32,7 +32,7 @@ final class Preparation {
 
     private final Map<String, Images.Pull> downloads = new HashMap<>();
     /** Whether {@link #pull} falls back on the local image, so that its success proves no access to the registry. */
-    private boolean renewing;
+    private boolean refreshing;
 
     /** {@code signal} is called when a wait ends. */
     Preparation(TaskRunnerContext context, Runnable signal) {
@@ -45,12 +45,12 @@ final class Preparation {
         record Done(Created created) implements Progress {}
 
         /** Nothing can be done until a signal or a new desired node state arrives. */
-        record Waits(String message) implements Progress {}
+        record Waiting(String message) implements Progress {}
     }
 
     Progress step(TaskAssignment task, StartQueue queue) throws RuntimeFailure, InterruptedException {
         // Check this before slow steps: there is no point in pulling the image for an unreachable task.
-        var obstacle = context.publications().obstacle(task.key().service());
+        var obstacle = context.publishedPorts().obstacle(task.key().service());
         if (obstacle.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, obstacle.get());
         }
@@ -58,7 +58,7 @@ final class Preparation {
         for (var address : task.addresses()) {
             var network = context.networks().find(address.network());
             if (network.isEmpty()) {
-                return new Progress.Waits("waiting for network " + name(task, address));
+                return new Progress.Waiting("waiting for network " + networkName(task, address));
             }
             context.networks().ensure(network.get());
             networks.add(network.get());
@@ -67,19 +67,19 @@ final class Preparation {
         // The pull policy is about registries. A stored image never changes, and has no other source.
         var policy = StoredReference.parse(container.image()).isPresent() ? PullPolicy.MISSING : container.pull();
         if (!imageReady(task, policy)) {
-            return new Progress.Waits(pull.orElseThrow().message());
+            return new Progress.Waiting(pull.orElseThrow().message());
         }
         if (!largeFilesReady(task)) {
-            return new Progress.Waits("downloading the project's files");
+            return new Progress.Waiting("downloading the project's files");
         }
-        boolean early = task.desired() == Desired.READY
+        boolean tooEarly = task.desired() == Desired.READY
                 && !SharedNamespaces.of(task.spec()).isEmpty();
         var modes = context.namespaces().modes(context.runtime(), task);
-        if (early || modes.isEmpty()) {
-            return new Progress.Waits(NamespaceOwners.WAIT);
+        if (tooEarly || modes.isEmpty()) {
+            return new Progress.Waiting(NamespaceOwners.WAIT_MESSAGE);
         }
         var resolvConf = resolvConf(task, networks);
-        var files = owners(context, task).of(task.files());
+        var files = owners(context, task).remap(task.files());
         var template = new TaskTemplate(task, context.owner().node(), context.runtime()::describe);
         var contents = new TaskFiles(task, template, context.contents()::find);
         var placed = context.files()
@@ -90,13 +90,13 @@ final class Preparation {
                         contents::content,
                         context.contents().layers());
         return switch (placed) {
-            case Placed.Missing(var file) -> new Progress.Waits("waiting for the content of " + describe(file));
+            case Placed.Missing(var file) -> new Progress.Waiting("waiting for the content of " + describe(file));
             case Placed.Ready(var binds) -> {
-                var turn = queue.await(task);
-                if (turn.isEmpty()) {
-                    yield new Progress.Waits(StartQueue.WAITING);
+                var permit = queue.await(task);
+                if (permit.isEmpty()) {
+                    yield new Progress.Waiting(StartQueue.WAITING);
                 }
-                try (var _ = turn.get()) {
+                try (var _ = permit.get()) {
                     yield new Progress.Done(create(task, networks, binds, template, modes.get()));
                 }
             }
@@ -104,11 +104,12 @@ final class Preparation {
     }
 
     /** A task in another task's network namespace resolves names as that task does. */
-    private Optional<String> resolvConf(TaskAssignment task, List<NetworkAssignment> own) throws RuntimeFailure {
+    private Optional<String> resolvConf(TaskAssignment task, List<NetworkAssignment> taskNetworks)
+            throws RuntimeFailure {
         var owner =
                 context.namespaces().owner(task, SharedNamespaces.Kind.NETWORK).orElse(task);
         var networks = owner.key().equals(task.key())
-                ? own
+                ? taskNetworks
                 : owner.addresses().stream()
                         .flatMap(address -> context.networks().find(address.network()).stream())
                         .toList();
@@ -117,17 +118,18 @@ final class Preparation {
     }
 
     static FileOwners owners(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
-        boolean ofNode = task.spec().container().access().namespaces().user().equals(Optional.of("host"));
-        return task.files().isEmpty() || ofNode
-                ? FileOwners.SAME
+        boolean hostUserNamespace =
+                task.spec().container().access().namespaces().user().equals(Optional.of("host"));
+        return task.files().isEmpty() || hostUserNamespace
+                ? FileOwners.IDENTITY
                 : context.runtime().fileOwners();
     }
 
-    private static String name(TaskAssignment task, TaskAddress address) {
+    private static String networkName(TaskAssignment task, TaskAddress address) {
         var attached =
                 task.spec().networks().stream().map(NetworkAttachment::network).toList();
-        int place = task.addresses().indexOf(address);
-        return place < attached.size() ? attached.get(place) : address.network().value();
+        int index = task.addresses().indexOf(address);
+        return index < attached.size() ? attached.get(index) : address.network().value();
     }
 
     private static String describe(AssignedFile file) {
@@ -164,21 +166,22 @@ final class Preparation {
             } else if (!started.done()) {
                 pull = Optional.of(started);
                 return false;
-            } else if (!renewing) {
-                new ScopeCheck(context, task).mayUse(image);
+            } else if (!refreshing) {
+                new ScopeCheck(context, task).recordAccess(image);
             }
             pulled = true;
         }
-        boolean due = policy == PullPolicy.ALWAYS && !pulled;
-        if (!due && context.images().present(image)) {
-            return pulled || policy != PullPolicy.MISSING || !renews(task, image);
+        boolean mustPull = policy == PullPolicy.ALWAYS && !pulled;
+        if (!mustPull && context.images().present(image)) {
+            return pulled || policy != PullPolicy.MISSING || !startRefresh(task, image);
         }
         if (policy == PullPolicy.NEVER) {
             throw new RuntimeFailure(
                     Kind.REFUSED, "image " + image + " is not on this node, and the pull policy is never");
         }
-        pull = Optional.of(context.images().pull(task, image, context.logins().find(service, image), signal));
-        renewing = false;
+        pull = Optional.of(
+                context.images().pull(task, image, context.credentials().find(service, image), signal));
+        refreshing = false;
         return false;
     }
 
@@ -186,11 +189,11 @@ final class Preparation {
      * Returns whether to wait while the registry is checked for a newer version of a local image that has no pinned
      * digest.
      */
-    private boolean renews(TaskAssignment task, String image) {
+    private boolean startRefresh(TaskAssignment task, String image) {
         pulled = true;
-        renewing = true;
+        refreshing = true;
         pull = context.images()
-                .renew(task, image, context.logins().find(task.key().service(), image), signal);
+                .refresh(task, image, context.credentials().find(task.key().service(), image), signal);
         return pull.isPresent();
     }
 
@@ -202,16 +205,16 @@ final class Preparation {
             Map<SharedNamespaces.Kind, String> modes)
             throws RuntimeFailure {
         var anonymous = new AnonymousMounts(context, task);
-        var order = anonymous.inherit(context.sockets()
+        var definition = anonymous.inherit(context.sockets()
                 .redirect(ContainerDefinitions.of(anonymous.task(), context.owner(), networks, binds, template)
-                        .joining(modes)));
-        var problem = MountRules.problem(order.mounts());
+                        .withSharedNamespaces(modes)));
+        var problem = MountRules.problem(definition.mounts());
         if (problem.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, problem.get());
         }
 
         try {
-            return context.runtime().create(ProjectVolumes.withSubpaths(context, order));
+            return context.runtime().create(ProjectVolumes.withSubpaths(context, definition));
         } catch (RuntimeFailure failure) {
             if (!failure.objectRemoved()) {
                 throw failure;

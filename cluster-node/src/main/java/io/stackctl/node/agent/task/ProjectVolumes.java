@@ -33,7 +33,7 @@ import java.util.Optional;
  * that task starts, because its container is created while its predecessor still runs.
  */
 final class ProjectVolumes {
-    private static final int NAMED_FILES = 3;
+    private static final int MAX_LISTED_FILES = 3;
 
     /** The tasks with uploads or project volumes that have started and not ended, oldest first. */
     private final Map<TaskKey, TaskAssignment> running = Collections.synchronizedMap(new LinkedHashMap<>());
@@ -92,20 +92,20 @@ final class ProjectVolumes {
                 }
                 warnings.addAll(importCopies(context, task));
                 mountSubpaths(context, task);
-                runs(task);
+                markRunning(task);
             }
         }
         return warnings;
     }
 
-    void runs(TaskAssignment task) {
+    void markRunning(TaskAssignment task) {
         if (!volumes(task).isEmpty() || task.files().stream().anyMatch(ProjectVolumes::isCopy)) {
             running.putIfAbsent(task.key(), task);
         }
     }
 
     /** A rollback leaves old tasks running, so their files are restored when the last task of another revision ends. */
-    void ended(TaskRunnerContext context, TaskKey key) throws RuntimeFailure {
+    void taskEnded(TaskRunnerContext context, TaskKey key) throws RuntimeFailure {
         var assigned = desired.map(nodeState -> nodeState.tasks().get(key));
         if (assigned.isPresent()) {
             context.files().releaseLarge(assigned.get());
@@ -135,20 +135,21 @@ final class ProjectVolumes {
     private void restore(
             TaskRunnerContext context, TaskAssignment ended, MountSpec.Volume mount, List<TaskAssignment> others)
             throws RuntimeFailure {
-        var own = archive(ended, mount).map(AssignedFile::content);
-        if (own.isEmpty() || !own.get().equals(applied.getOrDefault(name(mount), own.get()))) {
+        var endedArchive = archive(ended, mount).map(AssignedFile::content);
+        if (endedArchive.isEmpty()
+                || !endedArchive.get().equals(applied.getOrDefault(name(mount), endedArchive.get()))) {
             return;
         }
         var users = others.stream()
                 .flatMap(other -> volumes(other).stream()
-                        .filter(its -> its.name().equals(mount.name())
-                                && archive(other, its).isPresent())
-                        .map(its -> Map.entry(other, its)))
+                        .filter(otherMount -> otherMount.name().equals(mount.name())
+                                && archive(other, otherMount).isPresent())
+                        .map(otherMount -> Map.entry(other, otherMount)))
                 .toList();
         boolean needed = users.stream()
                 .anyMatch(user -> archive(user.getKey(), user.getValue())
                         .map(AssignedFile::content)
-                        .equals(own));
+                        .equals(endedArchive));
         if (!needed && !users.isEmpty() && hasContents(context, users.getFirst().getKey())) {
             var _ = sync(context, users.getFirst().getKey(), users.getFirst().getValue());
         }
@@ -160,7 +161,8 @@ final class ProjectVolumes {
         if (archive.isEmpty()) {
             return List.of();
         }
-        var file = Preparation.owners(context, task).of(List.of(archive.get())).getFirst();
+        var file =
+                Preparation.owners(context, task).remap(List.of(archive.get())).getFirst();
         var content = context.contents()
                 .find(file.content())
                 .orElseThrow(() -> new RuntimeFailure(
@@ -177,17 +179,17 @@ final class ProjectVolumes {
     /** Imports the copies that the slot's tasks on this node had where this task has a volume. A failed attempt leaves several. */
     private List<String> importCopies(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         var warnings = new ArrayList<String>();
-        var earlier = desired.stream()
+        var slotTasks = desired.stream()
                 .flatMap(nodeState -> nodeState.tasks().values().stream())
                 .filter(other -> isSameSlot(task, other))
                 .toList();
         for (var mount : volumes(task)) {
             var copies = context.files()
                     .replacedCopies(
-                            earlier,
+                            slotTasks,
                             file -> isCopy(file) && hasTarget(file, mount),
                             other -> volumes(other).stream()
-                                    .anyMatch(its -> its.target().equals(mount.target())));
+                                    .anyMatch(otherMount -> otherMount.target().equals(mount.target())));
             for (var copy : copies) {
                 if (copy.isImported()) {
                     continue;
@@ -237,8 +239,10 @@ final class ProjectVolumes {
                     ? List.of()
                     : List.of("files in volume " + name(mount)
                             + " had conflicting changes; the tasks' versions are kept as "
-                            + String.join(", ", saved.subList(0, Math.min(saved.size(), NAMED_FILES)))
-                            + (saved.size() > NAMED_FILES ? " and " + (saved.size() - NAMED_FILES) + " more" : ""));
+                            + String.join(", ", saved.subList(0, Math.min(saved.size(), MAX_LISTED_FILES)))
+                            + (saved.size() > MAX_LISTED_FILES
+                                    ? " and " + (saved.size() - MAX_LISTED_FILES) + " more"
+                                    : ""));
         } catch (IOException
                 | UncheckedIOException
                 | InvalidArchive
@@ -269,8 +273,8 @@ final class ProjectVolumes {
         return ArchiveConfigs.isArchive(file.reference()) && ArchiveConfigs.isWritable(file.reference());
     }
 
-    private static boolean isSameSlot(TaskAssignment one, TaskAssignment other) {
-        return one.key().service().equals(other.key().service()) && one.slot().equals(other.slot());
+    private static boolean isSameSlot(TaskAssignment task, TaskAssignment other) {
+        return task.key().service().equals(other.key().service()) && task.slot().equals(other.slot());
     }
 
     private static String name(MountSpec.Volume mount) {

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /** Holds the registry credentials for this node's tasks. They are kept in memory and never written to disk. */
 public final class RegistryCredentialCache {
-    private volatile SortedMap<Key, RegistryLogin> known = Immutable.emptyMap();
+    private volatile SortedMap<Key, RegistryLogin> credentials = Immutable.emptyMap();
 
     /** The service and registry that the credentials belong to. */
     public record Key(ServiceId service, String registry) implements Comparable<Key> {
@@ -35,18 +35,18 @@ public final class RegistryCredentialCache {
                 logins.put(
                         new Key(new ServiceId(message.getServiceId()), message.getRegistry()),
                         new RegistryLogin(message.getLogin()));
-            } catch (IllegalArgumentException refused) {
-                throw new DecodeException(String.valueOf(refused.getMessage()), refused);
+            } catch (IllegalArgumentException invalid) {
+                throw new DecodeException(String.valueOf(invalid.getMessage()), invalid);
             }
         }
         return logins;
     }
 
     Optional<RegistryLogin> find(ServiceId service, String image) {
-        return Optional.ofNullable(known.get(new Key(service, ImageRegistry.of(image))));
+        return Optional.ofNullable(credentials.get(new Key(service, ImageRegistry.of(image))));
     }
 
-    public void replace(Map<Key, RegistryLogin> all) {
-        known = Immutable.sorted(all);
+    public void replace(Map<Key, RegistryLogin> latest) {
+        credentials = Immutable.sorted(latest);
     }
 }

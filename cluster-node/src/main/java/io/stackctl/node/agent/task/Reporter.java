@@ -37,15 +37,15 @@ public final class Reporter {
 
     /** Records a task's current status. */
     void report(TaskKey task, Status status) {
-        Runnable call;
+        Runnable callback;
         synchronized (this) {
             if (status.equals(latest.put(task, status))) {
                 return;
             }
             unsent.add(task);
-            call = listener;
+            callback = listener;
         }
-        call.run();
+        callback.run();
     }
 
     /** Drops a task that the managers have deleted. */
@@ -61,7 +61,7 @@ public final class Reporter {
         }
         var reports = new TreeMap<TaskKey, Status>();
         var keys = unsent.iterator();
-        while (keys.hasNext() && reports.size() < AgentLimits.REPORTS_PER_MESSAGE) {
+        while (keys.hasNext() && reports.size() < AgentLimits.MAX_REPORTS_PER_MESSAGE) {
             var key = keys.next();
             Optional.ofNullable(latest.get(key)).ifPresent(status -> reports.put(key, status));
             keys.remove();
@@ -72,24 +72,24 @@ public final class Reporter {
     }
 
     /** Records that the managers accepted a batch. An acknowledgment of an older batch is ignored. */
-    public synchronized void accepted(long accepted) {
-        if (inFlight.isPresent() && inFlight.get().sequence() == accepted) {
+    public synchronized void acknowledge(long acceptedSequence) {
+        if (inFlight.isPresent() && inFlight.get().sequence() == acceptedSequence) {
             inFlight = Optional.empty();
         }
     }
 
     /** Marks the tasks of an unacknowledged batch to be sent again with their current statuses. */
-    public synchronized void unacknowledged(long lost) {
-        if (inFlight.isPresent() && inFlight.get().sequence() == lost) {
-            var again = new TreeSet<>(inFlight.get().reports().keySet());
-            again.retainAll(latest.keySet());
-            unsent.addAll(again);
+    public synchronized void requeue(long lostSequence) {
+        if (inFlight.isPresent() && inFlight.get().sequence() == lostSequence) {
+            var toResend = new TreeSet<>(inFlight.get().reports().keySet());
+            toResend.retainAll(latest.keySet());
+            unsent.addAll(toResend);
             inFlight = Optional.empty();
         }
     }
 
     /** Marks all statuses to be sent again, for example in a new session. */
-    public synchronized void startOver() {
+    public synchronized void resendAll() {
         inFlight = Optional.empty();
         unsent.addAll(latest.keySet());
     }

@@ -35,34 +35,34 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
      * starts, because the image or a volume may have appeared in between.
      */
     void run() throws RuntimeFailure {
-        image(task.spec().container().image());
+        checkImage(task.spec().container().image());
         var policy = policy();
         if (policy.isPresent()) {
-            mounts(policy.get());
-            var joined =
+            checkMounts(policy.get());
+            var violations =
                     policy.get().checkJoined(task.spec(), context.namespaces().specs());
-            if (!joined.isEmpty()) {
+            if (!violations.isEmpty()) {
                 throw new RuntimeFailure(
-                        Kind.REFUSED, REFUSED + joined.getFirst().text());
+                        Kind.REFUSED, REFUSED + violations.getFirst().text());
             }
         }
     }
 
-    private void mounts(SpecPolicy policy) throws RuntimeFailure {
-        var ofImage = context.runtime()
+    private void checkMounts(SpecPolicy policy) throws RuntimeFailure {
+        var imagePaths = context.runtime()
                 .image(task.spec().container().image())
                 .map(LocalImage::volumes)
                 .orElse(List.of());
-        var spec = AnonymousVolumes.withImagePaths(task.spec(), AnonymousVolumes.uncovered(task.spec(), ofImage));
+        var spec = AnonymousVolumes.withImagePaths(task.spec(), AnonymousVolumes.uncovered(task.spec(), imagePaths));
         var complete = new TaskAssignment(
                 task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), task.files());
         var template = new TaskTemplate(complete, context.owner().node(), context.runtime()::describe);
         var expanded = ContainerDefinitions.of(complete, context.owner(), List.of(), List.of(), template)
                 .mounts();
-        var written = AnonymousVolumes.mounts(spec);
-        for (int i = 0; i < written.size(); i++) {
+        var declared = AnonymousVolumes.mounts(spec);
+        for (int i = 0; i < declared.size(); i++) {
             var mount = expanded.get(i);
-            var violations = policy.checkMount(task.spec().name(), written.get(i), mount, existing(mount));
+            var violations = policy.checkMount(task.spec().name(), declared.get(i), mount, existing(mount));
             if (!violations.isEmpty()) {
                 throw new RuntimeFailure(
                         Kind.REFUSED, REFUSED + violations.getFirst().text());
@@ -77,22 +77,22 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
                 : Optional.empty();
     }
 
-    private static MountSpec.Volume asMount(EngineVolumes.Volume found, MountSpec.Volume wanted) {
-        var driver = found.driver().equals(wanted.maker().name() + LATEST)
-                ? wanted.maker().name()
+    private static MountSpec.Volume asMount(EngineVolumes.Volume found, MountSpec.Volume requested) {
+        var driver = found.driver().equals(requested.maker().name() + LATEST)
+                ? requested.maker().name()
                 : found.driver();
         return new MountSpec.Volume(
-                wanted.name(),
-                wanted.target(),
-                wanted.readOnly(),
-                wanted.noCopy(),
-                wanted.subpath(),
+                requested.name(),
+                requested.target(),
+                requested.readOnly(),
+                requested.noCopy(),
+                requested.subpath(),
                 found.labels(),
                 Optional.of(new MountSpec.Driver(driver, found.options())));
     }
 
     /** Records that the task's stack may use the image. The record does not expire, so it needs a pull, a lookup or an adoption. */
-    void mayUse(String image) {
+    void recordAccess(String image) {
         // Docker Hub's official images have no slash and are public. The managers check stored images.
         if (ImageUsers.repository(image).contains("/") && !image.startsWith(StoredReference.PREFIX)) {
             context.images()
@@ -100,37 +100,39 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
                     .add(
                             image,
                             Namespace.of(task.spec()).orElse(""),
-                            context.logins().find(task.key().service(), image).isPresent());
+                            context.credentials()
+                                    .find(task.key().service(), image)
+                                    .isPresent());
         }
     }
 
     /** Records the images of a container that ran before the daemon started. An earlier version may have pulled them. */
-    void adopted() {
+    void recordAdopted() {
         var container = task.spec().container();
-        mayUse(container.image());
+        recordAccess(container.image());
         // The hooks of a scoped task record their own images, and may not have passed the check.
         if (policy().isEmpty()) {
-            container.command().hooks().preStart().forEach(hook -> hook.image().ifPresent(this::mayUse));
+            container.command().hooks().preStart().forEach(hook -> hook.image().ifPresent(this::recordAccess));
         }
     }
 
     /** Checks an image that is on the node. Another stack's credentials may have pulled it. */
-    void image(String image) throws RuntimeFailure {
+    void checkImage(String image) throws RuntimeFailure {
         var policy = policy().filter(scoped -> !scoped.covers(""));
         if (policy.isEmpty()) {
             return;
         }
         var repository = ImageUsers.repository(image);
-        var needs = new Permission(Permission.Kind.IMAGE, repository);
+        var permission = new Permission(Permission.Kind.IMAGE, repository);
         var local = context.runtime().image(image);
         if (local.isEmpty()
                 || image.startsWith(StoredReference.PREFIX)
-                || policy.get().allows(needs)
+                || policy.get().allows(permission)
                 || policy.get().allows(new Permission(Permission.Kind.IMAGE, image))) {
             return;
         }
         if (local.get().id().startsWith("sha256:" + image)) {
-            throw refused("the engine resolves " + image + " as the ID of an image; ", needs);
+            throw refused("the engine resolves " + image + " as the ID of an image; ", permission);
         }
         var users = context.images().users();
         // An image without a digest was built or loaded on this node. With the containerd image store, every image has
@@ -138,10 +140,10 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         if (!repository.contains("/") || local.get().digests().isEmpty() || users.usedBy(image, policy.get()::covers)) {
             return;
         }
-        var login = context.logins().find(task.key().service(), image);
+        var login = context.credentials().find(task.key().service(), image);
         try {
             var _ = context.runtime().lookUp(image, login);
-            mayUse(image);
+            recordAccess(image);
         } catch (RuntimeFailure failure) {
             if (failure.unreachable()) {
                 throw failure;
@@ -153,12 +155,13 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
                                 + RegistryAccess.safeMessage(failure) + "; "
                                 + RegistryAccess.remedy(image, login.isPresent())
                                 + ", or ",
-                        needs);
+                        permission);
             }
         }
     }
 
-    private static RuntimeFailure refused(String why, Permission needs) {
-        return new RuntimeFailure(Kind.REFUSED, REFUSED + why + "an admin can permit it with --allow " + needs.text());
+    private static RuntimeFailure refused(String reason, Permission permission) {
+        return new RuntimeFailure(
+                Kind.REFUSED, REFUSED + reason + "an admin can permit it with --allow " + permission.text());
     }
 }

@@ -12,40 +12,41 @@ import io.stackctl.view.TaskAssignment;
  */
 public final class StaleImageCheck {
     private final TaskRunnerContext context;
-    /** The value of {@link Images#names} at the last check. */
+    /** The value of {@link Images#nameGeneration} at the last check. */
     private long checkedVersion = -1;
 
     StaleImageCheck(TaskRunnerContext context) {
         this.context = context;
     }
 
-    public static boolean mayMove(TaskAssignment task) {
+    public static boolean isUnpinned(TaskAssignment task) {
         return !task.spec().container().image().contains("@");
     }
 
     /** Queries the engine if image names have changed since the last check, and updates the task's warning. */
-    void check(TaskAssignment task, ContainerState container, TaskStatusTracker account) {
-        long names = context.images().names();
-        if (checkedVersion == names || !mayMove(task) || account.phase() != Phase.RUNNING) {
+    void check(TaskAssignment task, ContainerState container, TaskStatusTracker tracker) {
+        long version = context.images().nameGeneration();
+        if (checkedVersion == version || !isUnpinned(task) || tracker.phase() != Phase.RUNNING) {
             return;
         }
         var name = task.spec().container().image();
         try {
-            boolean moved = context.runtime()
+            boolean stale = context.runtime()
                     .image(name)
-                    .filter(now -> !container.image().isEmpty() && !now.id().equals(container.image()))
+                    .filter(current ->
+                            !container.image().isEmpty() && !current.id().equals(container.image()))
                     .isPresent();
             var update = "stackctl service update --force " + task.spec().name();
             // A status saved by an earlier version may still carry the warning in its old wording.
-            account.warns(
+            tracker.setWarning(
                     "it runs an older image than the one that is named " + name + " on its node now; " + update
                             + " replaces it",
                     false);
-            account.warns(
+            tracker.setWarning(
                     "a task runs an older image than the one now tagged " + name + " on its node; to replace it, run "
                             + update,
-                    moved);
-            checkedVersion = names;
+                    stale);
+            checkedVersion = version;
         } catch (RuntimeFailure _) {
             // The runner detects engine failures itself and retries.
         }

@@ -2,7 +2,7 @@ package io.stackctl.node.agent.task;
 
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.agent.thread.Threads;
-import io.stackctl.node.docker.ContainerRuntime.OwnContainer;
+import io.stackctl.node.docker.ContainerRuntime.ContainerSummary;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.storage.WrittenStorage;
@@ -36,18 +36,18 @@ public final class StaleTaskBarrier implements AutoCloseable {
 
     private final Duration timeout;
     private final BooleanSupplier engineResponds;
-    private final TreeSet<TaskKey> ending = new TreeSet<>();
+    private final TreeSet<TaskKey> stopping = new TreeSet<>();
 
     /** The storage that each stale task writes, by task ID. It stays reserved after the timeout. */
     private final Map<String, Set<String>> writtenByTasks = new TreeMap<>();
 
     private Map<String, Set<String>> writtenByUnknown = Map.of();
 
-    private boolean strangers;
-    private Duration allowed = Duration.ZERO;
+    private boolean sweepPending;
+    private Duration maxWait = Duration.ZERO;
     private long deadline;
-    private Optional<Thread> waiting = Optional.empty();
-    private Runnable onOver = () -> {};
+    private Optional<Thread> waiter = Optional.empty();
+    private Runnable onOpen = () -> {};
 
     /** {@code timeout} is the extra time allowed beyond the stop grace period. {@code engineResponds} may block. */
     public StaleTaskBarrier(Duration timeout, BooleanSupplier engineResponds) {
@@ -56,35 +56,35 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     /** Sets the callback to run, on any thread, when waiting tasks may start. */
-    public synchronized void onOver(Runnable callback) {
-        onOver = callback;
+    public synchronized void onOpen(Runnable callback) {
+        onOpen = callback;
     }
 
     /**
      * Starts waiting for the tasks that became stale while the node was disconnected.
      *
-     * @param unwanted the tasks that must stop
-     * @param unknown whether containers unknown to the managers may exist; {@link #swept} reports that none are left
+     * @param staleTasks the tasks that must stop
+     * @param mayHaveUnknown whether containers unknown to the managers may exist; {@link #swept} reports that none are left
      */
-    public synchronized void begin(Map<TaskKey, TaskAssignment> unwanted, boolean unknown) {
-        if (unwanted.isEmpty() && !unknown) {
+    public synchronized void begin(Map<TaskKey, TaskAssignment> staleTasks, boolean mayHaveUnknown) {
+        if (staleTasks.isEmpty() && !mayHaveUnknown) {
             return;
         }
-        var least = unknown ? AgentLimits.UNKNOWN_TASK_GRACE : Duration.ZERO;
-        var longest = unwanted.values().stream()
+        var minGrace = mayHaveUnknown ? AgentLimits.UNKNOWN_TASK_GRACE : Duration.ZERO;
+        var maxGrace = staleTasks.values().stream()
                 .map(task -> task.spec().container().stopGrace())
-                .reduce(least, (a, b) -> a.compareTo(b) > 0 ? a : b);
-        allowed = longest.plus(timeout);
-        deadline = System.nanoTime() + allowed.toNanos();
-        ending.addAll(unwanted.keySet());
-        unwanted.forEach((key, task) -> writtenByTasks.put(
+                .reduce(minGrace, (a, b) -> a.compareTo(b) > 0 ? a : b);
+        maxWait = maxGrace.plus(timeout);
+        deadline = System.nanoTime() + maxWait.toNanos();
+        stopping.addAll(staleTasks.keySet());
+        staleTasks.forEach((key, task) -> writtenByTasks.put(
                 key.task().value(),
                 WrittenStorage.of(task.spec(), task.slot()).stream()
                         .map(WrittenStorage::name)
                         .collect(Collectors.toSet())));
-        strangers |= unknown;
-        if (waiting.isEmpty()) {
-            waiting = Optional.of(Thread.ofVirtual().name("stale-tasks").start(this::await));
+        sweepPending |= mayHaveUnknown;
+        if (waiter.isEmpty()) {
+            waiter = Optional.of(Thread.ofVirtual().name("stale-tasks").start(this::await));
         }
     }
 
@@ -92,7 +92,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
     public void ended(TaskKey task) {
         synchronized (this) {
             boolean wrote = writtenByTasks.remove(task.task().value()) != null;
-            if (ending.remove(task)) {
+            if (stopping.remove(task)) {
                 notifyAll();
                 return;
             }
@@ -104,11 +104,11 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     /** Records the containers that are unknown to the managers and not yet removed. */
-    void sweeping(List<OwnContainer> containers) {
+    void sweeping(List<ContainerSummary> containers) {
         var written = new TreeMap<String, Set<String>>();
         containers.stream()
-                .filter(OwnContainer::running)
-                .forEach(container -> written.put(container.task(), container.written()));
+                .filter(ContainerSummary::running)
+                .forEach(container -> written.put(container.task(), container.writableMounts()));
         synchronized (this) {
             if (written.equals(writtenByUnknown)) {
                 return;
@@ -122,7 +122,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
     void swept() {
         sweeping(List.of());
         synchronized (this) {
-            strangers = false;
+            sweepPending = false;
             notifyAll();
         }
     }
@@ -140,17 +140,18 @@ public final class StaleTaskBarrier implements AutoCloseable {
 
     /** Returns why tasks may not start yet, if there is a reason. */
     synchronized Optional<String> obstacle() {
-        if (!ending.isEmpty()) {
+        if (!stopping.isEmpty()) {
             return Optional.of("waiting for stale tasks on this node to stop: task "
-                    + ending.first().task() + (ending.size() == 1 ? "" : " and " + (ending.size() - 1) + " more"));
+                    + stopping.first().task()
+                    + (stopping.size() == 1 ? "" : " and " + (stopping.size() - 1) + " more"));
         }
-        return strangers ? Optional.of("waiting for this node to check for stale containers") : Optional.empty();
+        return sweepPending ? Optional.of("waiting for this node to check for stale containers") : Optional.empty();
     }
 
     private void await() {
         try {
-            while (!over(engineResponds.getAsBoolean())) {
-                // The wait happens in over().
+            while (!awaitOpen(engineResponds.getAsBoolean())) {
+                // The wait happens in awaitOpen().
             }
             callback().run();
         } catch (InterruptedException _) {
@@ -159,27 +160,27 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     private synchronized Runnable callback() {
-        return onOver;
+        return onOpen;
     }
 
     /** Waits briefly and returns whether the barrier is open. */
-    private synchronized boolean over(boolean responds) throws InterruptedException {
+    private synchronized boolean awaitOpen(boolean responds) throws InterruptedException {
         long now = System.nanoTime();
         if (!responds) {
-            deadline = now + allowed.toNanos();
+            deadline = now + maxWait.toNanos();
         } else if (deadline - now <= 0) {
-            obstacle().ifPresent(left -> LOG.warn("starting tasks after a timeout; they were still {}", left));
-            ending.clear();
-            strangers = false;
+            obstacle().ifPresent(reason -> LOG.warn("starting tasks after a timeout; they were still {}", reason));
+            stopping.clear();
+            sweepPending = false;
         }
         if (obstacle().isPresent()) {
-            long pollNanos = AgentLimits.STALE_TASK_POLL.toNanos();
+            long pollNanos = AgentLimits.STALE_TASK_POLL_INTERVAL.toNanos();
             TimeUnit.NANOSECONDS.timedWait(this, Math.clamp(deadline - now, 1, pollNanos));
         }
         if (obstacle().isPresent()) {
             return false;
         }
-        waiting = Optional.empty();
+        waiter = Optional.empty();
         return true;
     }
 
@@ -187,8 +188,8 @@ public final class StaleTaskBarrier implements AutoCloseable {
     public void close() {
         List<Thread> threads;
         synchronized (this) {
-            threads = waiting.stream().toList();
+            threads = waiter.stream().toList();
         }
-        Threads.end(threads, Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(threads, Limits.CLOSE_TIMEOUT);
     }
 }

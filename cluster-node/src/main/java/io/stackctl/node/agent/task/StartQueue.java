@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Waits for a task's turn to have its container created or started. Used by one runner thread. */
 final class StartQueue {
     static final String WAITING = "waiting for other containers on this node to start";
-    static final String ENGINE_STARTS = "waiting for the engine to start its container";
+    static final String WAITING_FOR_ENGINE = "waiting for the engine to start its container";
 
     private final TaskRunnerContext context;
     private final Inbox inbox;
@@ -26,30 +26,31 @@ final class StartQueue {
 
     /** Waits, once and for a limited time, for {@link NetworkReadiness}. Returns false if the task is told to stop meanwhile. */
     boolean awaitNetwork(TaskAssignment task) throws InterruptedException {
-        var end = context.leases().now().plus(AgentLimits.NETWORK_READY_TIMEOUT);
-        while (!networkAwaited && !inbox.instructions().ends()) {
-            networkAwaited = context.readiness().await(task, AgentLimits.NETWORK_POLL)
-                    || context.leases().now().compareTo(end) >= 0;
+        var deadline = context.leases().now().plus(AgentLimits.NETWORK_READY_TIMEOUT);
+        while (!networkAwaited && !inbox.instructions().mustStop()) {
+            networkAwaited = context.readiness().await(task, AgentLimits.NETWORK_POLL_INTERVAL)
+                    || context.leases().now().compareTo(deadline) >= 0;
             if (!networkAwaited) {
                 tracker.setMessage("waiting for this node to apply DNS and load balancer updates");
             }
         }
-        return !inbox.instructions().ends();
+        return !inbox.instructions().mustStop();
     }
 
     /** Reports a long wait, and clears the reason of any wait once it is the task's turn. Returns empty if the task is told to stop meanwhile. */
     Optional<FairLimit.Permit> await(TaskAssignment task) throws InterruptedException {
-        var permit = context.starts().acquire(FairLimit.stackOf(task.spec()), AgentLimits.START_WAIT_REPORT, () -> {
-            tracker.setMessage(WAITING);
-            return !inbox.instructions().ends();
-        });
-        if (permit.isPresent() && inbox.instructions().ends()) {
+        var permit = context.startLimit()
+                .acquire(FairLimit.stackOf(task.spec()), AgentLimits.START_WAIT_REPORT_DELAY, () -> {
+                    tracker.setMessage(WAITING);
+                    return !inbox.instructions().mustStop();
+                });
+        if (permit.isPresent() && inbox.instructions().mustStop()) {
             permit.get().close();
             return Optional.empty();
         }
         permit.ifPresent(_ -> tracker.setMessage(
                 tracker.phase() == Phase.STARTING
-                        ? ENGINE_STARTS
+                        ? WAITING_FOR_ENGINE
                         : tracker.phase().name().toLowerCase(Locale.ROOT)));
         return permit;
     }

@@ -32,10 +32,11 @@ public final class Statuses {
 
     /** The container exists from before the daemon restarted. One that was never recorded as ready may lack networks, and is prepared again. */
     static Status adopted(Status recorded, ContainerState container, Instant at) {
-        var seen = container.condition() == ContainerState.Condition.CREATED ? Phase.PREPARING : Phase.STARTING;
+        var observedPhase =
+                container.condition() == ContainerState.Condition.CREATED ? Phase.PREPARING : Phase.STARTING;
         var status = withContainer(recorded, container);
-        return status.phase().compareTo(seen) < 0
-                ? status.moved(seen, at, seen.name().toLowerCase(Locale.ROOT))
+        return status.phase().compareTo(observedPhase) < 0
+                ? status.moved(observedPhase, at, observedPhase.name().toLowerCase(Locale.ROOT))
                 : status;
     }
 
@@ -55,11 +56,11 @@ public final class Statuses {
     }
 
     /** The container's process exited on its own. */
-    static Status byItself(Status before, ContainerState container, Instant at) {
+    static Status exited(Status before, ContainerState container, Instant at) {
         if (container.exitCode() == 0 && container.error().isEmpty()) {
             return ended(before, Phase.COMPLETE, at, "finished", Optional.empty(), Optional.of(0));
         }
-        var error = new StringBuilder(exit(container.exitCode()));
+        var error = new StringBuilder(exitMessage(container.exitCode()));
         if (container.outOfMemory()) {
             error.append(": the container ran out of memory");
         }
@@ -69,7 +70,7 @@ public final class Statuses {
 
     /** The agent stopped the container because its health check failed. */
     static Status unhealthy(Status before, int exitCode, Optional<String> lastProbe, Instant at) {
-        var error = exit(exitCode) + ": dockerexec: unhealthy container" + output(lastProbe);
+        var error = exitMessage(exitCode) + ": dockerexec: unhealthy container" + output(lastProbe);
         return failed(before, at, error, Optional.of(exitCode));
     }
 
@@ -82,7 +83,7 @@ public final class Statuses {
         return lastProbe
                 .map(String::strip)
                 .filter(text -> !text.isEmpty())
-                .map(text -> ": " + shortened(text))
+                .map(text -> ": " + truncate(text))
                 .orElse("");
     }
 
@@ -95,12 +96,12 @@ public final class Statuses {
     /** The task's container no longer exists. */
     static Status removed(Status before, Desired desired, Instant at) {
         return desired.compareTo(Desired.SHUTDOWN) >= 0
-                ? onRequest(before, before.exitCode(), at)
+                ? shutdown(before, before.exitCode(), at)
                 : failed(before, at, "task: its container was removed outside of stackctl", Optional.empty());
     }
 
     /** The agent stopped the task because its lease expired. A replacement may already be running elsewhere. */
-    public static Status leaseOver(Status before, Optional<Integer> exitCode, Instant at) {
+    public static Status leaseExpired(Status before, Optional<Integer> exitCode, Instant at) {
         var error = "lease expired: this node lost contact with the managers";
         return ended(before, Phase.ORPHANED, at, "lease expired", Optional.of(error), exitCode);
     }
@@ -112,7 +113,7 @@ public final class Statuses {
     }
 
     /** The agent stopped the task at the managers' request. */
-    static Status onRequest(Status before, Optional<Integer> exitCode, Instant at) {
+    static Status shutdown(Status before, Optional<Integer> exitCode, Instant at) {
         return ended(before, Phase.SHUTDOWN, at, "shutdown", Optional.empty(), exitCode);
     }
 
@@ -135,17 +136,17 @@ public final class Statuses {
 
     /** The task is temporarily blocked. It keeps its phase and shows the reason. */
     static Status blocked(Status before, Instant at, String reason) {
-        var text = Strings.atMost(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
+        var text = Strings.truncate(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
         // The new error hides that the task is unhealthy, which must not bring its traffic back.
-        boolean unfit = before.halted() || (before.phase() == Phase.RUNNING && before.unhealthy());
-        return waiting(before, at, text, Optional.of(text), unfit);
+        boolean halted = before.halted() || (before.phase() == Phase.RUNNING && before.unhealthy());
+        return waiting(before, at, text, Optional.of(text), halted);
     }
 
     /**
      * Sets the message and error without changing the phase, and clears the halted flag because the engine is
      * responding.
      */
-    static Status with(Status before, Instant at, String message, Optional<String> error) {
+    static Status withMessage(Status before, Instant at, String message, Optional<String> error) {
         return waiting(before, at, message, error, false);
     }
 
@@ -175,7 +176,7 @@ public final class Statuses {
                 phase,
                 at,
                 message,
-                error.map(text -> Strings.atMost(text, io.stackctl.cluster.Limits.MESSAGE_LENGTH)),
+                error.map(text -> Strings.truncate(text, io.stackctl.cluster.Limits.MESSAGE_LENGTH)),
                 exitCode,
                 before.container(),
                 before.runningSince(),
@@ -185,11 +186,11 @@ public final class Statuses {
                 before.anonymousVolumes());
     }
 
-    private static String exit(int code) {
+    private static String exitMessage(int code) {
         return "task: non-zero exit (" + code + ")";
     }
 
-    private static String shortened(String text) {
-        return Strings.atMost(text, AgentLimits.PROBE_OUTPUT);
+    private static String truncate(String text) {
+        return Strings.truncate(text, AgentLimits.MAX_PROBE_OUTPUT_LENGTH);
     }
 }

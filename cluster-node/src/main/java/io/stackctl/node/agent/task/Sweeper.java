@@ -1,7 +1,7 @@
 package io.stackctl.node.agent.task;
 
 import io.stackctl.node.agent.thread.Threads;
-import io.stackctl.node.docker.ContainerRuntime.OwnContainer;
+import io.stackctl.node.docker.ContainerRuntime.ContainerSummary;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.node.limits.Limits;
@@ -28,7 +28,7 @@ public final class Sweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
 
     private final TaskRunnerContext context;
-    private final Supplier<SortedSet<String>> known;
+    private final Supplier<SortedSet<String>> knownTasks;
     private final Thread thread;
     private boolean allowed;
     private boolean requested;
@@ -36,10 +36,10 @@ public final class Sweeper implements AutoCloseable {
     /** When the next low-priority sweep is due, in {@link System#nanoTime} units. */
     private OptionalLong due = OptionalLong.empty();
 
-    /** {@code known} supplies the IDs of the tasks that have a runner. */
-    public Sweeper(TaskRunnerContext context, Supplier<SortedSet<String>> known) {
+    /** {@code knownTasks} supplies the IDs of the tasks that have a runner. */
+    public Sweeper(TaskRunnerContext context, Supplier<SortedSet<String>> knownTasks) {
         this.context = context;
-        this.known = known;
+        this.knownTasks = knownTasks;
         this.thread = Thread.ofVirtual().name("sweeper").unstarted(this::run);
     }
 
@@ -66,24 +66,24 @@ public final class Sweeper implements AutoCloseable {
      */
     public synchronized void sweepLater() {
         if (due.isEmpty()) {
-            due = OptionalLong.of(System.nanoTime() + AgentLimits.SWEEP_LATER.toNanos());
+            due = OptionalLong.of(System.nanoTime() + AgentLimits.SWEEP_DELAY.toNanos());
             notifyAll();
         }
     }
 
     private void run() {
-        var pauses = context.retry().pauses();
+        var backoff = context.retry().backoff();
         try {
             while (true) {
                 awaitRequest();
                 try {
                     sweep();
-                    pauses.reset();
+                    backoff.reset();
                 } catch (RuntimeFailure | IOException failure) {
-                    if (pauses.tries() == 0) {
+                    if (backoff.attempts() == 0) {
                         LOG.warn("cannot clean up unused containers, networks and files yet: {}", failure.getMessage());
                     }
-                    TimeUnit.NANOSECONDS.sleep(pauses.next().toNanos());
+                    TimeUnit.NANOSECONDS.sleep(backoff.next().toNanos());
                     sweepSoon();
                 }
             }
@@ -93,7 +93,7 @@ public final class Sweeper implements AutoCloseable {
     }
 
     private synchronized void awaitRequest() throws InterruptedException {
-        goOnUnlessClosed();
+        checkInterrupted();
         while (!allowed || (!requested && due.isEmpty())) {
             wait();
         }
@@ -107,33 +107,34 @@ public final class Sweeper implements AutoCloseable {
     private void sweep() throws RuntimeFailure, IOException, InterruptedException {
         // List containers before tasks, so that a container that a runner creates in between is never seen as unknown.
         var containers = context.runtime().containers();
-        var tasks = known.get();
-        goOnUnlessClosed();
-        var strangers = containers.stream()
+        var tasks = knownTasks.get();
+        checkInterrupted();
+        var orphans = containers.stream()
                 .filter(container -> !tasks.contains(container.task()))
                 .toList();
-        context.staleTasks().sweeping(strangers);
+        context.staleTasks().sweeping(orphans);
         var failure = Optional.<RuntimeFailure>empty();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            var ends = new ArrayList<Future<?>>();
-            for (var unknown : strangers) {
-                ends.add(executor.submit(() -> end(unknown)));
+            var removals = new ArrayList<Future<?>>();
+            for (var orphan : orphans) {
+                removals.add(executor.submit(() -> remove(orphan)));
             }
-            for (var end : ends) {
-                finish(end);
+            for (var removal : removals) {
+                await(removal);
             }
             context.staleTasks().swept();
-        } catch (RuntimeFailure ofContainer) {
+        } catch (RuntimeFailure removalFailure) {
             // A container that cannot be stopped must not keep the files and networks of others on the node.
-            failure = Optional.of(ofContainer);
+            failure = Optional.of(removalFailure);
         }
-        goOnUnlessClosed();
+        checkInterrupted();
         var files = context.files().tasks();
-        var owners = known.get();
+        var owners = knownTasks.get();
         for (var task : files) {
             if (!owners.contains(task)
                     && (failure.isEmpty()
-                            || strangers.stream().noneMatch(left -> left.task().equals(task)))) {
+                            || orphans.stream()
+                                    .noneMatch(remaining -> remaining.task().equals(task)))) {
                 context.files().remove(task);
             }
         }
@@ -144,27 +145,27 @@ public final class Sweeper implements AutoCloseable {
     }
 
     /** An engine call can outlast an interrupt, and this sweeper would see a later worker's containers as unknown. */
-    private static void goOnUnlessClosed() throws InterruptedException {
+    private static void checkInterrupted() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();
         }
     }
 
-    private Void end(OwnContainer unknown) throws RuntimeFailure {
-        LOG.info("removing container {}: its task is unknown to the managers", unknown.name());
-        if (unknown.running()) {
-            context.runtime().stop(unknown.container(), AgentLimits.UNKNOWN_TASK_GRACE);
+    private Void remove(ContainerSummary orphan) throws RuntimeFailure {
+        LOG.info("removing container {}: its task is unknown to the managers", orphan.name());
+        if (orphan.running()) {
+            context.runtime().stop(orphan.container(), AgentLimits.UNKNOWN_TASK_GRACE);
         }
-        context.runtime().remove(unknown.container());
+        context.runtime().remove(orphan.container());
         return null;
     }
 
-    private static void finish(Future<?> end) throws RuntimeFailure, InterruptedException {
+    private static void await(Future<?> removal) throws RuntimeFailure, InterruptedException {
         try {
-            end.get();
+            removal.get();
         } catch (ExecutionException failure) {
-            if (failure.getCause() instanceof RuntimeFailure ofEngine) {
-                throw ofEngine;
+            if (failure.getCause() instanceof RuntimeFailure engineFailure) {
+                throw engineFailure;
             }
             throw new IllegalStateException(failure.getCause());
         }
@@ -173,6 +174,6 @@ public final class Sweeper implements AutoCloseable {
     /** After this returns, nothing more is removed, unless an engine call outlasts the close timeout. */
     @Override
     public void close() {
-        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
     }
 }

@@ -46,6 +46,6 @@ public final class TaskAbandonment {
                 .findFirst()
                 .map(storage -> "it may still write to " + storage)
                 .or(() -> service.pace().lease().map(_ -> "its lease forbids a second instance"))
-                .map(why -> why + ", so the task ends only when the container exits or the node restarts");
+                .map(reason -> reason + ", so the task ends only when the container exits or the node restarts");
     }
 }

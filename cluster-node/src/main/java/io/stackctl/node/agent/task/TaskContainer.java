@@ -34,12 +34,12 @@ public final class TaskContainer {
         return stop;
     }
 
-    public boolean is(String container) {
+    public boolean hasId(String container) {
         return id.filter(container::equals).isPresent();
     }
 
     /** A client of the engine told the container to terminate. */
-    public void terminating() {
+    public void markTerminated() {
         terminated = true;
     }
 
@@ -47,15 +47,15 @@ public final class TaskContainer {
      * The task's status after its container exited although no manager asked for that. Many programs exit with 0 on {@code docker stop}.
      * Counting that as success would complete an interrupted job, and leave a service that restarts on failure without a task.
      */
-    Status exited(TaskKey task, Status before, ContainerState container) {
+    Status exitStatus(TaskKey task, Status before, ContainerState container) {
         var status = Statuses.withContainer(before, container);
         var now = context.clock().instant();
-        if (context.leases().ended(task)) {
-            return Statuses.leaseOver(status, Optional.of(container.exitCode()), now);
+        if (context.leases().hasExpired(task)) {
+            return Statuses.leaseExpired(status, Optional.of(container.exitCode()), now);
         }
         return terminated && container.exitCode() == 0
                 ? Statuses.failed(status, now, "task: its container was stopped on the node", Optional.of(0))
-                : Statuses.byItself(status, container, now);
+                : Statuses.exited(status, container, now);
     }
 
     /** Looks the container up by ID first, because {@code docker rename} changes the name. */
@@ -108,8 +108,8 @@ public final class TaskContainer {
         var now = context.leases().clock().uptime();
         var since = pausedSince.orElse(now);
         pausedSince = Optional.of(since);
-        if (now.minus(since).compareTo(AgentLimits.PAUSE) >= 0) {
-            LOG.warn("unpausing container {} after {} s", container.name(), AgentLimits.PAUSE.toSeconds());
+        if (now.minus(since).compareTo(AgentLimits.PAUSE_TIMEOUT) >= 0) {
+            LOG.warn("unpausing container {} after {} s", container.name(), AgentLimits.PAUSE_TIMEOUT.toSeconds());
             context.runtime().unpause(container.container());
             pausedSince = Optional.empty();
         }

@@ -51,19 +51,19 @@ final class TaskFiles {
                 .anyMatch(other -> contents.apply(other.content()).isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of(rendered(file, stored.get()));
+        return Optional.of(render(file, stored.get()));
     }
 
-    private Bytes rendered(AssignedFile file, Bytes stored) throws RuntimeFailure {
+    private Bytes render(AssignedFile file, Bytes stored) throws RuntimeFailure {
         var environment = environment();
         Map<String, TemplateFunction> functions = Map.of(
-                "secret", arguments -> other(AssignedFile.Kind.SECRET, arguments),
-                "config", arguments -> other(AssignedFile.Kind.CONFIG, arguments),
+                "secret", arguments -> include(AssignedFile.Kind.SECRET, arguments),
+                "config", arguments -> include(AssignedFile.Kind.CONFIG, arguments),
                 "env", arguments -> Value.of(environment.getOrDefault(name(arguments), "")));
         try {
             var bytes = template.render(text(stored), functions).getBytes(StandardCharsets.UTF_8);
-            if (bytes.length > AgentLimits.RENDERED_BYTES) {
-                throw refused(file, "the result is larger than " + AgentLimits.RENDERED_BYTES + " bytes");
+            if (bytes.length > AgentLimits.MAX_RENDERED_BYTES) {
+                throw refused(file, "the result is larger than " + AgentLimits.MAX_RENDERED_BYTES + " bytes");
             }
             return Bytes.of(bytes);
         } catch (TemplateException error) {
@@ -73,16 +73,16 @@ final class TaskFiles {
         }
     }
 
-    private Value other(AssignedFile.Kind kind, List<Value> arguments) {
-        var wanted = name(arguments);
-        var word = kind == AssignedFile.Kind.SECRET ? "secret" : "config";
+    private Value include(AssignedFile.Kind kind, List<Value> arguments) {
+        var target = name(arguments);
+        var kindName = kind == AssignedFile.Kind.SECRET ? "secret" : "config";
         var found = task.files().stream()
                 .filter(file -> file.content().kind() == kind)
-                .filter(file -> file.reference().target().equals(wanted)
-                        || SecretFiles.target(file).equals(wanted))
+                .filter(file -> file.reference().target().equals(target)
+                        || SecretFiles.target(file).equals(target))
                 .findFirst()
                 .orElseThrow(() -> TemplateException.executing(
-                        "the service has no " + word + " with the target \"" + wanted + "\""));
+                        "the service has no " + kindName + " with the target \"" + target + "\""));
         return Value.of(text(contents.apply(found.content()).orElseThrow()));
     }
 
@@ -90,9 +90,10 @@ final class TaskFiles {
     private Map<String, String> environment() throws RuntimeFailure {
         var environment = new TreeMap<String, String>();
         for (var variable : task.spec().container().command().environment()) {
-            int sign = variable.indexOf('=');
-            if (sign > 0) {
-                environment.putIfAbsent(variable.substring(0, sign), template.expand(variable.substring(sign + 1)));
+            int separator = variable.indexOf('=');
+            if (separator > 0) {
+                environment.putIfAbsent(
+                        variable.substring(0, separator), template.expand(variable.substring(separator + 1)));
             }
         }
         return environment;

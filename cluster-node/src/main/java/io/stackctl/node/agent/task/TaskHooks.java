@@ -59,7 +59,7 @@ final class TaskHooks {
             return new PostStart.Succeeded();
         }
         var run = postStart.orElseGet(() -> ExecHooks.start(
-                "post_start", hooks(task).postStart(), context.runtime().uses(container.container()), signal));
+                "post_start", hooks(task).postStart(), context.runtime().operations(container.container()), signal));
         postStart = Optional.of(run);
         if (!run.done()) {
             return new PostStart.Running();
@@ -74,15 +74,16 @@ final class TaskHooks {
             return new PreStop(grace, Optional.empty());
         }
         preStopRan = true;
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         var run = ExecHooks.start(
-                "pre_stop", hooks(task).preStop(), context.runtime().uses(container.container()), () -> {});
+                "pre_stop", hooks(task).preStop(), context.runtime().operations(container.container()), () -> {});
         try {
             var warning = run.await(grace)
                     ? run.failure()
                     : Optional.of("the pre_stop hooks did not finish within stop_grace_period");
-            var least = Collections.min(List.of(grace, AgentLimits.GRACE_AFTER_HOOKS));
-            return new PreStop(Collections.max(List.of(least, grace.minusNanos(System.nanoTime() - began))), warning);
+            var minGrace = Collections.min(List.of(grace, AgentLimits.GRACE_AFTER_HOOKS));
+            return new PreStop(
+                    Collections.max(List.of(minGrace, grace.minusNanos(System.nanoTime() - startedAt))), warning);
         } finally {
             run.abandon();
         }

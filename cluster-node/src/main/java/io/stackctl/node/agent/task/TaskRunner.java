@@ -31,19 +31,19 @@ public final class TaskRunner implements Runnable {
     private final Runnable onRemoved;
     private final Inbox inbox;
     private final Preparation preparation;
-    private final Backoff pauses;
+    private final Backoff backoff;
     private final EngineOutage outage;
-    private final ListeningPortCheck listening;
-    private final StaleImageCheck movedName;
+    private final ListeningPortCheck portCheck;
+    private final StaleImageCheck staleImageCheck;
     private final TaskStatusTracker tracker;
-    private final TaskContainer own;
-    private final ContainerStart start;
+    private final TaskContainer taskContainer;
+    private final ContainerStart starter;
     private final StartQueue queue;
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
     private boolean adopted;
     /** How long to wait for a signal before checking again anyway. */
-    private Optional<Duration> pause = Optional.empty();
+    private Optional<Duration> recheckDelay = Optional.empty();
 
     /** The number of engine failures in the current phase. */
     private int failures;
@@ -75,19 +75,19 @@ public final class TaskRunner implements Runnable {
         this.onRemoved = onRemoved;
         this.inbox = new Inbox(instructions);
         this.preparation = new Preparation(context, inbox::signal);
-        this.pauses = context.retry().pauses();
+        this.backoff = context.retry().backoff();
         this.outage = new EngineOutage(context.processes(), context.leases().clock(), fresh);
-        this.listening = new ListeningPortCheck(context);
-        this.movedName = new StaleImageCheck(context);
-        this.own = new TaskContainer(context, recorded.flatMap(Status::container));
-        this.start = new ContainerStart(context, outage);
+        this.portCheck = new ListeningPortCheck(context);
+        this.staleImageCheck = new StaleImageCheck(context);
+        this.taskContainer = new TaskContainer(context, recorded.flatMap(Status::container));
+        this.starter = new ContainerStart(context, outage);
         this.hooks = new TaskHooks(context, inbox::signal);
         this.tracker = new TaskStatusTracker(context.clock(), this::report, recorded);
         this.queue = new StartQueue(context, inbox, tracker);
         this.volumes = new TaskVolumes(context, tracker);
     }
 
-    /** Passes new orders from the managers. May be called from any thread. */
+    /** Passes new instructions from the managers. May be called from any thread. */
     public void instruct(Instructions instructions) {
         inbox.put(instructions);
         if (waitsForState) {
@@ -101,7 +101,7 @@ public final class TaskRunner implements Runnable {
     }
 
     public TaskContainer container() {
-        return own;
+        return taskContainer;
     }
 
     public Instructions instructions() {
@@ -112,15 +112,15 @@ public final class TaskRunner implements Runnable {
     public void run() {
         try {
             while (true) {
-                var instructions = inbox.await(pause);
-                pause = Optional.empty();
+                var instructions = inbox.await(recheckDelay);
+                recheckDelay = Optional.empty();
                 try {
                     waitsForState = false;
                     var before = tracker.phase();
                     var next = step(instructions);
                     if (tracker.phase().terminal()) {
                         context.staleTasks().ended(key);
-                        context.contents().volumes().ended(context, key);
+                        context.contents().volumes().taskEnded(context, key);
                     }
                     recovered(before);
                     if (next == Next.END) {
@@ -134,7 +134,7 @@ public final class TaskRunner implements Runnable {
                     if (Thread.currentThread().isInterrupted()) {
                         return;
                     }
-                    pause = afterFailure(instructions, failure);
+                    recheckDelay = afterFailure(instructions, failure);
                 }
             }
         } catch (InterruptedException _) {
@@ -147,12 +147,12 @@ public final class TaskRunner implements Runnable {
         if (!adopted) {
             adopt(instructions);
         }
-        if (instructions.gone() || desired == Desired.REMOVE) {
+        if (instructions.deleted() || desired == Desired.REMOVE) {
             return remove(instructions);
         }
         if (tracker.phase().terminal()) {
             // `docker restart` ends the task and then starts its container again.
-            own.stopIfRunning(inspect(instructions));
+            taskContainer.stopIfRunning(inspect(instructions));
             hooks.cancel(instructions.assignment());
             return Next.SIGNAL;
         }
@@ -160,10 +160,10 @@ public final class TaskRunner implements Runnable {
             return shutDown(instructions.assignment());
         }
         return switch (tracker.phase()) {
-            case NEW, ASSIGNED -> move(Phase.ACCEPTED, "accepted");
-            case ACCEPTED -> move(Phase.PREPARING, "preparing");
+            case NEW, ASSIGNED -> advance(Phase.ACCEPTED, "accepted");
+            case ACCEPTED -> advance(Phase.PREPARING, "preparing");
             case PREPARING -> prepare(instructions);
-            case READY -> ready(instructions);
+            case READY -> stepReady(instructions);
             case STARTING, RUNNING -> watch(instructions);
             case COMPLETE, SHUTDOWN, FAILED, REJECTED, ORPHANED -> Next.SIGNAL;
         };
@@ -176,20 +176,21 @@ public final class TaskRunner implements Runnable {
         var recorded = tracker.status();
         if (found.isPresent()) {
             if (found.get().condition() != Condition.CREATED) {
-                volumes.remember(instructions.assignment());
-                new ScopeCheck(context, instructions.assignment()).adopted();
+                volumes.recordUse(instructions.assignment());
+                new ScopeCheck(context, instructions.assignment()).recordAdopted();
             }
-            tracker.is(Statuses.adopted(recorded, found.get(), context.clock().instant()));
+            tracker.setStatus(
+                    Statuses.adopted(recorded, found.get(), context.clock().instant()));
         } else if (!recorded.phase().terminal() && recorded.phase().compareTo(Phase.STARTING) >= 0) {
-            lost(instructions);
+            reportContainerLost(instructions);
         } else {
-            tracker.is(recorded);
+            tracker.setStatus(recorded);
         }
     }
 
     /** A task never runs twice: a container that may have run is not recreated. */
-    private void lost(Instructions instructions) {
-        tracker.is(Statuses.removed(
+    private void reportContainerLost(Instructions instructions) {
+        tracker.setStatus(Statuses.removed(
                 tracker.status(),
                 instructions.assignment().desired(),
                 context.clock().instant()));
@@ -203,9 +204,9 @@ public final class TaskRunner implements Runnable {
         var scope = new ScopeCheck(context, instructions.assignment());
         scope.run();
         return switch (preparation.step(instructions.assignment(), queue)) {
-            case Preparation.Progress.Waits(var message)
-            when message.equals(NamespaceOwners.WAIT) -> awaitOwners(instructions);
-            case Preparation.Progress.Waits(var message) -> {
+            case Preparation.Progress.Waiting(var message)
+            when message.equals(NamespaceOwners.WAIT_MESSAGE) -> awaitOwners(instructions);
+            case Preparation.Progress.Waiting(var message) -> {
                 tracker.setMessage(message);
                 yield Next.SIGNAL;
             }
@@ -221,7 +222,7 @@ public final class TaskRunner implements Runnable {
                         .map(state -> Statuses.withContainer(before, state))
                         .orElse(before);
                 var phase = status.phase() == Phase.STARTING ? Phase.STARTING : Phase.READY;
-                tracker.is(status.moved(phase, context.clock().instant(), "prepared"));
+                tracker.setStatus(status.moved(phase, context.clock().instant(), "prepared"));
                 yield Next.AGAIN;
             }
         };
@@ -230,58 +231,58 @@ public final class TaskRunner implements Runnable {
     /** A task that joins namespaces is ready without a container, which can be created only once their owners run. */
     private Next awaitOwners(Instructions instructions) {
         if (instructions.assignment().desired() == Desired.READY) {
-            return tracker.phase() == Phase.PREPARING ? move(Phase.READY, "prepared") : Next.SIGNAL;
+            return tracker.phase() == Phase.PREPARING ? advance(Phase.READY, "prepared") : Next.SIGNAL;
         }
-        tracker.setMessage(NamespaceOwners.WAIT);
+        tracker.setMessage(NamespaceOwners.WAIT_MESSAGE);
         // The engine's events wake only the owner's runner.
-        pause = Optional.of(AgentLimits.NAMESPACE_POLL);
+        recheckDelay = Optional.of(AgentLimits.NAMESPACE_POLL_INTERVAL);
         return Next.SIGNAL;
     }
 
     /** Polls, because the volume can return without an event, as when its disk is mounted late. */
     private boolean waitsForVolume(TaskAssignment task) throws RuntimeFailure {
-        boolean waits = volumes.holdBack(task);
-        if (waits) {
-            pause = Optional.of(AgentLimits.VOLUME_POLL);
+        boolean mustWait = volumes.mustWait(task);
+        if (mustWait) {
+            recheckDelay = Optional.of(AgentLimits.VOLUME_POLL_INTERVAL);
         }
-        return waits;
+        return mustWait;
     }
 
     /** The container may wait here for a long time, during which a prune removes it or an operator starts it. */
-    private Next ready(Instructions instructions) throws RuntimeFailure, InterruptedException {
+    private Next stepReady(Instructions instructions) throws RuntimeFailure, InterruptedException {
         var found = inspect(instructions);
         if (found.isPresent() && found.get().condition() != Condition.CREATED) {
-            own.stopIfRunning(found);
+            taskContainer.stopIfRunning(found);
             context.runtime().remove(found.get().container());
             return Next.AGAIN;
         }
         if (instructions.assignment().desired() == Desired.READY) {
             return Next.SIGNAL;
         }
-        return found.isEmpty() ? prepare(instructions) : move(Phase.STARTING, StartQueue.ENGINE_STARTS);
+        return found.isEmpty() ? prepare(instructions) : advance(Phase.STARTING, StartQueue.WAITING_FOR_ENGINE);
     }
 
     private Next watch(Instructions instructions) throws RuntimeFailure, InterruptedException {
         var found = inspect(instructions);
-        if (found.isEmpty() && start.neverRan()) {
+        if (found.isEmpty() && starter.neverRan()) {
             return prepare(instructions);
         }
         if (found.isEmpty()) {
-            lost(instructions);
+            reportContainerLost(instructions);
             return Next.SIGNAL;
         }
         var container = found.get();
         return switch (container.condition()) {
             case CREATED -> instructions.confirmed() ? start(instructions.assignment(), container) : Next.SIGNAL;
             case RUNNING -> {
-                context.contents().volumes().runs(instructions.assignment());
-                movedName.check(instructions.assignment(), container, tracker);
+                context.contents().volumes().markRunning(instructions.assignment());
+                staleImageCheck.check(instructions.assignment(), container, tracker);
                 OutdatedSocketCheck.check(
                         context.sockets(), instructions.assignment().spec(), container, tracker);
                 yield watchRunning(instructions.assignment(), container);
             }
             case EXITED, DEAD -> {
-                tracker.is(own.exited(key, tracker.status(), container));
+                tracker.setStatus(taskContainer.exitStatus(key, tracker.status(), container));
                 yield Next.SIGNAL;
             }
         };
@@ -295,7 +296,7 @@ public final class TaskRunner implements Runnable {
         if (waitsForVolume(task)) {
             return Next.SIGNAL;
         }
-        var obstacle = start.obstacle(task);
+        var obstacle = starter.obstacle(task);
         if (obstacle.isEmpty()) {
             obstacle = fillVolumes(task);
         }
@@ -306,8 +307,8 @@ public final class TaskRunner implements Runnable {
             tracker.setMessage(obstacle.get());
             return Next.SIGNAL;
         }
-        volumes.remember(task);
-        start.run(task, container, queue);
+        volumes.recordUse(task);
+        starter.run(task, container, queue);
         return Next.AGAIN;
     }
 
@@ -317,19 +318,19 @@ public final class TaskRunner implements Runnable {
             waitsForState = true;
             return Optional.of("waiting for the project's files");
         }
-        context.contents().volumes().beforeStart(context, task).forEach(warning -> tracker.warns(warning, true));
+        context.contents().volumes().beforeStart(context, task).forEach(warning -> tracker.setWarning(warning, true));
         return Optional.empty();
     }
 
     private Next watchRunning(TaskAssignment task, ContainerState container) throws RuntimeFailure {
-        var lostNetwork = own.lostNetwork(task, container);
+        var lostNetwork = taskContainer.lostNetwork(task, container);
         if (lostNetwork.isPresent()) {
-            int code = own.stop(task, container);
-            tracker.is(Statuses.disconnected(
+            int code = taskContainer.stop(task, container);
+            tracker.setStatus(Statuses.disconnected(
                     tracker.status(), code, lostNetwork.get(), context.clock().instant()));
             return Next.SIGNAL;
         }
-        own.limitPause(container);
+        taskContainer.limitPause(container);
         if (tracker.phase() == Phase.STARTING) {
             switch (hooks.afterStart(task, container)) {
                 case TaskHooks.PostStart.Succeeded _ -> {}
@@ -338,9 +339,9 @@ public final class TaskRunner implements Runnable {
                     return Next.SIGNAL;
                 }
                 case TaskHooks.PostStart.Failed(var error) -> {
-                    int code = own.stop(task, container);
+                    int code = taskContainer.stop(task, container);
                     var status = Statuses.withContainer(tracker.status(), container);
-                    tracker.is(Statuses.failed(status, context.clock().instant(), error, Optional.of(code)));
+                    tracker.setStatus(Statuses.failed(status, context.clock().instant(), error, Optional.of(code)));
                     return Next.SIGNAL;
                 }
             }
@@ -354,9 +355,9 @@ public final class TaskRunner implements Runnable {
 
     private Next watchHealth(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         return switch (container.paused() ? ContainerState.Health.SUSPENDED : container.health()) {
-            case NONE -> listen(task, container);
+            case NONE -> checkPorts(task, container);
             case HEALTHY -> {
-                runs(container);
+                markRunning(container);
                 if (tracker.status().unhealthy()) {
                     tracker.setError(Optional.empty());
                 }
@@ -364,16 +365,16 @@ public final class TaskRunner implements Runnable {
             }
             case STARTING -> Next.SIGNAL;
             case SUSPENDED -> {
-                pause = Optional.of(AgentLimits.PAUSE_POLL);
+                recheckDelay = Optional.of(AgentLimits.PAUSE_POLL_INTERVAL);
                 yield Next.SIGNAL;
             }
             case UNHEALTHY -> {
                 if (!ProjectLifecycle.stopsUnhealthy(task.spec(), tracker.phase() == Phase.RUNNING)) {
                     yield keepUnhealthy(container);
                 }
-                int code = own.stop(task, container);
+                int code = taskContainer.stop(task, container);
                 var status = Statuses.withContainer(tracker.status(), container);
-                tracker.is(Statuses.unhealthy(
+                tracker.setStatus(Statuses.unhealthy(
                         status, code, container.lastProbe(), context.clock().instant()));
                 yield Next.SIGNAL;
             }
@@ -391,7 +392,7 @@ public final class TaskRunner implements Runnable {
         return Next.SIGNAL;
     }
 
-    private Next listen(TaskAssignment task, ContainerState container) {
+    private Next checkPorts(TaskAssignment task, ContainerState container) {
         failures = 0; // This step is polled often, so occasional failures must not add up to the limit.
         if (tracker.isBlocked()) {
             return Next.AGAIN; // This step clears the engine failure. Check again, because the earlier error may still
@@ -399,22 +400,22 @@ public final class TaskRunner implements Runnable {
         }
         if (tracker.phase() == Phase.STARTING || tracker.status().error().isPresent()) {
             waitsForState = true; // An update may correct the service's ports.
-            var result = listening.check(task, container);
+            var result = portCheck.check(task, container);
             waitsForState = result.problem().isPresent();
             if (result.ready()) {
-                runs(container);
+                markRunning(container);
             }
-            if (result.listens() || result.problem().isPresent()) {
+            if (result.isListening() || result.problem().isPresent()) {
                 tracker.setError(result.problem());
             }
-            pause = result.again();
+            recheckDelay = result.recheckDelay();
         }
         return Next.SIGNAL;
     }
 
-    private void runs(ContainerState container) {
+    private void markRunning(ContainerState container) {
         if (tracker.phase() == Phase.STARTING) {
-            tracker.is(Statuses.running(
+            tracker.setStatus(Statuses.running(
                     Statuses.withContainer(tracker.status(), container),
                     context.clock().instant()));
         }
@@ -424,15 +425,16 @@ public final class TaskRunner implements Runnable {
         hooks.cancel(task);
         var container = inspect(inbox.instructions());
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
-            context.traffic().awaitNone(task);
+            context.routing().awaitUnrouted(task);
             var preStop = hooks.beforeStop(task, container.get());
-            preStop.warning().ifPresent(warning -> tracker.warns(warning, true));
-            own.stopper().run(container.get(), preStop.grace());
+            preStop.warning().ifPresent(warning -> tracker.setWarning(warning, true));
+            taskContainer.stopper().run(container.get(), preStop.grace());
             container = context.runtime().inspect(container.get().container());
         }
         var code =
                 container.filter(state -> state.condition() == Condition.EXITED).map(ContainerState::exitCode);
-        tracker.is(Statuses.onRequest(tracker.status(), code, context.clock().instant()));
+        tracker.setStatus(
+                Statuses.shutdown(tracker.status(), code, context.clock().instant()));
         return Next.SIGNAL;
     }
 
@@ -450,8 +452,8 @@ public final class TaskRunner implements Runnable {
     }
 
     private Optional<ContainerState> inspect(Instructions instructions) throws RuntimeFailure {
-        var found = own.find(instructions.assignment());
-        found.ifPresent(start::observed);
+        var found = taskContainer.find(instructions.assignment());
+        found.ifPresent(starter::recordState);
         outage.recordState(found);
         return found;
     }
@@ -459,29 +461,30 @@ public final class TaskRunner implements Runnable {
     /** Returns the delay before the next attempt; empty if the failure ended the task. */
     private Optional<Duration> afterFailure(Instructions instructions, RuntimeFailure failure) {
         if (failure.kind() == Kind.UNSTOPPABLE) {
-            own.stopper().report(instructions, tracker);
-            return Optional.of(pauses.next());
+            taskContainer.stopper().report(instructions, tracker);
+            return Optional.of(backoff.next());
         }
-        boolean ending =
-                instructions.gone() || instructions.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0;
-        boolean mayPass =
-                failure.kind() == Kind.BROKEN && ++failures < context.retry().tries();
-        if (failure.unreachable() || ending || mayPass || tracker.phase().terminal()) {
-            tracker.blocked(failure.text());
+        boolean stopping =
+                instructions.deleted() || instructions.assignment().desired().compareTo(Desired.SHUTDOWN) >= 0;
+        boolean retryable =
+                failure.kind() == Kind.BROKEN && ++failures < context.retry().maxAttempts();
+        if (failure.unreachable() || stopping || retryable || tracker.phase().terminal()) {
+            tracker.setBlocked(failure.text());
             if (failure.unreachable()) {
-                reportOutage(ending);
+                reportOutage(stopping);
             }
-            return Optional.of(pauses.next());
+            return Optional.of(backoff.next());
         }
-        tracker.is(Statuses.failed(tracker.status(), context.clock().instant(), failure.text(), Optional.empty()));
+        tracker.setStatus(
+                Statuses.failed(tracker.status(), context.clock().instant(), failure.text(), Optional.empty()));
         return Optional.empty();
     }
 
-    private void reportOutage(boolean ending) {
+    private void reportOutage(boolean stopping) {
         var outageStatus = outage.statusDuringOutage(
-                tracker.status(), ending, context.clock().instant());
+                tracker.status(), stopping, context.clock().instant());
         if (!outageStatus.equals(tracker.status())) {
-            tracker.is(outageStatus);
+            tracker.setStatus(outageStatus);
         }
         if (tracker.phase().terminal()) {
             context.staleTasks().ended(key);
@@ -489,17 +492,17 @@ public final class TaskRunner implements Runnable {
     }
 
     private void recovered(Phase before) {
-        pauses.reset();
+        backoff.reset();
         outage.engineResponded();
-        own.stopper().reset();
+        taskContainer.stopper().reset();
         if (tracker.phase() != before) {
             failures = 0;
         }
-        tracker.recovered();
+        tracker.clearBlocked();
     }
 
-    private Next move(Phase phase, String message) {
-        tracker.is(tracker.status().moved(phase, context.clock().instant(), message));
+    private Next advance(Phase phase, String message) {
+        tracker.setStatus(tracker.status().moved(phase, context.clock().instant(), message));
         return Next.AGAIN;
     }
 
@@ -507,7 +510,7 @@ public final class TaskRunner implements Runnable {
         if (status.phase().terminal()) {
             context.images().release(key);
         }
-        if (!inbox.instructions().gone()) {
+        if (!inbox.instructions().deleted()) {
             context.reporter().report(key, status);
         }
     }

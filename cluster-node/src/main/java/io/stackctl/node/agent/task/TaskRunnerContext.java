@@ -19,8 +19,8 @@ import java.util.function.Predicate;
 /**
  * The dependencies shared by all task runners of a node.
  *
- * @param starts limits how many containers are created or started concurrently
- * @param onDisk tests whether a path exists on the host
+ * @param startLimit limits how many containers are created or started concurrently
+ * @param pathExists tests whether a path exists on the host
  */
 public record TaskRunnerContext(
         Owner owner,
@@ -28,29 +28,29 @@ public record TaskRunnerContext(
         Images images,
         SecretFiles files,
         Networks networks,
-        NodePublishedPorts publications,
+        NodePublishedPorts publishedPorts,
         Contents contents,
-        RegistryCredentialCache logins,
+        RegistryCredentialCache credentials,
         Reporter reporter,
         Leases leases,
         StaleTaskBarrier staleTasks,
-        LocalRoutingTracker traffic,
+        LocalRoutingTracker routing,
         NetworkReadiness readiness,
         Processes processes,
         InstantSource clock,
         Retry retry,
-        FairLimit starts,
-        Predicate<Path> onDisk,
+        FairLimit startLimit,
+        Predicate<Path> pathExists,
         TaskSockets sockets,
         UsedVolumes volumes,
         NamespaceOwners namespaces) {
     /** The retry policy for engine calls. */
-    public record Retry(int tries, Duration first, Duration longest) {
-        public static final Retry USUAL =
-                new Retry(AgentLimits.ENGINE_TRIES, Limits.ENGINE_RETRY_FIRST, Limits.ENGINE_RETRY_LONGEST);
+    public record Retry(int maxAttempts, Duration initialDelay, Duration maxDelay) {
+        public static final Retry DEFAULT = new Retry(
+                AgentLimits.MAX_ENGINE_ATTEMPTS, Limits.MIN_ENGINE_RETRY_DELAY, Limits.MAX_ENGINE_RETRY_DELAY);
 
-        Backoff pauses() {
-            return new Backoff(first, longest);
+        Backoff backoff() {
+            return new Backoff(initialDelay, maxDelay);
         }
     }
 }

@@ -12,15 +12,15 @@ import java.util.function.Consumer;
 /** Holds a task's status for its runner and reports each change to the managers. Not thread-safe. */
 final class TaskStatusTracker {
     private final InstantSource clock;
-    private final Consumer<Status> managers;
+    private final Consumer<Status> onChange;
     private Status status;
 
     /** The status before engine failures replaced it. */
-    private Optional<Status> undisturbed = Optional.empty();
+    private Optional<Status> beforeFailure = Optional.empty();
 
-    TaskStatusTracker(InstantSource clock, Consumer<Status> managers, Optional<Status> recorded) {
+    TaskStatusTracker(InstantSource clock, Consumer<Status> onChange, Optional<Status> recorded) {
         this.clock = clock;
-        this.managers = managers;
+        this.onChange = onChange;
         this.status = recorded.orElseGet(() -> Status.of(Phase.ASSIGNED, clock.instant(), "assigned"));
     }
 
@@ -32,66 +32,66 @@ final class TaskStatusTracker {
         return status.phase();
     }
 
-    void is(Status now) {
-        status = now;
-        managers.accept(now);
+    void setStatus(Status next) {
+        status = next;
+        onChange.accept(next);
     }
 
     /** Sets the message without changing the phase. */
     void setMessage(String message) {
         if (!message.equals(status.message())) {
-            is(status.moved(status.phase(), clock.instant(), Strings.atMost(message, Limits.MESSAGE_LENGTH)));
+            setStatus(status.moved(status.phase(), clock.instant(), Strings.truncate(message, Limits.MESSAGE_LENGTH)));
         }
     }
 
     /** Sets or clears the error without changing the message. */
     void setError(Optional<String> error) {
         if (!error.equals(status.error())) {
-            is(Statuses.with(status, clock.instant(), status.message(), error));
+            setStatus(Statuses.withMessage(status, clock.instant(), status.message(), error));
         }
     }
 
     /** Adds or removes a warning on the running task. */
-    void warns(String text, boolean holds) {
-        if (status.warnings().contains(text) != holds) {
+    void setWarning(String text, boolean active) {
+        if (status.warnings().contains(text) != active) {
             var warnings = new ArrayList<>(status.warnings());
-            if (holds) {
+            if (active) {
                 warnings.add(text);
             } else {
                 warnings.remove(text);
             }
-            is(status.warning(warnings));
+            setStatus(status.warning(warnings));
         }
     }
 
     /** Reports an engine failure that may be temporary. */
-    void blocked(String reason) {
+    void setBlocked(String reason) {
         if (status.phase().terminal()) {
             return;
         }
-        undisturbed = undisturbed.or(() -> Optional.of(status));
+        beforeFailure = beforeFailure.or(() -> Optional.of(status));
         var blocked = Statuses.blocked(status, clock.instant(), reason);
         if (!blocked.error().equals(status.error())) {
-            is(blocked);
+            setStatus(blocked);
         }
     }
 
     /** Whether the status currently shows an engine failure. */
     boolean isBlocked() {
-        return undisturbed.isPresent();
+        return beforeFailure.isPresent();
     }
 
     /** Restores the message and error from before the engine failures. */
-    void recovered() {
-        var earlier = undisturbed;
-        undisturbed = Optional.empty();
+    void clearBlocked() {
+        var earlier = beforeFailure;
+        beforeFailure = Optional.empty();
         if (earlier.isPresent() && !status.phase().terminal()) {
-            boolean same = status.message().equals(status.error().orElse(""));
-            is(Statuses.with(
+            boolean showsFailure = status.message().equals(status.error().orElse(""));
+            setStatus(Statuses.withMessage(
                     status,
                     clock.instant(),
-                    same ? earlier.get().message() : status.message(),
-                    same ? earlier.get().error() : Optional.empty()));
+                    showsFailure ? earlier.get().message() : status.message(),
+                    showsFailure ? earlier.get().error() : Optional.empty()));
         }
     }
 }

@@ -48,7 +48,8 @@ public final class TaskTemplate {
         }
         var data = data();
         try {
-            return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS).applyStrictly(data, AgentLimits.TEMPLATE_WORK);
+            return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS)
+                    .applyStrictly(data, AgentLimits.MAX_TEMPLATE_WORK);
         } catch (TemplateException error) {
             var actions = ACTION.matcher(text).results().map(MatchResult::group).collect(Collectors.joining(" "));
             throw new RuntimeFailure(Kind.REFUSED, "cannot expand template " + actions + ": " + error.reason());
@@ -56,10 +57,10 @@ public final class TaskTemplate {
     }
 
     /** Renders a config or secret with additional template functions. */
-    String render(String text, Map<String, TemplateFunction> more) throws RuntimeFailure {
+    String render(String text, Map<String, TemplateFunction> extraFunctions) throws RuntimeFailure {
         var functions = new LinkedHashMap<>(TaskPlaceholders.FUNCTIONS);
-        functions.putAll(more);
-        return GoTemplate.parse(text, functions).applyStrictly(data(), AgentLimits.TEMPLATE_WORK);
+        functions.putAll(extraFunctions);
+        return GoTemplate.parse(text, functions).applyStrictly(data(), AgentLimits.MAX_TEMPLATE_WORK);
     }
 
     private Value data() throws RuntimeFailure {

@@ -10,18 +10,18 @@ import java.util.Optional;
 /** Keeps a task from starting on an empty replacement for a volume that has disappeared from this node. */
 record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
     /** Returns whether the task has to wait, and shows the reason in its status for as long as it does. */
-    boolean holdBack(TaskAssignment task) throws RuntimeFailure {
+    boolean mustWait(TaskAssignment task) throws RuntimeFailure {
         for (var name : VolumeNames.guarded(task.spec(), task.slot())) {
             var condition = context.volumes().condition(name);
             if (condition != VolumeCondition.INTACT) {
                 var hostname = context.runtime().describe().hostname();
-                tracker.setError(condition.obstacle(name, hostname).map(why -> Task.VOLUME_WAIT + why));
+                tracker.setError(condition.blockingReason(name, hostname).map(reason -> Task.VOLUME_WAIT + reason));
                 return true;
             }
         }
         if (tracker.status()
                 .error()
-                .filter(why -> why.startsWith(Task.VOLUME_WAIT))
+                .filter(reason -> reason.startsWith(Task.VOLUME_WAIT))
                 .isPresent()) {
             tracker.setError(Optional.empty());
         }
@@ -29,7 +29,7 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
     }
 
     /** Called when the task's container starts, and when a restarted daemon finds that it has. */
-    void remember(TaskAssignment task) {
+    void recordUse(TaskAssignment task) {
         VolumeNames.guarded(task.spec(), task.slot()).forEach(context.volumes()::remember);
     }
 }

@@ -8,22 +8,22 @@ public final class Threads {
     private Threads() {}
 
     /**
-     * Interrupts the threads and waits up to {@code limit} in total for them to exit, because an engine call may ignore
+     * Interrupts the threads and waits up to {@code timeout} in total for them to exit, because an engine call may ignore
      * the interrupt. Interrupting the caller ends the wait and preserves its interrupt status.
      */
-    public static void end(Collection<Thread> threads, Duration limit) {
+    public static void interruptAndJoin(Collection<Thread> threads, Duration timeout) {
         threads.forEach(Thread::interrupt);
-        await(threads, limit);
+        await(threads, timeout);
     }
 
-    /** Waits up to {@code limit} in total for the started threads to exit. */
-    public static void await(Collection<Thread> threads, Duration limit) {
-        long deadline = System.nanoTime() + limit.toNanos();
+    /** Waits up to {@code timeout} in total for the started threads to exit. */
+    public static void await(Collection<Thread> threads, Duration timeout) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
             for (var thread : threads) {
-                long left = deadline - System.nanoTime();
-                if (left > 0 && thread.getState() != Thread.State.NEW) {
-                    var _ = thread.join(Duration.ofNanos(left));
+                long remaining = deadline - System.nanoTime();
+                if (remaining > 0 && thread.getState() != Thread.State.NEW) {
+                    var _ = thread.join(Duration.ofNanos(remaining));
                 }
             }
         } catch (InterruptedException _) {

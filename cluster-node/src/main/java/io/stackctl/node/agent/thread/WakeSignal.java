@@ -13,14 +13,14 @@ public final class WakeSignal {
     }
 
     /** Waits for the flag and clears it. Returns false on timeout. */
-    public synchronized boolean await(Duration atMost) throws InterruptedException {
-        long end = System.nanoTime() + atMost.toNanos();
+    public synchronized boolean await(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!raised) {
-            long left = end - System.nanoTime();
-            if (left <= 0) {
+            long remaining = deadline - System.nanoTime();
+            if (remaining <= 0) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.timedWait(this, left);
+            TimeUnit.NANOSECONDS.timedWait(this, remaining);
         }
         raised = false;
         return true;

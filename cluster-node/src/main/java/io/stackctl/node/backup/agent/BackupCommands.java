@@ -30,13 +30,13 @@ public final class BackupCommands {
     private static final Logger LOG = LoggerFactory.getLogger(BackupCommands.class);
 
     private final ContainerRuntime runtime;
-    private final UsedVolumes used;
+    private final UsedVolumes usedVolumes;
     private final Processes processes;
-    private final Lock pausing = new ReentrantLock(true);
+    private final Lock pauseLock = new ReentrantLock(true);
 
-    public BackupCommands(ContainerRuntime runtime, UsedVolumes used, Processes processes) {
+    public BackupCommands(ContainerRuntime runtime, UsedVolumes usedVolumes, Processes processes) {
         this.runtime = runtime;
-        this.used = used;
+        this.usedVolumes = usedVolumes;
         this.processes = processes;
     }
 
@@ -50,17 +50,17 @@ public final class BackupCommands {
     }
 
     public void backup(VolumeBackup command, CommandStream stream) throws IOException, InterruptedException {
-        report(stream, new FileBackup(runtime, engine(), used, pausing, command)::run);
+        report(stream, new FileBackup(runtime, engine(), usedVolumes, pauseLock, command)::run);
     }
 
     public void dump(DumpBackup command, CommandStream stream) throws IOException, InterruptedException {
-        report(stream, new Dump(runtime, engine(), processes, pausing, command)::run);
+        report(stream, new Dump(runtime, engine(), processes, pauseLock, command)::run);
     }
 
     public void restore(VolumeRestore command, CommandStream stream)
             throws IOException, RuntimeFailure, InterruptedException {
         try (var scratch = Scratch.create(engine())) {
-            var restore = new StagedRestore(engine(), used, scratch, command);
+            var restore = new StagedRestore(engine(), usedVolumes, scratch, command);
             var staged =
                     BackupResult.newBuilder().setSnapshot(command.getSnapshot()).build();
             report(stream, () -> {
@@ -70,7 +70,8 @@ public final class BackupCommands {
             report(stream, () -> {
                 var unconfirmed = "the manager did not confirm the restore";
                 if (!Supervised.call(
-                        () -> confirmed(stream), Supervised.deadline(BackupLimits.ACTIVATION, unconfirmed))) {
+                        () -> awaitConfirmation(stream),
+                        Supervised.deadline(BackupLimits.ACTIVATION_TIMEOUT, unconfirmed))) {
                     throw new IOException(unconfirmed);
                 }
                 // An interrupt could leave a new volume without its data.
@@ -81,7 +82,7 @@ public final class BackupCommands {
         }
     }
 
-    private static boolean confirmed(CommandStream stream) throws InterruptedException {
+    private static boolean awaitConfirmation(CommandStream stream) throws InterruptedException {
         try {
             return stream.receive().filter(ExecInput::getActivate).isPresent();
         } catch (LinkBroken _) {
@@ -94,7 +95,7 @@ public final class BackupCommands {
             throws IOException, InterruptedException {
         var sentAt = new AtomicLong(System.nanoTime());
         var result = Supervised.call(work, () -> {
-            if (System.nanoTime() - sentAt.get() > BackupLimits.HEARTBEAT.toNanos()) {
+            if (System.nanoTime() - sentAt.get() > BackupLimits.HEARTBEAT_INTERVAL.toNanos()) {
                 send(stream, ExecOutput.newBuilder().setCopied(0));
                 sentAt.set(System.nanoTime());
             }
@@ -123,9 +124,9 @@ public final class BackupCommands {
         return name;
     }
 
-    static List<String> tags(List<String> others, Instant time, long size) {
+    static List<String> tags(List<String> baseTags, Instant time, long size) {
         return Stream.concat(
-                        others.stream(),
+                        baseTags.stream(),
                         Stream.of(
                                 BackupSnapshot.tag(BackupSnapshot.TIME, time),
                                 BackupSnapshot.tag(BackupSnapshot.SIZE, size)))

@@ -18,72 +18,76 @@ import java.util.concurrent.locks.Lock;
 /**
  * Brings the mirrors of several volumes to one instant, by pausing the containers that write to them.
  *
- * @param pausing held during a pause, because two backups may involve the same container
+ * @param pauseLock held during a pause, because two backups may involve the same container
  */
 record ConsistentCopy(
-        ContainerRuntime runtime, EngineVolumes engine, Lock pausing, Map<String, Mirror> mirrors, Duration maxPause) {
+        ContainerRuntime runtime,
+        EngineVolumes engine,
+        Lock pauseLock,
+        Map<String, Mirror> mirrors,
+        Duration maxPause) {
     /** File times lag behind the clock by up to one tick of the kernel. */
     private static final Duration TICK = Duration.ofMillis(15);
 
-    record Taken(Instant time, Duration pause) {}
+    record Result(Instant time, Duration pause) {}
 
-    Taken take() throws IOException, RuntimeFailure, InterruptedException {
-        long began = System.nanoTime();
-        approach();
-        if (since(began).compareTo(BackupLimits.SHORT_PASS) > 0) {
-            approach();
+    Result take() throws IOException, RuntimeFailure, InterruptedException {
+        long startedAt = System.nanoTime();
+        preCopy();
+        if (since(startedAt).compareTo(BackupLimits.SECOND_PASS_THRESHOLD) > 0) {
+            preCopy();
         }
         for (int attempt = 1; ; attempt++) {
-            pausing.lockInterruptibly();
+            pauseLock.lockInterruptibly();
             try {
-                var taken = attempt();
-                if (taken.isPresent()) {
-                    return taken.get();
+                var result = attempt();
+                if (result.isPresent()) {
+                    return result.get();
                 }
             } catch (RuntimeFailure failure) {
                 // The engine refuses to pause a container that has just exited or is restarting.
                 if (failure.unreachable()) {
                     throw failure;
                 }
-                if (attempt == BackupLimits.PAUSE_ATTEMPTS) {
+                if (attempt == BackupLimits.MAX_PAUSE_ATTEMPTS) {
                     throw new CopyFailure("cannot pause the containers: " + failure.text());
                 }
             } finally {
-                pausing.unlock();
+                pauseLock.unlock();
             }
-            if (attempt == BackupLimits.PAUSE_ATTEMPTS) {
+            if (attempt == BackupLimits.MAX_PAUSE_ATTEMPTS) {
                 throw new CopyFailure(
                         "the files kept changing while their containers were paused; stop the host process or the restarting container that writes to them");
             }
-            approach();
+            preCopy();
         }
     }
 
-    private void approach() throws IOException, InterruptedException {
+    private void preCopy() throws IOException, InterruptedException {
         for (var mirror : mirrors.values()) {
-            mirror.approach();
+            mirror.preCopy();
         }
     }
 
-    private Optional<Taken> attempt() throws IOException, RuntimeFailure, InterruptedException {
+    private Optional<Result> attempt() throws IOException, RuntimeFailure, InterruptedException {
         var writers = activeWriters();
         if (writers.isEmpty()) {
-            return complete(writers).map(time -> new Taken(time, Duration.ZERO));
+            return complete(writers).map(time -> new Result(time, Duration.ZERO));
         }
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         Optional<Instant> instant;
         try (var pause = runtime.pause(writers, maxPause)) {
             instant = Supervised.call(
                     () -> complete(writers),
                     () -> {
-                        if (since(began).compareTo(maxPause) > 0) {
+                        if (since(startedAt).compareTo(maxPause) > 0) {
                             throw new CopyFailure("the changed files could not be copied within the pause limit of "
                                     + maxPause.toMillis() + " ms; raise the limit in x-backup, or back up a dump");
                         }
                     },
                     pause::close);
         }
-        return instant.map(time -> new Taken(time, since(began)));
+        return instant.map(time -> new Result(time, since(startedAt)));
     }
 
     /** Returns the instant that the mirrors show; empty if a container started or resumed, or something else wrote. */
@@ -95,15 +99,15 @@ record ConsistentCopy(
                 mirror.complete();
             }
         } catch (CopyFailure failure) {
-            if (!disturbed(instant, paused)) {
+            if (!mayHaveChanged(instant, paused)) {
                 throw failure;
             }
             return Optional.empty();
         }
-        return disturbed(instant, paused) ? Optional.empty() : Optional.of(instant);
+        return mayHaveChanged(instant, paused) ? Optional.empty() : Optional.of(instant);
     }
 
-    private boolean disturbed(Instant instant, List<String> paused)
+    private boolean mayHaveChanged(Instant instant, List<String> paused)
             throws IOException, RuntimeFailure, InterruptedException {
         for (var container : paused) {
             // A stop resumes a container, which may then write through mmap and exit.

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Saves the output of a command. It goes to a file first, because restic would commit whatever a broken pipe had delivered. */
-record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes, Lock pausing, DumpBackup command) {
+record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes, Lock pauseLock, DumpBackup command) {
     private static final Logger LOG = LoggerFactory.getLogger(Dump.class);
 
     BackupResult run() throws IOException, RuntimeFailure, InterruptedException {
@@ -31,15 +31,16 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
             var file = Files.createFile(
                     scratch.path().resolve(name),
                     PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            return scratch.whileSpaceLasts(() -> {
+            return scratch.runWithSpaceCheck(() -> {
                 var time = Instant.now();
                 long size;
                 try (var exec = start()) {
                     size = Supervised.call(
                             () -> spool(exec, file),
                             Supervised.deadline(
-                                    BackupLimits.COPY,
-                                    "the dump command did not finish in " + BackupLimits.COPY.toHours() + " hours"),
+                                    BackupLimits.COPY_TIMEOUT,
+                                    "the dump command did not finish in " + BackupLimits.COPY_TIMEOUT.toHours()
+                                            + " hours"),
                             () -> hangUp(exec));
                 }
                 var tags = BackupCommands.tags(command.getTagsList(), time, size);
@@ -52,13 +53,13 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
 
     /** The engine starts no command in a container that another backup has paused. */
     private ContainerCommand start() throws RuntimeFailure, InterruptedException {
-        pausing.lockInterruptibly();
+        pauseLock.lockInterruptibly();
         try {
-            return runtime.uses(command.getContainerId())
-                    .exec(new ContainerCommand.Order(
+            return runtime.operations(command.getContainerId())
+                    .exec(new ContainerCommand.ExecConfig(
                             command.getCommandList(), List.of(), "", "", Optional.empty(), false, false));
         } finally {
-            pausing.unlock();
+            pauseLock.unlock();
         }
     }
 
@@ -69,7 +70,7 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
                 var bytes = output.get().bytes().toArray();
                 if (output.get().stderr()) {
                     errors.append(new String(bytes, StandardCharsets.UTF_8));
-                    errors.delete(0, Math.max(0, errors.length() - BackupLimits.STDERR_CHARACTERS));
+                    errors.delete(0, Math.max(0, errors.length() - BackupLimits.MAX_STDERR_LENGTH));
                 } else {
                     out.write(bytes);
                 }

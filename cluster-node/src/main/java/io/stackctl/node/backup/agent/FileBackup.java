@@ -23,7 +23,7 @@ import java.util.concurrent.locks.Lock;
 
 /** Saves the files of volumes as one snapshot. */
 record FileBackup(
-        ContainerRuntime runtime, EngineVolumes engine, UsedVolumes used, Lock pausing, VolumeBackup command) {
+        ContainerRuntime runtime, EngineVolumes engine, UsedVolumes usedVolumes, Lock pauseLock, VolumeBackup command) {
     /** The start of the tag that has the {@link TreeDigest} of a snapshot's directory. */
     static String treeTag(String directory) {
         return BackupSnapshot.tag("tree", directory + ":");
@@ -33,13 +33,15 @@ record FileBackup(
         var directories = directories();
         long size = 0;
         for (var directory : directories.values()) {
-            size += new VolumeDirectory(directory).size(BackupLimits.MEASURING).orElse(0);
+            size += new VolumeDirectory(directory)
+                    .size(BackupLimits.MEASURE_TIMEOUT)
+                    .orElse(0);
         }
         try (var scratch = Scratch.create(engine)) {
             scratch.requireSpace(0);
             scratch.requireSpace(scratch.hasReflinks() ? 0 : size);
             return BackupResult.newBuilder()
-                    .setSnapshot(scratch.whileSpaceLasts(() -> saveCopy(directories, scratch.path())))
+                    .setSnapshot(scratch.runWithSpaceCheck(() -> saveCopy(directories, scratch.path())))
                     .build();
         } catch (CopyFailure failure) {
             if (!command.getLiveFallback()) {
@@ -56,7 +58,7 @@ record FileBackup(
         var directories = new TreeMap<String, Path>();
         var node = runtime.describe().hostname();
         for (var name : command.getVolumesList()) {
-            var obstacle = used.condition(BackupCommands.fileName(name)).obstacle(name, node);
+            var obstacle = usedVolumes.condition(BackupCommands.fileName(name)).blockingReason(name, node);
             if (obstacle.isPresent()) {
                 throw new IOException(obstacle.get());
             }
@@ -76,12 +78,12 @@ record FileBackup(
             mirrors.put(volume.getKey(), new Mirror(volume.getValue(), scratch.resolve(volume.getKey())));
         }
         var copy =
-                new ConsistentCopy(runtime, engine, pausing, mirrors, Duration.ofMillis(command.getMaxPauseMillis()));
-        var taken = Supervised.call(
+                new ConsistentCopy(runtime, engine, pauseLock, mirrors, Duration.ofMillis(command.getMaxPauseMillis()));
+        var result = Supervised.call(
                 copy::take,
                 Supervised.deadline(
-                        BackupLimits.COPY,
-                        "the local copy did not finish in " + BackupLimits.COPY.toHours() + " hours"));
+                        BackupLimits.COPY_TIMEOUT,
+                        "the local copy did not finish in " + BackupLimits.COPY_TIMEOUT.toHours() + " hours"));
         // A volume may have been replaced meanwhile.
         var names = List.copyOf(directories().keySet());
         var tags = new ArrayList<>(command.getTagsList());
@@ -91,9 +93,9 @@ record FileBackup(
             tags.add(treeTag(name) + tree.value());
             size += tree.bytes();
         }
-        tags.add(BackupSnapshot.tag(BackupSnapshot.PAUSE, taken.pause().toMillis()));
+        tags.add(BackupSnapshot.tag(BackupSnapshot.PAUSE, result.pause().toMillis()));
         return new Restic(command.getRepository())
-                .backup(scratch, names, BackupCommands.tags(tags, taken.time(), size));
+                .backup(scratch, names, BackupCommands.tags(tags, result.time(), size));
     }
 
     private String saveLive(long size) throws IOException, RuntimeFailure, InterruptedException {

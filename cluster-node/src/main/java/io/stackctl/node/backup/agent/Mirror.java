@@ -34,8 +34,8 @@ final class Mirror {
     private final Path copy;
     private final Duration margin;
     private final boolean incremental;
-    private Instant began = Instant.now();
-    private long beganNanos = System.nanoTime();
+    private Instant passStartedAt = Instant.now();
+    private long passStartNanos = System.nanoTime();
 
     Mirror(Path source, Path copy) throws IOException, InterruptedException {
         this(source, copy, MARGIN);
@@ -52,15 +52,15 @@ final class Mirror {
     }
 
     /** Copies while the files change. That causes errors, and {@link #complete} reports those that persist. */
-    void approach() throws IOException, InterruptedException {
+    void preCopy() throws IOException, InterruptedException {
         var now = Instant.now();
         long nanos = System.nanoTime();
         if (incremental) {
             FileSystemCalls.syncFileSystem(source);
         }
         dropChanged();
-        began = now;
-        beganNanos = nanos;
+        passStartedAt = now;
+        passStartNanos = nanos;
         if (incremental) {
             var _ = addMissing();
             // Deleting takes time, which is better spent before the pause.
@@ -87,7 +87,7 @@ final class Mirror {
                 instant.toString(),
                 "!",
                 "-newerct",
-                Instant.now().plus(BackupPolicy.LONGEST_PAUSE).toString(),
+                Instant.now().plus(BackupPolicy.MAX_PAUSE_LIMIT).toString(),
                 "-print",
                 "-quit"))) {
             var result = find.await();
@@ -97,7 +97,7 @@ final class Mirror {
 
     /** Without --remove-destination, cp would write through a link that a container has since replaced with a file. */
     private Program.Result addMissing() throws IOException, InterruptedException {
-        try (var cp = Program.tied(
+        try (var cp = Program.startTiedToThread(
                 List.of(
                         "cp",
                         "--archive",
@@ -116,19 +116,21 @@ final class Mirror {
 
     private void dropChanged() throws IOException, InterruptedException {
         // This is the earlier of the two if the clock was set back.
-        var byElapsedTime = Instant.now().minusNanos(System.nanoTime() - beganNanos);
-        var since = FileTime.from(Collections.min(List.of(began, byElapsedTime)).minus(margin));
-        boolean changed = changed(attributes(source), since);
+        var byElapsedTime = Instant.now().minusNanos(System.nanoTime() - passStartNanos);
+        var since = FileTime.from(
+                Collections.min(List.of(passStartedAt, byElapsedTime)).minus(margin));
+        boolean changed = hasChanged(attributes(source), since);
         dropChanged(
                 source,
                 copy,
                 since,
                 changed,
-                !incremental || (changed && changed(attributes(source.resolve("..")), since)));
+                !incremental || (changed && hasChanged(attributes(source.resolve("..")), since)));
     }
 
     /** Renaming a directory changes its ctime and its parent's, but not that of its files. So if both have changed, all its files are dropped. */
-    private static void dropChanged(Path original, Path directory, FileTime since, boolean parentChanged, boolean all)
+    private static void dropChanged(
+            Path original, Path directory, FileTime since, boolean parentChanged, boolean dropAll)
             throws IOException, InterruptedException {
         // New directories would inherit a setgid bit, which cp does not clear. It restores this mode when it is done.
         Files.setAttribute(directory, "unix:mode", 0700);
@@ -138,18 +140,18 @@ final class Mirror {
                     throw new InterruptedException();
                 }
                 var live = original.resolve(entry.getFileName());
-                var now = all ? Map.<String, Object>of() : attributes(live);
+                var liveAttributes = dropAll ? Map.<String, Object>of() : attributes(live);
                 var copied = Files.readAttributes(entry, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-                boolean changed = changed(now, since);
+                boolean changed = hasChanged(liveAttributes, since);
                 boolean drop;
                 if (copied.isDirectory()) {
-                    drop = !Objects.equals(now.get("isDirectory"), true) || (changed && parentChanged);
+                    drop = !Objects.equals(liveAttributes.get("isDirectory"), true) || (changed && parentChanged);
                     dropChanged(live, entry, since, changed, drop);
                 } else {
                     // A copy that failed halfway has another size or time.
                     drop = changed
-                            || !Objects.equals(now.get("size"), copied.size())
-                            || !copied.lastModifiedTime().equals(now.get("lastModifiedTime"));
+                            || !Objects.equals(liveAttributes.get("size"), copied.size())
+                            || !copied.lastModifiedTime().equals(liveAttributes.get("lastModifiedTime"));
                 }
                 if (drop) {
                     Files.delete(entry);
@@ -158,7 +160,7 @@ final class Mirror {
         }
     }
 
-    private static boolean changed(Map<String, Object> attributes, FileTime since) {
+    private static boolean hasChanged(Map<String, Object> attributes, FileTime since) {
         return !(attributes.get("ctime") instanceof FileTime time) || time.compareTo(since) >= 0;
     }
 

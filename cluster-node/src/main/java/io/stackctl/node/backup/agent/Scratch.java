@@ -21,18 +21,18 @@ record Scratch(Path path) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
     private static final String PREFIX = "stackctl-scratch-";
     private static final Pattern NAME = Pattern.compile(PREFIX + "[0-9a-f-]{36}-[0-9]+");
-    private static final String OWN = PREFIX + UUID.randomUUID() + "-";
+    private static final String PROCESS_PREFIX = PREFIX + UUID.randomUUID() + "-";
 
     static Scratch create(EngineVolumes engine) throws IOException, RuntimeFailure {
         deleteLeftovers(engine);
-        return new Scratch(Files.createTempDirectory(VolumeDirectory.reach(engine.directory()), OWN));
+        return new Scratch(Files.createTempDirectory(VolumeDirectory.locate(engine.directory()), PROCESS_PREFIX));
     }
 
     static void deleteLeftovers(EngineVolumes engine) throws IOException, RuntimeFailure {
-        try (var entries = Files.newDirectoryStream(VolumeDirectory.reach(engine.directory()), PREFIX + "*")) {
+        try (var entries = Files.newDirectoryStream(VolumeDirectory.locate(engine.directory()), PREFIX + "*")) {
             for (var entry : entries) {
                 var name = String.valueOf(entry.getFileName());
-                if (NAME.matcher(name).matches() && !name.startsWith(OWN)) {
+                if (NAME.matcher(name).matches() && !name.startsWith(PROCESS_PREFIX)) {
                     try (var _ = new Scratch(entry)) {
                         // An engine that has restarted takes every directory here for a volume.
                         engine.remove(name);
@@ -55,7 +55,7 @@ record Scratch(Path path) implements AutoCloseable {
     }
 
     /** Ends the work if space runs short, also if it is the live data that grows. */
-    <T> T whileSpaceLasts(Supervised.Work<T> work) throws IOException, InterruptedException {
+    <T> T runWithSpaceCheck(Supervised.Work<T> work) throws IOException, InterruptedException {
         requireSpace(0);
         return Supervised.call(work, () -> requireSpace(0));
     }

@@ -25,14 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Restores a volume in two steps. The first neither changes nor creates the volume. */
-record StagedRestore(EngineVolumes engine, UsedVolumes used, Scratch scratch, VolumeRestore command) {
+record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scratch, VolumeRestore command) {
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     void stage() throws IOException, RuntimeFailure, InterruptedException {
         requireReplaceable();
         var directory = BackupCommands.fileName(command.getDirectory());
-        var tree = scratch.whileSpaceLasts(() -> {
+        var tree = scratch.runWithSpaceCheck(() -> {
             new Restic(command.getRepository())
                     .restore(
                             command.getSnapshot(),
@@ -64,11 +64,11 @@ record StagedRestore(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vo
             separate |= Files.isSymbolicLink(volume.path()) || !scratch.sharesFileSystem(volume.path());
             if (!volume.isEmpty()
                     && engine.list().stream()
-                                    .filter(other -> other.name().startsWith(keptPrefix()))
+                                    .filter(other -> other.name().startsWith(replacedPrefix()))
                                     .count()
-                            >= BackupLimits.REPLACED_COPIES) {
-                throw new IOException("the node already keeps " + BackupLimits.REPLACED_COPIES + " volumes named "
-                        + keptPrefix() + "*; remove some with `stackctl volume rm`");
+                            >= BackupLimits.MAX_REPLACED_COPIES) {
+                throw new IOException("the node already keeps " + BackupLimits.MAX_REPLACED_COPIES + " volumes named "
+                        + replacedPrefix() + "*; remove some with `stackctl volume rm`");
             }
         }
         if (separate) {
@@ -89,7 +89,7 @@ record StagedRestore(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vo
         }
         var labels = Pairs.fromMessages(command.getLabelsList());
         var existing = engine.find(name);
-        Optional<String> kept = Optional.empty();
+        Optional<String> replacedVolume = Optional.empty();
         if (existing.isEmpty()) {
             create(name, labels, Pairs.fromMessages(command.getOptionsList()));
         } else if (VolumeDirectory.of(existing.get()).isEmpty()) {
@@ -97,29 +97,29 @@ record StagedRestore(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vo
         } else {
             labels.putAll(existing.get().labels());
             labels.keySet().retainAll(Set.of(Namespace.LABEL));
-            kept = Optional.of(swap(VolumeDirectory.of(existing.get()), labels));
+            replacedVolume = Optional.of(swap(VolumeDirectory.of(existing.get()), labels));
         }
         FileSystemCalls.syncFileSystem(scratch.path());
-        used.accept(name);
-        return kept;
+        usedVolumes.accept(name);
+        return replacedVolume;
     }
 
     /** The new data becomes a volume first, so that the old data is in a volume at every moment. */
     private String swap(VolumeDirectory volume, Map<String, String> labels) throws IOException, RuntimeFailure {
         var time = Instant.now();
-        while (engine.find(keptPrefix() + TIMESTAMP.format(time)).isPresent()) {
+        while (engine.find(replacedPrefix() + TIMESTAMP.format(time)).isPresent()) {
             time = time.plusSeconds(1);
         }
-        var kept = keptPrefix() + TIMESTAMP.format(time);
-        var path = create(kept, labels, Map.of());
+        var replacedVolume = replacedPrefix() + TIMESTAMP.format(time);
+        var path = create(replacedVolume, labels, Map.of());
         try {
             FileSystemCalls.syncFileSystem(path);
             FileSystemCalls.exchange(path, volume.path());
         } catch (IOException failure) {
-            engine.remove(kept);
+            engine.remove(replacedVolume);
             throw failure;
         }
-        return kept;
+        return replacedVolume;
     }
 
     /** Creates a volume with the restored data. */
@@ -136,7 +136,7 @@ record StagedRestore(EngineVolumes engine, UsedVolumes used, Scratch scratch, Vo
         }
     }
 
-    private String keptPrefix() {
+    private String replacedPrefix() {
         return command.getName() + ".replaced-";
     }
 

@@ -16,16 +16,16 @@ import java.util.List;
 /** What a caller may do with backups. A target can be a stack, a service or a volume, so a call's rule cannot decide that. */
 record BackupAccess(Principal caller, ClusterState state) {
     /** A stack of another cluster may have the same name and another owner. */
-    boolean sees(BackupSnapshot snapshot) {
+    boolean canSee(BackupSnapshot snapshot) {
         return caller.grant().isAdmin()
                 || (snapshot.kind() != Kind.CLUSTER && snapshot.isFrom(state) && covers(snapshot.stacks()));
     }
 
-    boolean sees(BackupSource source) {
+    boolean canSee(BackupSource source) {
         return caller.grant().isAdmin() || (!source.services().isEmpty() && covers(source.stacks()));
     }
 
-    boolean sees(VolumeUsers users, String volume) {
+    boolean canSee(VolumeUsers users, String volume) {
         return caller.grant().isAdmin()
                 || covers(users.of(volume).stream()
                         .map(user -> BackupSource.stack(user.spec()))
@@ -45,7 +45,7 @@ record BackupAccess(Principal caller, ClusterState state) {
     /** Replacing a volume's data needs the right to {@code exec} in every service that mounts it. */
     void requireVolume(String volume) throws StatusException {
         var users = VolumeUsers.of(state);
-        if (!sees(users, volume)) {
+        if (!canSee(users, volume)) {
             throw denied("which excludes volume " + volume + " unless only services of those stacks mount it");
         }
         for (var user : users.of(volume)) {
@@ -69,7 +69,7 @@ record BackupAccess(Principal caller, ClusterState state) {
         }
     }
 
-    private StatusException denied(String why) {
-        return Status.PERMISSION_DENIED.withDescription(caller.denied(why)).asException();
+    private StatusException denied(String reason) {
+        return Status.PERMISSION_DENIED.withDescription(caller.denied(reason)).asException();
     }
 }

@@ -47,22 +47,22 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
     void create(CreateBackupRequest request) throws StatusException, InterruptedException {
         var target = request.getTarget();
         var _ = OpenRepository.names(operation.state(), request.getRepository());
-        var all = BackupJob.all(operation.state()).stream()
+        var candidates = BackupJob.all(operation.state()).stream()
                 .filter(job -> request.getRepository().isEmpty()
                         ? !job.policies().isEmpty() || job.source().policies().isEmpty()
                         : job.repository().equals(request.getRepository()))
                 .toList();
-        if (all.stream().noneMatch(job -> job.source().kind() == Kind.CLUSTER)) {
+        if (candidates.stream().noneMatch(job -> job.source().kind() == Kind.CLUSTER)) {
             throw Refusals.refused(
                     "the backup repository is read-only; change that with `stackctl backup repository update`");
         }
         var jobs = new ArrayList<BackupJob>();
-        for (var job : all) {
+        for (var job : candidates) {
             var source = job.source();
             if (!source.services().isEmpty()
                     && (target.isEmpty() || source.matches(target))
                     && source.stacks().stream().anyMatch(caller.grant()::covers)) {
-                if (!access().sees(source)) {
+                if (!access().canSee(source)) {
                     access().requireAdmin("pausing the other stacks that share volume "
                             + source.names().getFirst());
                 }
@@ -77,9 +77,10 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             throw Replies.notFound("found no volume or dump to back up" + (target.isEmpty() ? "" : " for " + target)
                     + "; name a stack, a service, or a local volume that a service mounts");
         }
-        all.stream()
-                .filter(job ->
-                        request.getClusterState() && job.source().kind() == Kind.CLUSTER && access().sees(job.source()))
+        candidates.stream()
+                .filter(job -> request.getClusterState()
+                        && job.source().kind() == Kind.CLUSTER
+                        && access().canSee(job.source()))
                 .forEach(jobs::add);
         var id = BackupRunner.newId();
         run(jobs, id);
@@ -127,7 +128,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 var job = BackupJob.all(operation.state()).stream()
                         .filter(current -> current.key().equals(planned.key())
                                 && Needs.of(current).equals(Needs.of(planned))
-                                && access().sees(current.source()))
+                                && access().canSee(current.source()))
                         .findFirst()
                         .orElseThrow(
                                 () -> Refusals.refused(
@@ -197,17 +198,17 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         } catch (RestoreRefusal refusal) {
             throw Refusals.refused(String.valueOf(refusal.getMessage()));
         }
-        for (var one : plan.restores()) {
-            access().requireVolume(one.volume());
-            access().requireContents(RestoreRunner.snapshot(one, snapshots));
+        for (var planned : plan.restores()) {
+            access().requireVolume(planned.volume());
+            access().requireContents(RestoreRunner.snapshot(planned, snapshots));
         }
         for (var warning : plan.warnings()) {
             operation.warn(warning);
         }
         if (request.getDryRun()) {
-            for (var one : plan.restores()) {
-                operation.step(
-                        "Would restore " + RestoreRunner.describe(state, one, RestoreRunner.snapshot(one, snapshots)));
+            for (var planned : plan.restores()) {
+                operation.step("Would restore "
+                        + RestoreRunner.describe(state, planned, RestoreRunner.snapshot(planned, snapshots)));
             }
             return;
         }
@@ -224,9 +225,9 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        var named = NodesNamed.of(operation.state().nodes().values().toList(), name);
-        return Optional.of(named.only()
-                .orElseThrow(() -> Replies.notFound(named.ambiguity().orElse("no such node: " + name)))
+        var matches = NodesNamed.of(operation.state().nodes().values().toList(), name);
+        return Optional.of(matches.only()
+                .orElseThrow(() -> Replies.notFound(matches.ambiguity().orElse("no such node: " + name)))
                 .id());
     }
 
@@ -234,18 +235,18 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         var target = Refusals.validName(request.getTarget());
         var users = VolumeUsers.of(operation.state());
         var restores = PlannedRestore.all(operation.state()).stream()
-                .filter(one -> one.volume().equals(target)
-                        || users.of(one.volume()).stream()
+                .filter(planned -> planned.volume().equals(target)
+                        || users.of(planned.volume()).stream()
                                 .anyMatch(user -> List.of(user.spec().name(), BackupSource.stack(user.spec()))
                                         .contains(target)))
                 .toList();
-        for (var one : restores) {
-            access().requireVolume(one.volume());
+        for (var planned : restores) {
+            access().requireVolume(planned.volume());
         }
         var change = new ChangeVolumes(
                 new RequestId(request.getRequestId()),
                 "cancel the restore of " + target,
-                (state, _) -> restores.stream().anyMatch(one -> one.isIn(state))
+                (state, _) -> restores.stream().anyMatch(planned -> planned.isIn(state))
                         ? new Outcome.Accepted(RestoreOperations.cancel(state, restores))
                         : new Outcome.Refused(target + " has no unfinished restore; see `stackctl backup status`"));
         try (var _ = reservations

@@ -4,35 +4,35 @@ import java.time.Duration;
 
 /** Limits for backups on a manager. */
 final class BackupLimits {
-    static final int REPOSITORIES = 10;
+    static final int MAX_REPOSITORIES = 10;
 
     /** The size of a repository's location, credentials and CA certificate. */
-    static final int ACCESS_BYTES = 64 << 10;
+    static final int MAX_ACCESS_BYTES = 64 << 10;
 
     /** Concurrent commands of clients. Each may run restic on the leader. */
-    static final int CALLS = 8;
+    static final int MAX_CALLS = 8;
 
     /** Scheduled backups and resumed restores that run at a time, for each repository. */
-    static final int JOBS = 4;
+    static final int MAX_JOBS = 4;
 
     /** How often the leader checks what is due. */
-    static final Duration SCHEDULE_POLL = Duration.ofSeconds(1);
+    static final Duration SCHEDULE_INTERVAL = Duration.ofSeconds(1);
 
     /** How often a wait checks whether it is still needed. */
-    static final Duration POLL = Duration.ofMillis(100);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** How long a command waits for another one on the same volume, node or repository. */
-    static final Duration QUEUE = Duration.ofHours(1);
+    static final Duration QUEUE_TIMEOUT = Duration.ofHours(1);
 
     /** How long tasks may take to stop. */
-    static final Duration TASKS = Duration.ofMinutes(15);
+    static final Duration TASK_STOP_TIMEOUT = Duration.ofMinutes(15);
 
     /** How long a restore waits for the services to run again. */
-    static final Duration STARTING = Duration.ofMinutes(5);
+    static final Duration SERVICE_START_TIMEOUT = Duration.ofMinutes(5);
 
-    static final Duration CLIENT_STALL = Duration.ofMinutes(5);
-    static final Duration FIRST_RESTORE_RETRY = Duration.ofSeconds(2);
-    static final Duration LONGEST_RESTORE_RETRY = Duration.ofMinutes(10);
+    static final Duration CLIENT_STALL_TIMEOUT = Duration.ofMinutes(5);
+    static final Duration MIN_RESTORE_RETRY_DELAY = Duration.ofSeconds(2);
+    static final Duration MAX_RESTORE_RETRY_DELAY = Duration.ofMinutes(10);
 
     private BackupLimits() {}
 }

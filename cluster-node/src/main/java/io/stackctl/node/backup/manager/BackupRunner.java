@@ -30,23 +30,24 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
     }
 
     void run(BackupJob job, String id, Operation operation) throws StatusException, InterruptedException {
-        var began = Instant.now();
-        var work = job.source().subjects().getFirst().text();
+        var startedAt = Instant.now();
+        var description = job.source().subjects().getFirst().text();
         try {
             attempt(job, id, operation);
         } catch (StatusException failure) {
             // A client that has left, or a new leader, is no failure of the backup.
             operation.check();
             var error = BackupSchedule.summary(Operation.reason(failure));
-            LOG.warn("{} failed: {}", work, error);
+            LOG.warn("{} failed: {}", description, error);
             operation.store(
-                    "record " + work,
-                    state -> BackupSchedule.finished(state, job, began, Instant.now(), Optional.of(error)));
-            throw Refusals.refused(work + " failed: " + Operation.reason(failure));
+                    "record " + description,
+                    state -> BackupSchedule.finished(state, job, startedAt, Instant.now(), Optional.of(error)));
+            throw Refusals.refused(description + " failed: " + Operation.reason(failure));
         }
-        LOG.info("completed {} in repository {}", work, job.repository());
+        LOG.info("completed {} in repository {}", description, job.repository());
         operation.store(
-                "record " + work, state -> BackupSchedule.finished(state, job, began, Instant.now(), Optional.empty()));
+                "record " + description,
+                state -> BackupSchedule.finished(state, job, startedAt, Instant.now(), Optional.empty()));
     }
 
     private void attempt(BackupJob job, String id, Operation operation) throws StatusException, InterruptedException {
@@ -61,7 +62,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         try {
             switch (source.kind()) {
                 case VOLUME ->
-                    onNode(
+                    runOnNode(
                             job,
                             operation,
                             VolumeCommand.newBuilder()
@@ -72,7 +73,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
                                             .setMaxPauseMillis(job.maxPause().toMillis())
                                             .setLiveFallback(job.liveFallback())));
                 case DUMP ->
-                    onNode(
+                    runOnNode(
                             job,
                             operation,
                             VolumeCommand.newBuilder()
@@ -97,19 +98,19 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         }
     }
 
-    private void onNode(BackupJob job, Operation operation, VolumeCommand.Builder command)
+    private void runOnNode(BackupJob job, Operation operation, VolumeCommand.Builder command)
             throws StatusException, InterruptedException {
         var node = job.source().node().orElseThrow();
         var hostname = VolumeReasons.name(operation.state(), node);
         operation.step("Saving " + (command.hasDump() ? "a dump of " : "")
                 + String.join(", ", job.source().names()) + " from " + hostname + " to " + job.repository());
-        String saved;
+        String snapshotId;
         try (var call = nodes.open(node, command, operation)) {
-            saved = operation.result(call).getSnapshot();
+            snapshotId = operation.awaitResult(call).getSnapshot();
         }
         var restic = new Restic(
                 OpenRepository.of(operation.state(), job.repository()).access());
-        if (!OpenRepository.run(operation, () -> restic.has(saved))) {
+        if (!OpenRepository.run(operation, () -> restic.has(snapshotId))) {
             throw Refusals.refused("the leader cannot find the snapshot that node " + hostname
                     + " saved; the repository's location must be the same storage on every node");
         }

@@ -32,8 +32,8 @@ final class BackupScheduler implements Runnable {
     /** In a large cluster, the pause grows to this multiple of the time that finding the jobs takes. */
     private static final int PAUSE_PER_WORK = 50;
 
-    private static final Backoff RESTORE_RETRIES =
-            new Backoff(BackupLimits.FIRST_RESTORE_RETRY, BackupLimits.LONGEST_RESTORE_RETRY);
+    private static final Backoff RESTORE_BACKOFF =
+            new Backoff(BackupLimits.MIN_RESTORE_RETRY_DELAY, BackupLimits.MAX_RESTORE_RETRY_DELAY);
 
     private record Attempts(int count, long nextNanos) {}
 
@@ -55,11 +55,11 @@ final class BackupScheduler implements Runnable {
     @Override
     public void run() {
         var threads = Executors.newVirtualThreadPerTaskExecutor();
-        long poll = BackupLimits.SCHEDULE_POLL.toNanos();
+        long poll = BackupLimits.SCHEDULE_INTERVAL.toNanos();
         try {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(Math.clamp(workNanos * PAUSE_PER_WORK, poll, 10 * poll));
-                if (loop.leading() && publisher.state().settings().format() >= BackupRepository.FORMAT) {
+                if (loop.isLeader() && publisher.state().settings().format() >= BackupRepository.FORMAT) {
                     var operation = Operation.begin(publisher, loop, Optional.empty());
                     contain(() -> resumeRestores(operation, threads));
                     contain(() -> startBackups(operation, threads));
@@ -71,14 +71,14 @@ final class BackupScheduler implements Runnable {
     }
 
     private void resumeRestores(Operation operation, Executor threads) throws StatusException, InterruptedException {
-        if (!RestorePlacement.ofUnfinished(operation.state()).isEmpty()) {
-            operation.store("choose nodes for restores", RestorePlacement::ofUnfinished);
+        if (!RestorePlacement.placeUnfinished(operation.state()).isEmpty()) {
+            operation.store("choose nodes for restores", RestorePlacement::placeUnfinished);
         }
         var state = operation.state();
         var groups = RestorePlacement.groups(
                 state,
                 PlannedRestore.all(state).stream()
-                        .filter(one -> one.restore()
+                        .filter(planned -> planned.restore()
                                 .to()
                                 .filter(state.nodes()::contains)
                                 .isPresent())
@@ -99,7 +99,7 @@ final class BackupScheduler implements Runnable {
                         new Attempts(
                                 attempts.count() + 1,
                                 System.nanoTime()
-                                        + RESTORE_RETRIES
+                                        + RESTORE_BACKOFF
                                                 .after(attempts.count() + 1)
                                                 .toNanos()));
             }
@@ -120,11 +120,11 @@ final class BackupScheduler implements Runnable {
                                 .anyMatch(key -> key.startsWith(BackupPolicy.DUMP_LABEL)))) {
             return;
         }
-        long began = System.nanoTime();
+        long startedAt = System.nanoTime();
         var jobs = BackupJob.all(state);
         var now = Instant.now();
         boolean outdated = !BackupSchedule.updates(state, jobs, now).isEmpty();
-        workNanos = System.nanoTime() - began;
+        workNanos = System.nanoTime() - startedAt;
         if (outdated) {
             operation.store("schedule backups", latest -> BackupSchedule.updates(latest, BackupJob.all(latest), now));
         }
@@ -139,7 +139,7 @@ final class BackupScheduler implements Runnable {
     }
 
     private boolean start(String repository, Needs needs, Executor threads, StreamingCalls.Work work) {
-        var reservation = reservations.users(repository) < BackupLimits.JOBS
+        var reservation = reservations.users(repository) < BackupLimits.MAX_JOBS
                 ? reservations.tryReserve(needs)
                 : Optional.<Reservations.Reservation>empty();
         reservation.ifPresent(held -> threads.execute(() -> {
@@ -151,7 +151,7 @@ final class BackupScheduler implements Runnable {
     }
 
     private void contain(StreamingCalls.Work work) {
-        Bug.in(() -> {
+        Bug.catching(() -> {
                     try {
                         work.run();
                     } catch (StatusException _) {

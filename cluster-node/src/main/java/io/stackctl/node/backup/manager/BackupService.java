@@ -46,7 +46,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
     private final Thread scheduler;
     private final Reservations reservations = new Reservations();
     private final StreamingCalls streams = new StreamingCalls(
-            BackupLimits.CALLS, "the cluster is already running " + BackupLimits.CALLS + " backup commands");
+            BackupLimits.MAX_CALLS, "the cluster is already running " + BackupLimits.MAX_CALLS + " backup commands");
 
     public BackupService(
             NodeId self, Publisher publisher, ControlLoop loop, VolumeNodes nodes, Optional<Path> imageDirectory) {
@@ -126,12 +126,12 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
                     .forEach(status -> reply.addStatuses(BackupCodec.toMessage(status)));
             var users = VolumeUsers.of(state);
             PlannedRestore.all(state).stream()
-                    .filter(one -> access.sees(users, one.volume()))
-                    .forEach(one -> reply.addRestores(UnfinishedRestore.newBuilder()
-                            .setVolume(one.volume())
-                            .setNode(one.restore().hostname())
-                            .setError(one.restore().error())
-                            .setNoBackup(one.restore().snapshot().isEmpty())));
+                    .filter(planned -> access.canSee(users, planned.volume()))
+                    .forEach(planned -> reply.addRestores(UnfinishedRestore.newBuilder()
+                            .setVolume(planned.volume())
+                            .setNode(planned.restore().hostname())
+                            .setError(planned.restore().error())
+                            .setNoBackup(planned.restore().snapshot().isEmpty())));
             return reply.build();
         });
     }
@@ -140,7 +140,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
     public void listBackups(BackupSelector request, StreamObserver<ListBackupsPart> observer) {
         var client = new Outbox<>((ServerCallStreamObserver<ListBackupsPart>) observer);
         streams.start(client, () -> {
-            var selection = SnapshotSelection.read(request, access(), connected(client));
+            var selection = SnapshotSelection.read(request, access(), connectionGuard(client));
             var parts = Stream.concat(
                     selection.failures().stream()
                             .map(failure -> ListBackupsPart.newBuilder().setWarning(failure)),
@@ -151,8 +151,8 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
                                             .setId(snapshot.id())
                                             .addAllTags(snapshot.tags()))));
             for (var part : parts.toList()) {
-                if (!client.send(part.build(), BackupLimits.CLIENT_STALL)) {
-                    throw ClientProgress.gone();
+                if (!client.send(part.build(), BackupLimits.CLIENT_STALL_TIMEOUT)) {
+                    throw ClientProgress.disconnected();
                 }
             }
         });
@@ -161,13 +161,13 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
     @Override
     public void exportDump(BackupSelector request, StreamObserver<VolumeArchivePart> observer) {
         var client = new Outbox<>((ServerCallStreamObserver<VolumeArchivePart>) observer);
-        streams.start(client, () -> DumpExport.run(request, access(), connected(client), client));
+        streams.start(client, () -> DumpExport.run(request, access(), connectionGuard(client), client));
     }
 
-    private static Guard connected(Outbox<?> client) {
+    private static Guard connectionGuard(Outbox<?> client) {
         return () -> {
-            if (client.over()) {
-                throw ClientProgress.gone();
+            if (client.isClosed()) {
+                throw ClientProgress.disconnected();
             }
         };
     }

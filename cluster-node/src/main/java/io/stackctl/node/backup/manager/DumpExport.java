@@ -59,19 +59,19 @@ final class DumpExport extends OutputStream {
     }
 
     @Override
-    public void write(int one) throws IOException {
-        write(new byte[] {(byte) one}, 0, 1);
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
     }
 
     @Override
-    public void write(byte[] bytes, int from, int count) throws IOException {
+    public void write(byte[] bytes, int offset, int count) throws IOException {
         send(VolumeArchivePart.newBuilder()
-                .setData(checksum.add(Arrays.copyOfRange(bytes, from, from + count), count)));
+                .setData(checksum.add(Arrays.copyOfRange(bytes, offset, offset + count), count)));
     }
 
     private void send(VolumeArchivePart.Builder part) throws IOException {
         try {
-            if (!client.send(part.build(), BackupLimits.CLIENT_STALL)) {
+            if (!client.send(part.build(), BackupLimits.CLIENT_STALL_TIMEOUT)) {
                 throw new IOException("the client disconnected or stalled");
             }
         } catch (InterruptedException stopping) {

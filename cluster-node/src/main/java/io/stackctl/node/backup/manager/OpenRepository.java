@@ -25,7 +25,7 @@ final class OpenRepository {
     private final BackupRepositorySecrets secrets;
 
     /** Work with this repository that has no result. */
-    interface Use {
+    interface Action {
         void run(Restic restic) throws IOException, InterruptedException;
     }
 
@@ -99,9 +99,9 @@ final class OpenRepository {
                 .toList();
     }
 
-    void use(Guard guard, Use use) throws StatusException, InterruptedException {
+    void use(Guard guard, Action action) throws StatusException, InterruptedException {
         var _ = run(guard, () -> {
-            use.run(new Restic(access()));
+            action.run(new Restic(access()));
             return true;
         });
     }

@@ -31,7 +31,7 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
     private static final Logger LOG = LoggerFactory.getLogger(Operation.class);
 
     static Operation begin(Publisher publisher, ControlLoop loop, Optional<ClientProgress> client) {
-        return new Operation(publisher, loop, loop.leadership(), client);
+        return new Operation(publisher, loop, loop.leaderTerm(), client);
     }
 
     /** For steps that must complete even if the client disconnects. */
@@ -45,9 +45,9 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
 
     @Override
     public void check() throws StatusException {
-        if (term.isEmpty() || !loop.leadership().equals(term)) {
+        if (term.isEmpty() || !loop.leaderTerm().equals(term)) {
             throw Status.UNAVAILABLE
-                    .withDescription(Replies.unknown("the leader has changed"))
+                    .withDescription(Replies.unknownOutcome("the leader has changed"))
                     .asException();
         }
         if (client.isPresent()) {
@@ -88,23 +88,23 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         apply(reason, changes.andThen(Outcome.Accepted::new));
     }
 
-    void await(BooleanSupplier condition, String timeout) throws StatusException, InterruptedException {
-        long end = System.nanoTime() + BackupLimits.TASKS.toNanos();
+    void await(BooleanSupplier condition, String timeoutMessage) throws StatusException, InterruptedException {
+        long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
-            pause(end, timeout);
+            pause(deadline, timeoutMessage);
         }
     }
 
-    void pause(long end, String timeout) throws StatusException, InterruptedException {
+    void pause(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
         check();
-        if (System.nanoTime() - end > 0) {
-            throw Refusals.refused(timeout);
+        if (System.nanoTime() - deadline > 0) {
+            throw Refusals.refused(timeoutMessage);
         }
-        TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL.toNanos());
+        TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL_INTERVAL.toNanos());
     }
 
-    /** Skips a node's signs of life, and passes its warnings on. */
-    BackupResult result(NodeCall call) throws StatusException, InterruptedException {
+    /** Skips a node's heartbeats, and forwards its warnings. */
+    BackupResult awaitResult(NodeCall call) throws StatusException, InterruptedException {
         var output = call.next();
         while (!output.hasBackup()) {
             output = call.next();

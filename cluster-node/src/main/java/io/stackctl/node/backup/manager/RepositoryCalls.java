@@ -41,12 +41,12 @@ final class RepositoryCalls {
         }
         var policy = policy(request.getDefaultPolicy());
         var passphrase = BackupMessages.passphrase(request.getAccess().getPassword());
-        if (request.getAccess().getSerializedSize() > BackupLimits.ACCESS_BYTES) {
-            throw invalid("the credentials and the CA certificate exceed " + BackupLimits.ACCESS_BYTES + " bytes");
+        if (request.getAccess().getSerializedSize() > BackupLimits.MAX_ACCESS_BYTES) {
+            throw invalid("the credentials and the CA certificate exceed " + BackupLimits.MAX_ACCESS_BYTES + " bytes");
         }
-        var early = obstacle(operation.state(), request, "");
-        if (early.isPresent()) {
-            throw Refusals.refused(early.get());
+        var problem = obstacle(operation.state(), request, "");
+        if (problem.isPresent()) {
+            throw Refusals.refused(problem.get());
         }
         var prepared = OpenRepository.run(
                 operation, () -> Restic.prepare(request.getAccess(), mode == BackupRepository.Mode.READ_ONLY));
@@ -74,17 +74,17 @@ final class RepositoryCalls {
         if (state.settings().format() < BackupRepository.FORMAT) {
             return Optional.of("backups need a newer version on every manager; upgrade all managers first");
         }
-        var known = state.backupRepositories().get(request.getName());
-        if (known.isPresent() && !request.getReplace()) {
+        var existing = state.backupRepositories().get(request.getName());
+        if (existing.isPresent() && !request.getReplace()) {
             return Optional.of("backup repository " + request.getName()
                     + " already exists; to change its location or credentials, add --replace");
         }
-        if (known.filter(old -> !id.isEmpty() && !old.id().equals(id)).isPresent()) {
+        if (existing.filter(old -> !id.isEmpty() && !old.id().equals(id)).isPresent()) {
             return Optional.of("that location does not have the backups of " + request.getName()
                     + "; add it under another name, or remove " + request.getName() + " first");
         }
-        if (known.isEmpty() && state.backupRepositories().size() >= BackupLimits.REPOSITORIES) {
-            return Optional.of("the limit of " + BackupLimits.REPOSITORIES
+        if (existing.isEmpty() && state.backupRepositories().size() >= BackupLimits.MAX_REPOSITORIES) {
+            return Optional.of("the limit of " + BackupLimits.MAX_REPOSITORIES
                     + " backup repositories has been reached; remove one with `stackctl backup repository rm`");
         }
         return state.backupRepositories()
@@ -123,9 +123,10 @@ final class RepositoryCalls {
                 "remove",
                 request.getName(),
                 (state, old) -> PlannedRestore.all(state).stream()
-                        .filter(one -> one.restore().repository().equals(old.name()))
+                        .filter(planned -> planned.restore().repository().equals(old.name()))
                         .findFirst()
-                        .<Outcome>map(one -> new Outcome.Refused(VolumeReasons.restoring(one.volume(), one.restore())))
+                        .<Outcome>map(planned ->
+                                new Outcome.Refused(VolumeReasons.restoring(planned.volume(), planned.restore())))
                         .orElseGet(() -> new Outcome.Accepted(Stream.<Change>concat(
                                         Stream.of(new Change.RemoveBackupRepository(old.name())),
                                         state.backupStatuses()

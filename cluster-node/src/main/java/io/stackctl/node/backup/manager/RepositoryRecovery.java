@@ -103,17 +103,17 @@ public final class RepositoryRecovery implements AutoCloseable {
 
     /** The repository may have another location or other credentials by now. A drill also sends no notifications. */
     private ClusterState withRepositories(ClusterState saved, String id, BackupRepositorySecrets secrets) {
-        var known = saved.backupRepositories()
+        var existing = saved.backupRepositories()
                 .values()
                 .filter(repository -> repository.id().equals(id))
                 .findFirst();
-        var name = known.map(BackupRepository::name).orElse("recovered");
+        var name = existing.map(BackupRepository::name).orElse("recovered");
         var state = saved.with(new Change.PutBackupRepository(new OpenRepository(name, secrets)
                 .sealed(
                         saved,
                         id,
-                        known.map(BackupRepository::mode).orElse(BackupRepository.Mode.READ_ONLY),
-                        known.flatMap(BackupRepository::defaultPolicy))));
+                        existing.map(BackupRepository::mode).orElse(BackupRepository.Mode.READ_ONLY),
+                        existing.flatMap(BackupRepository::defaultPolicy))));
         return options.getReadOnly()
                 ? state.with(Stream.<Change>concat(
                                 state.backupRepositories()
@@ -127,7 +127,7 @@ public final class RepositoryRecovery implements AutoCloseable {
 
     private static void requireClient() throws StatusException {
         if (Context.current().isCancelled()) {
-            throw ClientProgress.gone();
+            throw ClientProgress.disconnected();
         }
     }
 

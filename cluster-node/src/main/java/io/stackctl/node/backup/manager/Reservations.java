@@ -33,10 +33,10 @@ final class Reservations {
         static Needs of(List<PlannedRestore> restores) {
             return new Needs(
                     restores.stream()
-                            .map(one -> Kind.VOLUME + " " + one.volume())
+                            .map(planned -> Kind.VOLUME + " " + planned.volume())
                             .toList(),
                     restores.stream()
-                            .map(one -> "repository " + one.restore().repository())
+                            .map(planned -> "repository " + planned.restore().repository())
                             .toList());
         }
 
@@ -47,10 +47,10 @@ final class Reservations {
         /** A cancellation would let a task start on a directory that is about to be swapped out. */
         static Needs toSwap(List<PlannedRestore> restores) {
             return new Needs(
-                    restores.stream().map(one -> "swap " + one.volume()).toList(), List.of());
+                    restores.stream().map(planned -> "swap " + planned.volume()).toList(), List.of());
         }
 
-        private boolean excludes(Needs other) {
+        private boolean conflictsWith(Needs other) {
             return !Collections.disjoint(exclusive, other.exclusive)
                     || !Collections.disjoint(exclusive, other.shared)
                     || !Collections.disjoint(shared, other.exclusive);
@@ -73,7 +73,7 @@ final class Reservations {
     }
 
     synchronized Optional<Reservation> tryReserve(Needs needs) {
-        if (held.stream().anyMatch(other -> other.needs.excludes(needs))) {
+        if (held.stream().anyMatch(other -> other.needs.conflictsWith(needs))) {
             return Optional.empty();
         }
         held.add(new Reservation(needs));
@@ -91,10 +91,10 @@ final class Reservations {
         if (reservation.isEmpty()) {
             operation.step("Waiting for another backup operation");
         }
-        for (long end = System.nanoTime() + BackupLimits.QUEUE.toNanos();
+        for (long deadline = System.nanoTime() + BackupLimits.QUEUE_TIMEOUT.toNanos();
                 reservation.isEmpty();
                 reservation = tryReserve(needs)) {
-            operation.pause(end, "another backup operation is still running; try again later");
+            operation.pause(deadline, "another backup operation is still running; try again later");
         }
         return reservation.get();
     }

@@ -44,22 +44,22 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
 
     /** Until the downloads are complete, a failure changes nothing. After that, the leader resumes the restore. */
     void start(ClusterState planned, List<BackupSnapshot> snapshots) throws StatusException, InterruptedException {
-        if (RestoreOperations.begin(operation.state(), planned, restores) instanceof Outcome.Refused(var why)) {
-            throw Refusals.refused(why);
+        if (RestoreOperations.begin(operation.state(), planned, restores) instanceof Outcome.Refused(var reason)) {
+            throw Refusals.refused(reason);
         }
         var calls = new ArrayList<NodeCall>();
-        var current = new AtomicReference<Guard>(operation);
+        var currentGuard = new AtomicReference<Guard>(operation);
         try {
-            stage(snapshots, () -> Objects.requireNonNull(current.get()).check(), calls);
+            stage(snapshots, () -> Objects.requireNonNull(currentGuard.get()).check(), calls);
             operation.step("Stopping the services and replacing their data");
             operation.apply(
                     "begin the restore of " + names(), state -> RestoreOperations.begin(state, planned, restores));
-            current.set(operation.withoutClient());
+            currentGuard.set(operation.withoutClient());
             List<String> results;
             try {
                 results = swap(calls);
             } catch (StatusException failure) {
-                requireWanted();
+                requireNotCanceled();
                 throw Refusals.refused(
                         Operation.reason(failure)
                                 + "; the services stay stopped while the leader retries the restore, see `stackctl backup status`");
@@ -78,12 +78,12 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         try {
             var snapshots = new ArrayList<BackupSnapshot>();
             for (var name : restores.stream()
-                    .map(one -> one.restore().repository())
+                    .map(planned -> planned.restore().repository())
                     .distinct()
                     .toList()) {
-                snapshots.addAll(OpenRepository.of(operation.state(), name).snapshots(this::requireWanted));
+                snapshots.addAll(OpenRepository.of(operation.state(), name).snapshots(this::requireNotCanceled));
             }
-            stage(snapshots, this::requireWanted, calls);
+            stage(snapshots, this::requireNotCanceled, calls);
             var _ = swap(calls);
         } catch (StatusException failure) {
             LOG.warn("cannot restore {}: {}", names(), BackupSchedule.summary(Operation.reason(failure)));
@@ -96,23 +96,24 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         }
     }
 
-    private void requireWanted() throws StatusException {
+    private void requireNotCanceled() throws StatusException {
         operation.withoutClient().check();
-        if (!restores.stream().allMatch(one -> one.isIn(operation.state()))) {
+        if (!restores.stream().allMatch(planned -> planned.isIn(operation.state()))) {
             throw Refusals.refused("the restore was canceled");
         }
     }
 
-    static BackupSnapshot snapshot(PlannedRestore one, List<BackupSnapshot> snapshots) throws StatusException {
+    static BackupSnapshot snapshot(PlannedRestore planned, List<BackupSnapshot> snapshots) throws StatusException {
         return snapshots.stream()
-                .filter(snapshot -> snapshot.id().equals(one.restore().snapshot()))
+                .filter(snapshot -> snapshot.id().equals(planned.restore().snapshot()))
                 .findFirst()
-                .orElseThrow(() -> Refusals.refused("the backup of volume " + one.volume()
+                .orElseThrow(() -> Refusals.refused("the backup of volume " + planned.volume()
                         + " is no longer in the repository; restore another one"));
     }
 
-    static String describe(ClusterState state, PlannedRestore one, BackupSnapshot snapshot) {
-        return one.volume() + " on " + VolumeReasons.name(state, one.node()) + " from backup " + snapshot.backup()
+    static String describe(ClusterState state, PlannedRestore planned, BackupSnapshot snapshot) {
+        return planned.volume() + " on " + VolumeReasons.name(state, planned.node()) + " from backup "
+                + snapshot.backup()
                 + " of " + snapshot.time().truncatedTo(ChronoUnit.SECONDS)
                 + (snapshot.live() ? ", which was taken without a pause and may be inconsistent" : "");
     }
@@ -121,48 +122,49 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             throws StatusException, InterruptedException {
         var state = operation.state();
         var users = VolumeUsers.of(state);
-        for (var one : restores) {
-            var snapshot = snapshot(one, snapshots);
+        for (var planned : restores) {
+            var snapshot = snapshot(planned, snapshots);
             var command = VolumeRestore.newBuilder()
-                    .setRepository(
-                            OpenRepository.of(state, one.restore().repository()).access())
+                    .setRepository(OpenRepository.of(state, planned.restore().repository())
+                            .access())
                     .setSnapshot(snapshot.id())
                     .addAllTags(snapshot.tags())
-                    .setDirectory(one.restore().directory())
-                    .setName(Refusals.validName(one.volume()));
-            VolumeListing.mounts(users, one.volume())
+                    .setDirectory(planned.restore().directory())
+                    .setName(Refusals.validName(planned.volume()));
+            VolumeListing.mounts(users, planned.volume())
                     .findFirst()
                     .ifPresentOrElse(
                             mount -> command.addAllLabels(Pairs.toMessages(mount.labels()))
                                     .addAllOptions(
                                             Pairs.toMessages(mount.maker().options())),
-                            () -> stack(one, snapshot)
+                            () -> stack(planned, snapshot)
                                     .ifPresent(stack -> command.addAllLabels(
                                             Pairs.toMessages(new TreeMap<>(Map.of(Namespace.LABEL, stack))))));
             // A container that is not a task would make this swap fail after others have succeeded.
-            var _ = NodeCopies.query(state, nodes, one.node(), List.of(one.volume()), false, guard);
-            operation.step("Downloading " + describe(state, one, snapshot));
-            calls.add(nodes.open(one.node(), VolumeCommand.newBuilder().setRestore(command), guard));
-            var _ = operation.result(calls.getLast());
+            var _ = NodeCopies.query(state, nodes, planned.node(), List.of(planned.volume()), false, guard);
+            operation.step("Downloading " + describe(state, planned, snapshot));
+            calls.add(nodes.open(planned.node(), VolumeCommand.newBuilder().setRestore(command), guard));
+            var _ = operation.awaitResult(calls.getLast());
         }
     }
 
     /** The stack that a volume is named after, which has the place of the backup's stack in its name. */
-    private static Optional<String> stack(PlannedRestore one, BackupSnapshot snapshot) {
-        var saved = one.restore().directory();
+    private static Optional<String> stack(PlannedRestore planned, BackupSnapshot snapshot) {
+        var directory = planned.restore().directory();
         return snapshot.stacks().stream()
-                .filter(stack ->
-                        saved.startsWith(stack + "_") && one.volume().endsWith(saved.substring(stack.length())))
+                .filter(stack -> directory.startsWith(stack + "_")
+                        && planned.volume().endsWith(directory.substring(stack.length())))
                 .findFirst()
-                .map(stack -> one.volume().substring(0, one.volume().length() - saved.length() + stack.length()));
+                .map(stack ->
+                        planned.volume().substring(0, planned.volume().length() - directory.length() + stack.length()));
     }
 
     private List<String> swap(List<NodeCall> calls) throws StatusException, InterruptedException {
         var detached = operation.withoutClient();
-        long end = System.nanoTime() + BackupLimits.TASKS.toNanos();
+        long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
         while (!RestoreOperations.stopping(operation.state(), restores).isEmpty()) {
-            requireWanted();
-            detached.pause(end, "the tasks of " + names() + " did not stop in time");
+            requireNotCanceled();
+            detached.pause(deadline, "the tasks of " + names() + " did not stop in time");
         }
         try (var _ = reservations.reserve(Reservations.Needs.toSwap(restores), detached)) {
             return activate(calls, detached);
@@ -173,20 +175,20 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             throws StatusException, InterruptedException {
         // Confirms with a quorum that this manager still leads.
         detached.store("confirm the restore of " + names(), _ -> List.of());
-        requireWanted();
+        requireNotCanceled();
         for (var call : calls) {
             call.send(ExecInput.newBuilder().setActivate(true));
         }
         var results = new ArrayList<String>();
         for (int index = 0; index < calls.size(); index++) {
-            var one = restores.get(index);
-            var kept = detached.result(calls.get(index)).getKept();
-            var hostname = VolumeReasons.name(operation.state(), one.node());
-            results.add("Restored " + one.volume() + " on node " + hostname
-                    + (kept.isEmpty()
+            var planned = restores.get(index);
+            var replacedVolume = detached.awaitResult(calls.get(index)).getKept();
+            var hostname = VolumeReasons.name(operation.state(), planned.node());
+            results.add("Restored " + planned.volume() + " on node " + hostname
+                    + (replacedVolume.isEmpty()
                             ? ""
                             : ". The data that it replaced stays until you run: stackctl volume rm --node " + hostname
-                                    + " " + kept));
+                                    + " " + replacedVolume));
         }
         detached.apply("commit the restore of " + names(), state -> RestoreOperations.commit(state, restores));
         results.forEach(result -> LOG.info("{}", result));
@@ -195,22 +197,22 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
 
     /** Waits until the slots that mount the volumes have running tasks. One that waits for other data is only reported. */
     void awaitServices() throws StatusException, InterruptedException {
-        var since = operation.state();
-        var users = VolumeUsers.of(since);
+        var state = operation.state();
+        var users = VolumeUsers.of(state);
         var names = restores.stream()
-                .flatMap(one -> users.of(one.volume()).stream())
+                .flatMap(planned -> users.of(planned.volume()).stream())
                 .map(VolumeUsers.User::spec)
                 .filter(spec -> !VolumeMount.isOneOff(spec))
                 .map(ServiceSpec::name)
                 .toList();
-        long end = System.nanoTime() + BackupLimits.STARTING.toNanos();
-        for (var service : since.services()) {
+        long deadline = System.nanoTime() + BackupLimits.SERVICE_START_TIMEOUT.toNanos();
+        for (var service : state.services()) {
             if (!names.contains(service.name())
                     || service.removing()
-                    || ProjectLifecycle.isOneShot(since.spec(service))) {
+                    || ProjectLifecycle.isOneShot(state.spec(service))) {
                 continue;
             }
-            if (service.stopped() || since.tasks().of(service.id()).values().noneMatch(Task::staying)) {
+            if (service.stopped() || state.tasks().of(service.id()).values().noneMatch(Task::staying)) {
                 operation.warn("service " + service.name() + " was not running; start it with `stackctl start "
                         + service.name() + "`");
                 continue;
@@ -219,7 +221,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             var failure = "the data is restored, but service " + service.name()
                     + " is not running; see `stackctl service ps " + service.name() + "`";
             while (!hasStarted(service, failure)) {
-                operation.pause(end, failure);
+                operation.pause(deadline, failure);
             }
         }
     }
@@ -237,17 +239,18 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         }
         var starting = tasks.stream()
                 .filter(task -> task.phase() != Phase.RUNNING
-                        && !(task.node().isPresent() && VolumeOperations.lost(operation.state(), task)))
+                        && !(task.node().isPresent() && VolumeOperations.isLost(operation.state(), task)))
                 .toList();
-        var waits = starting.stream()
+        var waitReasons = starting.stream()
                 .flatMap(task -> task.volumeWait().stream())
-                .filter(why -> restores.stream()
-                        .noneMatch(one -> why.startsWith(VolumeReasons.restoring(one.volume(), one.restore()))))
+                .filter(reason -> restores.stream()
+                        .noneMatch(planned ->
+                                reason.startsWith(VolumeReasons.restoring(planned.volume(), planned.restore()))))
                 .toList();
-        if (!waits.isEmpty() && waits.size() == starting.size()) {
-            operation.warn("service " + service.name() + " still waits: " + waits.getFirst());
+        if (!waitReasons.isEmpty() && waitReasons.size() == starting.size()) {
+            operation.warn("service " + service.name() + " still waits: " + waitReasons.getFirst());
         }
-        return waits.size() == starting.size();
+        return waitReasons.size() == starting.size();
     }
 
     private String names() {

@@ -40,7 +40,9 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
             throw Refusals.refused(String.join("; ", failures));
         }
         return new SnapshotSelection(
-                selector, filter(selector, found).stream().filter(access::sees).toList(), failures);
+                selector,
+                filter(selector, found).stream().filter(access::canSee).toList(),
+                failures);
     }
 
     static List<BackupSnapshot> filter(BackupSelector selector, List<BackupSnapshot> snapshots) throws StatusException {

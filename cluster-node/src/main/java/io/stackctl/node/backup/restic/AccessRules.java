@@ -63,7 +63,7 @@ final class AccessRules {
                 certificate.isEmpty()
                         || (certificate.contains("-----BEGIN CERTIFICATE-----")
                                 && certificate.indexOf(0) < 0
-                                && certificate.length() <= ResticLimits.CERTIFICATE_CHARACTERS),
+                                && certificate.length() <= ResticLimits.MAX_CERTIFICATE_LENGTH),
                 "the CA certificate must be a PEM file of at most 64 KiB");
         var variables = Pairs.fromMessages(access.getEnvironmentList());
         for (var variable : variables.entrySet()) {
@@ -86,7 +86,7 @@ final class AccessRules {
     }
 
     private static boolean isLine(String text) {
-        return text.length() <= ResticLimits.SETTING_CHARACTERS
+        return text.length() <= ResticLimits.MAX_SETTING_LENGTH
                 && text.chars().noneMatch(c -> c != '\t' && Character.isISOControl(c));
     }
 

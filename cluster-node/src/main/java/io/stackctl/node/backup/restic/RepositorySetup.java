@@ -13,7 +13,7 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /** Opens or initializes a repository, and gives it a key for the nodes. The passphrase also encrypts the cluster state, so nodes must not learn it. */
-record RepositorySetup(ResticAccess owner, ResticLimits limits) {
+record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
     /** Part of the stored format: another value gives another password. */
     private static final int ROUNDS = 600_000;
 
@@ -30,16 +30,20 @@ record RepositorySetup(ResticAccess owner, ResticLimits limits) {
             if (readOnly || failure.reason() != ResticFailure.Reason.ABSENT) {
                 throw failure;
             }
-            new ResticProcess(owner, limits.transfer()).run("init");
+            new ResticProcess(ownerAccess, limits.transfer()).run("init");
             created = true;
             id = id();
         }
-        var nodes = owner.toBuilder().setPassword(nodePassword(id)).clearKeyId().build();
-        var key = created ? Optional.<String>empty() : key(nodes);
+        var nodeAccess = ownerAccess.toBuilder()
+                .setPassword(nodePassword(id))
+                .clearKeyId()
+                .build();
+        var key = created ? Optional.<String>empty() : key(nodeAccess);
         if (key.isEmpty() && !readOnly) {
-            var process = new ResticProcess(owner, limits.transfer(), Path.of("/"), List.of(), nodes.getPassword());
-            process.require(new Restic(owner, limits)
-                    .locking(
+            var process = new ResticProcess(
+                    ownerAccess, limits.transfer(), Path.of("/"), List.of(), nodeAccess.getPassword());
+            process.requireSuccess(new Restic(ownerAccess, limits)
+                    .runWithLock(
                             process,
                             List.of(
                                     "key",
@@ -47,17 +51,17 @@ record RepositorySetup(ResticAccess owner, ResticLimits limits) {
                                     "--user=stackctl",
                                     "--host=nodes",
                                     "--new-password-file=/dev/stdin")));
-            key = key(nodes);
+            key = key(nodeAccess);
         }
         var hint = key.orElseThrow(
                 () -> new IOException(
-                        "repository " + AccessRules.display(owner.getLocation())
+                        "repository " + AccessRules.display(ownerAccess.getLocation())
                                 + " has no key for stackctl's nodes; use the passphrase with which a cluster added it, or add it once with write access"));
-        return new Restic.Prepared(id, nodes.toBuilder().setKeyId(hint).build(), created);
+        return new Restic.Prepared(id, nodeAccess.toBuilder().setKeyId(hint).build(), created);
     }
 
     private String id() throws IOException, InterruptedException {
-        return Restic.find(ID, new ResticProcess(owner, limits.query()).run("cat", "config", "--no-lock"));
+        return Restic.find(ID, new ResticProcess(ownerAccess, limits.query()).run("cat", "config", "--no-lock"));
     }
 
     private Optional<String> key(ResticAccess access) throws IOException, InterruptedException {
@@ -74,7 +78,10 @@ record RepositorySetup(ResticAccess owner, ResticLimits limits) {
 
     String nodePassword(String repository) {
         var spec = new PBEKeySpec(
-                owner.getPassword().toCharArray(), repository.getBytes(StandardCharsets.US_ASCII), ROUNDS, KEY_BITS);
+                ownerAccess.getPassword().toCharArray(),
+                repository.getBytes(StandardCharsets.US_ASCII),
+                ROUNDS,
+                KEY_BITS);
         try {
             return HexFormat.of()
                     .formatHex(SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")

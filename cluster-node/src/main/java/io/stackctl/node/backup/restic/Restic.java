@@ -24,8 +24,8 @@ public final class Restic {
     private static final Logger LOG = LoggerFactory.getLogger(Restic.class);
     private static final Pattern SAVED = Pattern.compile("(?m)^snapshot ([0-9a-f]{8,64}) saved");
     private static final Pattern VERSION = Pattern.compile("restic ([0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4})");
-    private static final Duration VERSION_WAIT = Duration.ofSeconds(5);
-    private static final Duration LOCK_POLL = Duration.ofSeconds(5);
+    private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration LOCK_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final int EXIT_INCOMPLETE = 3;
 
     /** The tag of a snapshot whose other tag is the ID of an incomplete snapshot that could not be removed. */
@@ -84,7 +84,7 @@ public final class Restic {
     /** The installed version, such as {@code 0.14.0}. May be called on any thread. */
     public static Optional<String> version() {
         try (var restic = Program.start(List.of("restic", "version"))) {
-            return restic.process().waitFor(VERSION_WAIT)
+            return restic.process().waitFor(VERSION_TIMEOUT)
                     ? Optional.of(find(VERSION, restic.await().messages()))
                     : Optional.empty();
         } catch (IOException _) {
@@ -112,12 +112,12 @@ public final class Restic {
     }
 
     public boolean has(String snapshot) throws IOException, InterruptedException {
-        return !list(List.of(id(snapshot))).isEmpty();
+        return !list(List.of(requireValidId(snapshot))).isEmpty();
     }
 
     private List<Snapshot> list(List<String> filter) throws IOException, InterruptedException {
         var query = new ResticProcess(access, limits.query());
-        return query.require(
+        return query.requireSuccess(
                         query.attempt(join(List.of("snapshots", "--no-lock", "--json"), filter), SnapshotList::read))
                 .orElseThrow(Restic::unexpectedOutput);
     }
@@ -167,9 +167,9 @@ public final class Restic {
         var arguments = new ArrayList<>(List.of("backup", "--force=" + (source != Source.IMMUTABLE)));
         tags.forEach(tag -> arguments.add("--tag=" + tag));
         arguments.add("--");
-        var exit = locking(process, join(arguments, names));
+        var exit = runWithLock(process, join(arguments, names));
         boolean incomplete = exit.result().code() == EXIT_INCOMPLETE;
-        var saved = find(SAVED, incomplete ? exit.output() : process.require(exit));
+        var saved = find(SAVED, incomplete ? exit.output() : process.requireSuccess(exit));
         var id = list(List.of(saved)).stream()
                 .findFirst()
                 .orElseThrow(Restic::unexpectedOutput)
@@ -197,7 +197,8 @@ public final class Restic {
         } catch (ResticFailure failure) {
             LOG.info("marking snapshot {} as incomplete: {}", id, failure.getMessage());
             var process = new ResticProcess(access, limits.transfer(), Path.of("/"), List.of(), id);
-            process.require(locking(process, List.of("backup", "--stdin", "--tag=" + REVOCATION, "--tag=" + id)));
+            process.requireSuccess(
+                    runWithLock(process, List.of("backup", "--stdin", "--tag=" + REVOCATION, "--tag=" + id)));
         }
     }
 
@@ -208,8 +209,8 @@ public final class Restic {
 
     /** Restores only these entries of the snapshot's root, or all if there are none. */
     public void restore(String snapshot, List<String> names, Path target) throws IOException, InterruptedException {
-        var arguments = new ArrayList<>(
-                List.of("restore", id(snapshot), "--no-lock", "--verify", "--target=" + target.toAbsolutePath()));
+        var arguments = new ArrayList<>(List.of(
+                "restore", requireValidId(snapshot), "--no-lock", "--verify", "--target=" + target.toAbsolutePath()));
         names.forEach(name -> arguments.add("--include=/" + name));
         if (version().filter(version -> !version.startsWith("0.14.")).isPresent()) {
             arguments.add("--sparse");
@@ -219,8 +220,9 @@ public final class Restic {
 
     /** Writes a file, or a directory as a tar archive. Another thread writes to {@code out}, and is interrupted if that blocks for minutes. */
     public void dump(String snapshot, String path, OutputStream out) throws IOException, InterruptedException {
-        transfer.require(transfer.attempt(
-                List.of("dump", "--no-lock", "--quiet", "--", id(snapshot), path), output -> output.transferTo(out)));
+        transfer.requireSuccess(transfer.attempt(
+                List.of("dump", "--no-lock", "--quiet", "--", requireValidId(snapshot), path),
+                output -> output.transferTo(out)));
     }
 
     /** Removes the snapshots, and then the data that no snapshot needs. */
@@ -228,11 +230,11 @@ public final class Restic {
         for (int from = 0; from < ids.size(); from += ResticLimits.IDS_PER_COMMAND) {
             var arguments = new ArrayList<>(List.of("forget"));
             for (var id : ids.subList(from, Math.min(ids.size(), from + ResticLimits.IDS_PER_COMMAND))) {
-                arguments.add(id(id));
+                arguments.add(requireValidId(id));
             }
-            transfer.require(locking(transfer, arguments));
+            transfer.requireSuccess(runWithLock(transfer, arguments));
         }
-        transfer.require(locking(transfer, List.of("prune")));
+        transfer.requireSuccess(runWithLock(transfer, List.of("prune")));
     }
 
     /** Reads and verifies all data. A concurrent {@link #forget} can make it fail. */
@@ -241,26 +243,26 @@ public final class Restic {
     }
 
     /** Runs a command that needs a lock. {@code restic unlock} removes only the locks of processes that are gone. */
-    ResticProcess.Exit<String> locking(ResticProcess process, List<String> arguments)
+    ResticProcess.Exit<String> runWithLock(ResticProcess process, List<String> arguments)
             throws IOException, InterruptedException {
-        long end = System.nanoTime() + limits.lock().toNanos();
+        long deadline = System.nanoTime() + limits.lock().toNanos();
         for (boolean first = true; ; first = false) {
             var exit = process.attempt(arguments, ResticProcess::text);
             int code = exit.result().code();
             if (code == 0
                     || code == EXIT_INCOMPLETE
                     || ResticFailure.of(access, exit.result()).reason() != ResticFailure.Reason.LOCKED
-                    || (!first && System.nanoTime() - end > 0)) {
+                    || (!first && System.nanoTime() - deadline > 0)) {
                 return exit;
             }
             if (!first) {
-                TimeUnit.NANOSECONDS.sleep(LOCK_POLL.toNanos());
+                TimeUnit.NANOSECONDS.sleep(LOCK_POLL_INTERVAL.toNanos());
             }
             transfer.run("unlock");
         }
     }
 
-    private static String id(String snapshot) throws IOException {
+    private static String requireValidId(String snapshot) throws IOException {
         if (!snapshot.matches("[0-9a-f]{8,64}")) {
             throw new IOException("a snapshot ID must have 8 to 64 hexadecimal digits");
         }

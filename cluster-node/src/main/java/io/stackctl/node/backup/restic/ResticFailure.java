@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /** A restic command that failed. */
 final class ResticFailure extends IOException {
     private static final long serialVersionUID = 1;
-    private static final int NO_PROGRAM = 127;
+    private static final int EXIT_NOT_FOUND = 127;
 
     /** Restic before 0.17 has one exit code for all of these, and asks whether there is a repository after any error. */
     enum Reason {
@@ -40,12 +40,13 @@ final class ResticFailure extends IOException {
     }
 
     static ResticFailure of(ResticAccess access, Program.Result result) {
-        if (result.code() == NO_PROGRAM) {
+        if (result.code() == EXIT_NOT_FOUND) {
             return new ResticFailure(
                     Reason.OTHER, "restic is not installed; install restic 0.14 or later on every node");
         }
         var reason = Stream.of(Reason.values())
-                .filter(known -> known.pattern.matcher(result.messages()).find())
+                .filter(candidate ->
+                        candidate.pattern.matcher(result.messages()).find())
                 .findFirst()
                 .orElseThrow();
         var lines = AccessRules.redact(access, result.messages())
@@ -59,7 +60,7 @@ final class ResticFailure extends IOException {
                                 .limit(1))
                 .distinct()
                 .map(line -> line.replace("Fatal: ", "").replaceAll("\\p{Cntrl}", " "))
-                .map(line -> line.substring(0, Math.min(line.length(), ResticLimits.MESSAGE_CHARACTERS)))
+                .map(line -> line.substring(0, Math.min(line.length(), ResticLimits.MAX_MESSAGE_LENGTH)))
                 .reduce((first, last) -> first + "; " + last)
                 .orElse("restic exited with code " + result.code());
         return new ResticFailure(

@@ -13,17 +13,17 @@ record ResticLimits(Duration query, Duration transfer, Duration lock) {
     static final ResticLimits DEFAULT =
             new ResticLimits(Duration.ofSeconds(30), Duration.ofMinutes(2), Duration.ofMinutes(5));
 
-    static final Duration COMMAND = Duration.ofDays(2);
+    static final Duration COMMAND_TIMEOUT = Duration.ofDays(2);
 
     /** The time to remove its lock after an interrupt. */
-    static final Duration STOP = Duration.ofSeconds(5);
+    static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /** The memory for a list of snapshots. */
-    static final long LISTING_BYTES = 64 << 20;
+    static final long MAX_LISTING_BYTES = 64 << 20;
 
-    static final int OUTPUT_BYTES = 1 << 20;
-    static final int MESSAGE_CHARACTERS = 400;
+    static final int MAX_OUTPUT_BYTES = 1 << 20;
+    static final int MAX_MESSAGE_LENGTH = 400;
     static final int IDS_PER_COMMAND = 1000;
-    static final int SETTING_CHARACTERS = 8 << 10;
-    static final int CERTIFICATE_CHARACTERS = 64 << 10;
+    static final int MAX_SETTING_LENGTH = 8 << 10;
+    static final int MAX_CERTIFICATE_LENGTH = 64 << 10;
 }

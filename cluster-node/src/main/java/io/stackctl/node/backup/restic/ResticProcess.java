@@ -20,11 +20,11 @@ import java.util.regex.Pattern;
 /**
  * Runs one restic command.
  *
- * @param stall how long it may make no progress
+ * @param stallTimeout how long it may make no progress
  * @param launcher a command that runs its remaining arguments, or nothing
  * @param input its stdin
  */
-record ResticProcess(ResticAccess access, Duration stall, Path directory, List<String> launcher, String input) {
+record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory, List<String> launcher, String input) {
     /** Java encodes the environment in the locale's character set, which would silently alter a passphrase. */
     private static final String SCRIPT = """
     IFS= read -r RESTIC_REPOSITORY && IFS= read -r RESTIC_PASSWORD || exit
@@ -37,7 +37,7 @@ record ResticProcess(ResticAccess access, Duration stall, Path directory, List<S
     /** Restic 0.17 and later would try for 15 minutes to open a repository. */
     private static final Pattern OPEN_RETRY = Pattern.compile("Stat\\(<config/[0-9]*>\\) returned error");
 
-    private static final int OPEN_ATTEMPTS = 3;
+    private static final int MAX_OPEN_ATTEMPTS = 3;
 
     interface Parser<T> {
         T read(InputStream output) throws IOException;
@@ -45,23 +45,23 @@ record ResticProcess(ResticAccess access, Duration stall, Path directory, List<S
 
     record Exit<T>(T output, Program.Result result) {}
 
-    ResticProcess(ResticAccess access, Duration stall) {
-        this(access, stall, Path.of("/"), List.of(), "");
+    ResticProcess(ResticAccess access, Duration stallTimeout) {
+        this(access, stallTimeout, Path.of("/"), List.of(), "");
     }
 
     static String text(InputStream output) throws IOException {
-        var text = new String(output.readNBytes(ResticLimits.OUTPUT_BYTES), StandardCharsets.UTF_8);
+        var text = new String(output.readNBytes(ResticLimits.MAX_OUTPUT_BYTES), StandardCharsets.UTF_8);
         output.transferTo(OutputStream.nullOutputStream());
         return text;
     }
 
     /** Returns the output of a command that has to succeed. */
     String run(String... arguments) throws IOException, InterruptedException {
-        return require(attempt(List.of(arguments), ResticProcess::text));
+        return requireSuccess(attempt(List.of(arguments), ResticProcess::text));
     }
 
     /** Some versions exit with 0 although they could not list or remove snapshots. */
-    <T> T require(Exit<T> exit) throws ResticFailure {
+    <T> T requireSuccess(Exit<T> exit) throws ResticFailure {
         if (exit.result().code() != 0
                 || exit.result()
                         .messages()
@@ -78,26 +78,27 @@ record ResticProcess(ResticAccess access, Duration stall, Path directory, List<S
         var command = new ArrayList<>(launcher);
         command.addAll(List.of("sh", "-c", SCRIPT, "restic"));
         command.addAll(arguments);
-        try (var restic = Program.tied(command, directory, environment())) {
+        try (var restic = Program.startTiedToThread(command, directory, environment())) {
             try (var stdin = restic.input()) {
                 stdin.write(String.join("\n", AccessRules.location(access), access.getPassword(), input)
                         .getBytes(StandardCharsets.UTF_8));
             } catch (IOException _) {
                 // The result has the reason.
             }
-            var progress = new StallCheck(restic.process(), stall);
+            var progress = new StallCheck(restic.process(), stallTimeout);
             var deadline = Supervised.deadline(
-                    ResticLimits.COMMAND, "restic did not finish in " + ResticLimits.COMMAND.toHours() + " hours");
+                    ResticLimits.COMMAND_TIMEOUT,
+                    "restic did not finish in " + ResticLimits.COMMAND_TIMEOUT.toHours() + " hours");
             return Supervised.call(
                     () -> new Exit<>(parser.read(restic.output()), restic.await()),
                     () -> {
                         deadline.run();
-                        if (progress.stalled()
+                        if (progress.isStalled()
                                 || OPEN_RETRY
                                                 .matcher(restic.printed())
                                                 .results()
                                                 .count()
-                                        >= OPEN_ATTEMPTS) {
+                                        >= MAX_OPEN_ATTEMPTS) {
                             throw ResticFailure.of(
                                     access, new Program.Result(1, restic.printed() + "Fatal: it does not respond"));
                         }
@@ -123,7 +124,7 @@ record ResticProcess(ResticAccess access, Duration stall, Path directory, List<S
         }
         try (var _ = Program.start(List.of("sh", "-c", "kill -INT " + restic.pid()))) {
             restic.onExit()
-                    .completeOnTimeout(restic, ResticLimits.STOP.toMillis(), TimeUnit.MILLISECONDS)
+                    .completeOnTimeout(restic, ResticLimits.STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (IOException _) {
             // Its lock becomes stale.

@@ -49,10 +49,10 @@ final class SnapshotList {
         for (var field = json.nextName(); field != null; field = json.nextName()) {
             if (json.nextToken() == JsonToken.START_ARRAY && field.equals("tags")) {
                 while (json.nextToken() == JsonToken.VALUE_STRING) {
-                    tags.add(keep(json.getString()));
+                    tags.add(intern(json.getString()));
                 }
             } else if (field.equals("id")) {
-                id = keep(json.getString());
+                id = intern(json.getString());
             } else {
                 json.skipChildren();
             }
@@ -60,12 +60,12 @@ final class SnapshotList {
         return new Restic.Snapshot(id, tags);
     }
 
-    private String keep(String text) throws IOException {
-        var known = strings.putIfAbsent(text, text);
-        bytes += known == null ? OBJECT_BYTES + text.length() : REFERENCE_BYTES;
-        if (bytes > ResticLimits.LISTING_BYTES) {
+    private String intern(String text) throws IOException {
+        var existing = strings.putIfAbsent(text, text);
+        bytes += existing == null ? OBJECT_BYTES + text.length() : REFERENCE_BYTES;
+        if (bytes > ResticLimits.MAX_LISTING_BYTES) {
             throw new IOException("the repository has too many snapshots to list; remove some with `restic forget`");
         }
-        return known == null ? text : known;
+        return existing == null ? text : existing;
     }
 }

@@ -8,25 +8,25 @@ import java.time.Duration;
 /** Notices a process that neither transfers data nor computes. Restic waits forever for a server that does not respond. */
 final class StallCheck {
     /** More than an idle restic uses. */
-    private static final long BYTES = 16 << 10;
+    private static final long MIN_PROGRESS_BYTES = 16 << 10;
 
-    private static final Duration CPU = Duration.ofSeconds(2);
+    private static final Duration MIN_PROGRESS_CPU = Duration.ofSeconds(2);
     private static final int SAMPLES = 10;
 
     private final Process process;
-    private final Duration limit;
+    private final Duration timeout;
     private long sampledAt = System.nanoTime();
     private int idleSamples;
     private long bytes;
     private Duration cpu = Duration.ZERO;
 
-    StallCheck(Process process, Duration limit) {
+    StallCheck(Process process, Duration timeout) {
         this.process = process;
-        this.limit = limit;
+        this.timeout = timeout;
     }
 
-    boolean stalled() {
-        if (System.nanoTime() - sampledAt < limit.toNanos() / SAMPLES) {
+    boolean isStalled() {
+        if (System.nanoTime() - sampledAt < timeout.toNanos() / SAMPLES) {
             return false;
         }
         sampledAt = System.nanoTime();
@@ -41,7 +41,7 @@ final class StallCheck {
             return false;
         }
         var used = process.info().totalCpuDuration().orElse(cpu);
-        if (transferred - bytes >= BYTES || used.minus(cpu).compareTo(CPU) >= 0) {
+        if (transferred - bytes >= MIN_PROGRESS_BYTES || used.minus(cpu).compareTo(MIN_PROGRESS_CPU) >= 0) {
             bytes = transferred;
             cpu = used;
             idleSamples = 0;

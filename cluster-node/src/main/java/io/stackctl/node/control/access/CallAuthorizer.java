@@ -47,7 +47,7 @@ public final class CallAuthorizer implements ServerInterceptor {
             return new ServerCall.Listener<>() {};
         }
         var rule = found.orElseThrow();
-        if (CallRules.audited(rule) && !principal.name().isEmpty()) {
+        if (CallRules.isAudited(rule) && !principal.name().isEmpty()) {
             // Some of these calls reveal keys or data without changing the cluster state.
             AuditLog.called(principal.name(), name(call));
         }
@@ -55,28 +55,29 @@ public final class CallAuthorizer implements ServerInterceptor {
             return next.startCall(call, headers);
         }
         var refusable = new RefusableCall<>(call);
-        return new Messages<>(next.startCall(refusable, headers), refusable, rule, principal);
+        return new AuthorizingListener<>(next.startCall(refusable, headers), refusable, rule, principal);
     }
 
-    private static void refuse(ServerCall<?, ?> call, Principal principal, String why) {
-        AuditLog.refused(principal.name(), name(call), why);
-        call.close(Status.PERMISSION_DENIED.withDescription(why), new Metadata());
+    private static void refuse(ServerCall<?, ?> call, Principal principal, String reason) {
+        AuditLog.refused(principal.name(), name(call), reason);
+        call.close(Status.PERMISSION_DENIED.withDescription(reason), new Metadata());
     }
 
     private static String name(ServerCall<?, ?> call) {
-        var full = call.getMethodDescriptor().getFullMethodName();
-        return full.substring(full.lastIndexOf('.') + 1);
+        var fullName = call.getMethodDescriptor().getFullMethodName();
+        return fullName.substring(fullName.lastIndexOf('.') + 1);
     }
 
     /** Checks each message before the handler sees it. To the handler, a refused call looks canceled. */
-    private final class Messages<Q> extends ForwardingServerCallListener<Q> {
+    private final class AuthorizingListener<Q> extends ForwardingServerCallListener<Q> {
         private final ServerCall<Q, ?> call;
         private final CallRule<Q> rule;
         private final Principal principal;
         private ServerCall.Listener<Q> handler;
         private boolean refused;
 
-        Messages(ServerCall.Listener<Q> handler, ServerCall<Q, ?> call, CallRule<Q> rule, Principal principal) {
+        AuthorizingListener(
+                ServerCall.Listener<Q> handler, ServerCall<Q, ?> call, CallRule<Q> rule, Principal principal) {
             this.handler = handler;
             this.call = call;
             this.rule = rule;

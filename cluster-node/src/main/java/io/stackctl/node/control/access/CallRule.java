@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 /**
  * Who may make one call.
  *
- * @param least the lowest role that may start the call
+ * @param minRole the lowest role that may start the call
  * @param role the role that a message of the call needs
  * @param stacks the stacks that a message refers to, with an empty name for a standalone object
  */
 record CallRule<Q>(
         MethodDescriptor<Q, ?> method,
-        Grant.Role least,
+        Grant.Role minRole,
         Function<Q, Grant.Role> role,
         BiFunction<Q, ClusterState, Stream<String>> stacks) {
 
@@ -41,7 +41,7 @@ record CallRule<Q>(
 
     /** Returns why the principal may not start the call. */
     Optional<String> refusal(Principal principal) {
-        return refusal(principal, least);
+        return refusal(principal, minRole);
     }
 
     /** Returns why the principal may not send the message. */

@@ -52,8 +52,8 @@ final class CallRules {
      * Whether a permitted call is logged. A waiting CLI and the other managers request a diagnosis by themselves, and it
      * contains no key or user data. The method decides this, and nothing that a client sends, so a client cannot hide a call.
      */
-    static boolean audited(CallRule<?> rule) {
-        return rule.least() == Grant.Role.ADMIN && !rule.method().equals(ControlGrpc.getDiagnoseMethod());
+    static boolean isAudited(CallRule<?> rule) {
+        return rule.minRole() == Grant.Role.ADMIN && !rule.method().equals(ControlGrpc.getDiagnoseMethod());
     }
 
     private static List<CallRule<?>> reads() {

@@ -59,21 +59,21 @@ final class BackupCall implements Runnable {
     public void run() {
         try {
             send(BackupPart.newBuilder().setLabel(BackupMessages.label(label)).build());
-            var pieces = new BufferedOutputStream(new Pieces(), DisasterLimits.BACKUP_PIECE_BYTES);
-            BackupFile.write(pieces, state, label, passphrase);
-            pieces.flush();
+            var output = new BufferedOutputStream(new PartStream(), DisasterLimits.BACKUP_CHUNK_BYTES);
+            BackupFile.write(output, state, label, passphrase);
+            output.flush();
             outbox.complete();
-        } catch (IOException gone) {
+        } catch (IOException failure) {
             outbox.fail(Status.CANCELLED
-                    .withDescription(gone.getMessage())
-                    .withCause(gone)
+                    .withDescription(failure.getMessage())
+                    .withCause(failure)
                     .asException());
         }
     }
 
     private void send(BackupPart part) throws IOException {
         try {
-            if (!outbox.send(part, Limits.SEND_WAIT)) {
+            if (!outbox.send(part, Limits.SEND_TIMEOUT)) {
                 throw new IOException("the client stopped reading the backup");
             }
         } catch (InterruptedException e) {
@@ -83,16 +83,16 @@ final class BackupCall implements Runnable {
     }
 
     /** Sends each write to the client as a backup part. */
-    private final class Pieces extends OutputStream {
+    private final class PartStream extends OutputStream {
         @Override
-        public void write(int one) throws IOException {
-            write(new byte[] {(byte) one}, 0, 1);
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
         }
 
         @Override
-        public void write(byte[] bytes, int from, int count) throws IOException {
+        public void write(byte[] bytes, int offset, int count) throws IOException {
             send(BackupPart.newBuilder()
-                    .setContent(ByteString.copyFrom(bytes, from, count))
+                    .setContent(ByteString.copyFrom(bytes, offset, count))
                     .build());
         }
     }

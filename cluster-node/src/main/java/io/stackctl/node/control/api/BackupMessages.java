@@ -34,8 +34,8 @@ public final class BackupMessages {
     public static Passphrase passphrase(String text) throws StatusException {
         try {
             return new Passphrase(text);
-        } catch (IllegalArgumentException refused) {
-            throw Status.INVALID_ARGUMENT.withDescription(refused.getMessage()).asException();
+        } catch (IllegalArgumentException invalid) {
+            throw Status.INVALID_ARGUMENT.withDescription(invalid.getMessage()).asException();
         }
     }
 }

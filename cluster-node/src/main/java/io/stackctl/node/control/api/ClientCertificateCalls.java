@@ -55,7 +55,8 @@ final class ClientCertificateCalls {
                         new ClientCertificateRequests.Admit(new RequestId(message.getRequestId()), issued.client())));
                 return reply(issued);
             } catch (StatusException refused) {
-                if (ClientCertificateRequests.outlives(issued.client(), Certificates.trust(publisher.state()))) {
+                if (ClientCertificateRequests.survivesRotation(
+                        issued.client(), Certificates.trust(publisher.state()))) {
                     throw refused;
                 }
                 // A root rotation began after the certificate was issued. It would become invalid with the old root
@@ -72,11 +73,11 @@ final class ClientCertificateCalls {
      */
     Certificates.IssuedClientCertificate issueCertificate(
             Trust trust, String request, IssueClientCertificateRequest message) throws StatusException {
-        var life = Duration.ofSeconds(message.getLifeSeconds());
-        check(message.getName(), life);
+        var lifetime = Duration.ofSeconds(message.getLifeSeconds());
+        check(message.getName(), lifetime);
         var id = new ClientId(DerivedId.of(publisher.state(), request));
-        return certificates.client(
-                trust, id, message.getName(), message.getSigningRequest().toByteArray(), life);
+        return certificates.issueClient(
+                trust, id, message.getName(), message.getSigningRequest().toByteArray(), lifetime);
     }
 
     static IssueClientCertificateReply reply(Certificates.IssuedClientCertificate issued) {
@@ -88,14 +89,15 @@ final class ClientCertificateCalls {
                 .build();
     }
 
-    private static void check(String name, Duration life) throws StatusException {
+    private static void check(String name, Duration lifetime) throws StatusException {
         if (!name.matches(NAME)) {
             throw invalid(
                     "client name \"" + name + "\" is invalid, names are validated against regexp \"^" + NAME + "$\"");
         }
-        if (life.compareTo(ClientLimits.LIFE_LEAST) < 0 || life.compareTo(ClientLimits.LIFE) > 0) {
-            throw invalid("the lifetime of a client certificate must be between " + ClientLimits.LIFE_LEAST.toMinutes()
-                    + " minutes and " + ClientLimits.LIFE.toDays() + " days");
+        if (lifetime.compareTo(ClientLimits.MIN_LIFETIME) < 0 || lifetime.compareTo(ClientLimits.MAX_LIFETIME) > 0) {
+            throw invalid(
+                    "the lifetime of a client certificate must be between " + ClientLimits.MIN_LIFETIME.toMinutes()
+                            + " minutes and " + ClientLimits.MAX_LIFETIME.toDays() + " days");
         }
     }
 
@@ -107,8 +109,8 @@ final class ClientCertificateCalls {
         }
     }
 
-    private static StatusException invalid(String sentence) {
-        return Status.INVALID_ARGUMENT.withDescription(sentence).asException();
+    private static StatusException invalid(String message) {
+        return Status.INVALID_ARGUMENT.withDescription(message).asException();
     }
 
     ListClientCertificatesReply list() {

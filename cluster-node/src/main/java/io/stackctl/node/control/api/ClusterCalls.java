@@ -86,7 +86,7 @@ final class ClusterCalls {
                 demotions.check(demoted.get().id());
             }
         }
-        var done = Replies.await(loop.submit(new NodeRequests.Update(
+        var result = Replies.await(loop.submit(new NodeRequests.Update(
                 new RequestId(message.getRequestId()),
                 message.getNode(),
                 availability,
@@ -95,8 +95,8 @@ final class ClusterCalls {
                 message.getRemoveLabelsList(),
                 message.getForce(),
                 reachableManagers(message))));
-        var reply = UpdateNodeReply.newBuilder().setChanged(done.changed());
-        Lookup.nodes(publisher.state(), done.id())
+        var reply = UpdateNodeReply.newBuilder().setChanged(result.changed());
+        Lookup.nodes(publisher.state(), result.id())
                 .only()
                 .map(NodeCodec::toMessage)
                 .ifPresent(reply::setNode);
@@ -109,9 +109,9 @@ final class ClusterCalls {
         var node = Lookup.nodes(state, message.getNode()).only();
         return managers.poll(
                 state,
-                found -> message.getRole() != NodeRoleMessage.NODE_ROLE_WORKER
+                reachable -> message.getRole() != NodeRoleMessage.NODE_ROLE_WORKER
                         || node.isEmpty()
-                        || NodeRequests.canDecideWithout(state, node.get(), found));
+                        || NodeRequests.hasQuorumWithout(state, node.get(), reachable));
     }
 
     RemoveNodeReply remove(RemoveNodeRequest message) throws StatusException, InterruptedException {
@@ -204,19 +204,19 @@ final class ClusterCalls {
 
     RotateRootReply rotateRoot(RotateRootRequest message) throws StatusException, InterruptedException {
         var id = new RequestId(message.getRequestId());
-        var done = publisher.state().requests().get(id);
-        if (done.isPresent()) {
-            var now = Certificates.trust(publisher.state());
+        var previousResult = publisher.state().requests().get(id);
+        if (previousResult.isPresent()) {
+            var trust = Certificates.trust(publisher.state());
             // A retry means that the client never received its certificate. A new certificate for the same client is
             // equivalent.
-            return rotating(done.get().revision(), now, client(now, message));
+            return rotationReply(previousResult.get().revision(), trust, issueClientCertificate(trust, message));
         }
         var before = Certificates.trust(publisher.state());
         var target = new RootRotationStart.RotationTarget(
                 message.getRoot(), message.getRootKey(), urls(message.getExternalsList(), message.getRoot()));
         try {
-            var rotating = certificates.next(before).begin(target);
-            var client = client(rotating, message);
+            var rotating = certificates.prepareRotation(before).begin(target);
+            var client = issueClientCertificate(rotating, message);
             var revision = Replies.await(loop.submit(new ClusterRequests.RotateRoot(
                     id,
                     before,
@@ -225,21 +225,21 @@ final class ClusterCalls {
                             ? Optional.of(Duration.ofSeconds(message.getCertificateLifeSeconds()))
                             : Optional.empty(),
                     client.map(Certificates.IssuedClientCertificate::client))));
-            return rotating(revision, rotating, client);
+            return rotationReply(revision, rotating, client);
         } catch (TrustException refused) {
             throw invalid(refused);
         }
     }
 
     /** Issues a certificate under the new root for a caller whose certificate was issued under the old root. */
-    private Optional<Certificates.IssuedClientCertificate> client(Trust rotating, RotateRootRequest message)
-            throws StatusException {
+    private Optional<Certificates.IssuedClientCertificate> issueClientCertificate(
+            Trust rotating, RotateRootRequest message) throws StatusException {
         return message.hasClient()
                 ? Optional.of(clients.issueCertificate(rotating, message.getRequestId(), message.getClient()))
                 : Optional.empty();
     }
 
-    private static RotateRootReply rotating(
+    private static RotateRootReply rotationReply(
             Revision revision, Trust rotating, Optional<Certificates.IssuedClientCertificate> client) {
         var reply = RotateRootReply.newBuilder().setRevision(revision.value()).setRoot(rotating.issuingRoot());
         client.map(ClientCertificateCalls::reply).ifPresent(reply::setClient);

@@ -16,7 +16,7 @@ import java.util.Locale;
 /** Builds the cluster description that clients receive. */
 public final class ClusterDescription {
     /** Maximum number of nodes named in the list of nodes that a root rotation is waiting for. */
-    private static final int ROTATION_NAMES = 20;
+    private static final int MAX_WAITING_NAMES = 20;
 
     private ClusterDescription() {}
 
@@ -35,21 +35,21 @@ public final class ClusterDescription {
                 .setPoolPrefix(settings.poolPrefix())
                 .setSnapshotEntries(StoreLimits.SNAPSHOT_AFTER_ENTRIES)
                 .setHeartbeatTicks(1)
-                .setElectionTicks(RaftStore.HEARTBEATS_OF_ELECTION);
-        var use = PoolUse.of(state);
-        message.setPoolSubnets(use.all()).setUsedSubnets(use.used());
+                .setElectionTicks(RaftStore.HEARTBEATS_PER_ELECTION_TIMEOUT);
+        var poolUsage = PoolUse.of(state);
+        message.setPoolSubnets(poolUsage.all()).setUsedSubnets(poolUsage.used());
         if (settings.locatesVolumes()) {
             message.setVolumeFailover(!settings.waitsForVolumes());
         }
         if (settings.storesDiskLimits()) {
             message.setLogRotation(settings.rotatesLogs()).setImageCleanup(settings.cleansImages());
         }
-        add(message, state, trust);
+        addTrust(message, state, trust);
         return message.build();
     }
 
-    private static void add(ClusterMessage.Builder message, ClusterState state, Trust trust) {
-        var waiting = RootRotation.waiting(state);
+    private static void addTrust(ClusterMessage.Builder message, ClusterState state, Trust trust) {
+        var waiting = RootRotation.pendingNodes(state);
         message.setAutolock(trust.unlockKey().isPresent())
                 .setCertificateLifeSeconds(trust.certificateLife().toSeconds())
                 .setRoot(trust.root())
@@ -57,7 +57,7 @@ public final class ClusterDescription {
                 .setRotatingRoot(trust.rotation().isPresent())
                 .setRenewed(state.nodes().size() - waiting.size())
                 .addAllWaitingFor(waiting.stream()
-                        .limit(ROTATION_NAMES)
+                        .limit(MAX_WAITING_NAMES)
                         .map(ClusterDescription::name)
                         .toList());
         trust.externals().forEach(external -> message.addExternals(external.url()));

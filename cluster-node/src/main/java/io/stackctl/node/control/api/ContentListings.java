@@ -44,7 +44,7 @@ final class ContentListings {
             state.configs()
                     .values()
                     .sorted(Comparator.comparing(StoredConfig::name).thenComparing(StoredConfig::createdAt))
-                    .forEach(config -> reply.addContents(listed(state, config)));
+                    .forEach(config -> reply.addContents(listingSummary(state, config)));
         }
         for (var nameOrId : namesOrIds) {
             Lookup.config(state, nameOrId)
@@ -89,7 +89,7 @@ final class ContentListings {
     }
 
     /** The retained versions of a few archives would exceed the size of a message, so only a lookup returns their content. */
-    private static ContentSummaryMessage listed(ClusterState state, StoredConfig config) {
+    private static ContentSummaryMessage listingSummary(ClusterState state, StoredConfig config) {
         var summary = summary(state, config);
         return ArchiveConfigs.isArchive(config.version())
                 ? summary.toBuilder().clearContent().build()

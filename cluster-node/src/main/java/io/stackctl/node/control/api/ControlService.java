@@ -139,7 +139,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         this.deploys = new DeployCalls(publisher, loop, digests, ports, volumes);
         this.logs = logs;
         this.locks = locks;
-        var parts = new StackParts(loop, (id, stack) -> write(id, List.of(stack), "", DOCKER_CLIENT_HOLDER, "deploy"));
+        var parts = new StackParts(
+                loop, (id, stack) -> lockForWrite(id, List.of(stack), "", DOCKER_CLIENT_HOLDER, "deploy"));
         this.services = new ServiceCalls(publisher, loop, digests, parts, ports, volumes);
         this.contents = new ContentCalls(publisher, loop, parts);
         this.networks = new NetworkCalls(publisher, loop, parts);
@@ -151,7 +152,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     public void deploy(DeployRequest message, StreamObserver<DeployReply> observer) {
         Replies.respond(observer, () -> {
             var stacks = List.of(message.getStack().getName());
-            try (var _ = write(message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
+            try (var _ = lockForWrite(
+                    message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "deploy")) {
                 return deploys.deploy(message);
             }
         });
@@ -178,8 +180,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                     message.getMessage(),
                     message.getAllowPending());
             var stacks = List.of(message.getName());
-            try (var _ =
-                    write(message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
+            try (var _ = lockForWrite(
+                    message.getRequestId(), stacks, message.getLockToken(), message.getAuthor(), "rollback")) {
                 return DeployReplies.reply(Replies.await(loop.submit(request)));
             }
         });
@@ -190,7 +192,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
         Replies.respond(observer, () -> {
             var request = new StackRequests.Remove(
                     new RequestId(message.getRequestId()), message.getNamesList(), message.getDryRun());
-            try (var _ = write(message.getRequestId(), message.getNamesList(), message.getLockToken(), "", "rm")) {
+            try (var _ =
+                    lockForWrite(message.getRequestId(), message.getNamesList(), message.getLockToken(), "", "rm")) {
                 return RemovalMessages.reply(Replies.await(loop.submit(request)));
             }
         });
@@ -200,12 +203,12 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
      * A retry of a completed request bypasses the lock, regardless of the current holder, and gets the original
      * response.
      */
-    private StackLocks.Writing write(String requestId, List<String> stacks, String token, String who, String what)
-            throws StatusException {
+    private StackLocks.WriteLock lockForWrite(
+            String requestId, List<String> stacks, String token, String holder, String purpose) throws StatusException {
         if (publisher.state().requests().contains(new RequestId(requestId))) {
             return () -> {};
         }
-        return locks.write(new TreeSet<>(stacks), token, who.isEmpty() ? "a client" : who, what);
+        return locks.beginWrite(new TreeSet<>(stacks), token, holder.isEmpty() ? "a client" : holder, purpose);
     }
 
     /**
@@ -289,7 +292,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
                         .nodes(
                                 Forwarding.originalRecipient().orElse(self).value(),
                                 leader.node().map(NodeId::value).orElse(""),
-                                managers.silent(publisher.state())));
+                                managers.unreachable(publisher.state())));
     }
 
     @Override
@@ -398,12 +401,12 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
 
     @Override
     public void listSecrets(ListContentsRequest message, StreamObserver<ListContentsReply> observer) {
-        Replies.respond(observer, () -> ContentListings.secrets(visible(), message.getNamesOrIdsList()));
+        Replies.respond(observer, () -> ContentListings.secrets(visibleState(), message.getNamesOrIdsList()));
     }
 
     @Override
     public void listConfigs(ListContentsRequest message, StreamObserver<ListContentsReply> observer) {
-        Replies.respond(observer, () -> ContentListings.configs(visible(), message.getNamesOrIdsList()));
+        Replies.respond(observer, () -> ContentListings.configs(visibleState(), message.getNamesOrIdsList()));
     }
 
     @Override
@@ -430,16 +433,16 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     }
 
     private Listings listings() {
-        return Listings.of(visible(), publisher.quarantines());
+        return Listings.of(visibleState(), publisher.quarantines());
     }
 
-    private ClusterState visible() {
+    private ClusterState visibleState() {
         return Principal.current().visible(publisher.state());
     }
 
     /** Long poll for a newer revision, so that a client refreshes its display only when the cluster has changed. */
     private AwaitRevisionReply newerRevision(AwaitRevisionRequest message) throws InterruptedException {
-        var newest = publisher.after(new Revision(message.getKnown()), PollIntervals.LONG_POLL);
+        var newest = publisher.awaitAfter(new Revision(message.getKnown()), PollIntervals.LONG_POLL);
         return AwaitRevisionReply.newBuilder()
                 .setRevision(newest.state().revision().value())
                 .build();

@@ -52,10 +52,10 @@ final class DataPathWarning {
     }
 
     private static String text(String network, List<String> nodes) {
-        boolean one = nodes.size() == 1;
-        return "containers on " + (one ? "node " : "nodes ") + String.join(", ", nodes)
+        boolean single = nodes.size() == 1;
+        return "containers on " + (single ? "node " : "nodes ") + String.join(", ", nodes)
                 + " cannot reach containers on other nodes, and tasks on network " + network
-                + " may be scheduled there. Possible causes: " + (one ? "the node runs" : "the nodes run")
+                + " may be scheduled there. Possible causes: " + (single ? "the node runs" : "the nodes run")
                 + " an older daemon; the host lacks iproute2, nftables or kernel VXLAN support; or the "
                 + "advertised address is a host name or an IPv6 address (set an IPv4 address with swarm join "
                 + "--data-path-addr). To keep services on one node, use a placement constraint such as "
@@ -65,7 +65,7 @@ final class DataPathWarning {
     private boolean mayBeSplit(String network) {
         var members = state.services()
                 .values()
-                .filter(service -> !service.removing() && isOn(service, network))
+                .filter(service -> !service.removing() && isAttached(service, network))
                 .map(state::spec)
                 .filter(spec -> TaskCounts.wanted(state, spec) > 0)
                 .toList();
@@ -81,7 +81,7 @@ final class DataPathWarning {
         return tasks > 1 && nodes > 1;
     }
 
-    private boolean isOn(Service service, String network) {
+    private boolean isAttached(Service service, String network) {
         List<NetworkAttachment> attachments = state.spec(service).networks();
         return attachments.stream().anyMatch(attachment -> attachment.network().equals(network));
     }

@@ -43,31 +43,32 @@ final class DeployCalls {
     }
 
     DeployReply deploy(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
-        var read = DeployRequests.read(message, publisher.state(), digests);
-        var stack = read.request().stack();
-        var taken = message.getInheritsPorts()
+        var decoded = DeployRequests.read(message, publisher.state(), digests);
+        var stack = decoded.request().stack();
+        var portWarnings = message.getInheritsPorts()
                 ? List.<String>of()
-                : ports.check(read.request().id(), stack.services());
-        var binds = checkBinds(message, stack, () -> read.request().preview(publisher.state()));
-        var found = volumes.find(stack.services());
+                : ports.check(decoded.request().id(), stack.services());
+        var bindWarnings = checkBinds(message, stack, () -> decoded.request().preview(publisher.state()));
+        var discovered = volumes.find(stack.services());
         var before = publisher.state();
-        var notes = found.notes(before);
-        var deployed = Replies.await(loop.submit(new QuarantineRetry<>(found.with(read.request()), stack.name())));
-        var reply = DeployReplies.reply(deployed, stack.name(), read.unchecked(), publisher.state());
+        var notes = discovered.notes(before);
+        var deployed =
+                Replies.await(loop.submit(new QuarantineRetry<>(discovered.wrap(decoded.request()), stack.name())));
+        var reply = DeployReplies.reply(deployed, stack.name(), decoded.unchecked(), publisher.state());
         return reply.toBuilder()
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withData(reply.getDataLossList(), before))
-                .addAllWarnings(taken)
-                .addAllWarnings(binds)
+                .addAllWarnings(portWarnings)
+                .addAllWarnings(bindWarnings)
                 .addAllWarnings(notes)
                 .build();
     }
 
     PlanMessage preview(DeployRequest message) throws StatusException, DecodeException, InterruptedException {
         var stack = SpecCodec.fromMessage(message.getStack());
-        var found = volumes.find(stack.services());
+        var discovered = volumes.find(stack.services());
         var state = publisher.state();
-        var planned = DeployReplies.preview(message, found.located(state), digests);
+        var planned = DeployReplies.preview(message, discovered.applyLocations(state), digests);
         var plan = planned.toBuilder()
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withData(planned.getDataLossList(), state))
@@ -78,14 +79,14 @@ final class DeployCalls {
                 && Principal.current().grant().role() != Grant.Role.VIEW) {
             var _ = ports.check(new RequestId(message.getRequestId()), stack.services());
         }
-        var findings = binds(message, stack);
+        var findings = bindFindings(message, stack);
         if (findings.refusal().isPresent()) {
             throw Replies.refused(findings.refusal().get());
         }
         return message.getTakesWarnings()
                 ? plan.toBuilder()
                         .addAllWarnings(findings.partial())
-                        .addAllWarnings(found.notes(state))
+                        .addAllWarnings(discovered.notes(state))
                         .build()
                 : plan;
     }
@@ -93,26 +94,26 @@ final class DeployCalls {
     /** Returns warnings. The planner's reasons for a refusal take precedence over a missing source. */
     private List<String> checkBinds(DeployRequest message, StackSpec stack, Supplier<Planned> plan)
             throws StatusException, InterruptedException {
-        var findings = binds(message, stack);
+        var findings = bindFindings(message, stack);
         if (findings.refusal().isPresent()) {
-            DeployReplies.accepted(plan.get());
+            DeployReplies.requireAccepted(plan.get());
             throw Replies.refused(findings.refusal().get());
         }
         return findings.partial();
     }
 
     /** A retry of an applied request must get the original response. */
-    private BindCheck.Findings binds(DeployRequest message, StackSpec stack) throws InterruptedException {
+    private BindCheck.Findings bindFindings(DeployRequest message, StackSpec stack) throws InterruptedException {
         var state = publisher.state();
         boolean retry =
                 !message.getRequestId().isEmpty() && state.requests().contains(new RequestId(message.getRequestId()));
         return message.getAllowPending() || retry
                 ? BindCheck.Findings.NONE
-                : ports.binds().check(mayProbe(stack, state), state);
+                : ports.bindCheck().check(probeableServices(stack, state), state);
     }
 
     /** The result tells whether a host path exists, so it is limited to the paths that the caller may bind. */
-    private static List<ServiceSpec> mayProbe(StackSpec stack, ClusterState state) {
+    private static List<ServiceSpec> probeableServices(StackSpec stack, ClusterState state) {
         var grant = Principal.current().grant();
         var policy = new SpecPolicy(grant);
         return stack.services().stream()

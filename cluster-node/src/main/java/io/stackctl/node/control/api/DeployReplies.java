@@ -60,12 +60,12 @@ final class DeployReplies {
      * Plans the deploy against the current state. Warnings are included only on request, because older CLIs reject a
      * plan that has them.
      */
-    static PlanMessage preview(DeployRequest message, ClusterState now, ImageDigests digests)
+    static PlanMessage preview(DeployRequest message, ClusterState state, ImageDigests digests)
             throws StatusException, DecodeException {
-        var read = DeployRequests.read(message, now, digests);
-        var plan = read.request().preview(now);
+        var decoded = DeployRequests.read(message, state, digests);
+        var plan = decoded.request().preview(state);
         var refusal = PolicyRefusals.ofChanges(
-                Principal.current().grant(), now, accepted(plan).changes());
+                Principal.current().grant(), state, requireAccepted(plan).changes());
         if (refusal.isPresent()) {
             AuditLog.refused(
                     Principal.current().name(),
@@ -74,28 +74,28 @@ final class DeployReplies {
             throw Replies.refused(refusal.get());
         }
         return message.getTakesWarnings()
-                ? planWithWarnings(plan, read.unchecked(), now)
-                : PlanCodec.toMessage(accepted(plan));
+                ? planWithWarnings(plan, decoded.unchecked(), state)
+                : PlanCodec.toMessage(requireAccepted(plan));
     }
 
     /**
      * Builds the plan message, with warnings.
      *
      * @param unchecked the images that could not be checked
-     * @param now the cluster state that the plan was computed from
+     * @param state the cluster state that the plan was computed from
      */
-    private static PlanMessage planWithWarnings(Planned planned, UncheckedImages unchecked, ClusterState now)
+    private static PlanMessage planWithWarnings(Planned planned, UncheckedImages unchecked, ClusterState state)
             throws StatusException {
-        var plan = accepted(planned);
+        var plan = requireAccepted(planned);
         return PlanCodec.toMessage(plan).toBuilder()
                 .addAllWarnings(unchecked.warnings())
                 .addAllWarnings(plan.warnings())
-                .addAllWarnings(unchangedTaskWarnings(now, plan))
+                .addAllWarnings(unchangedTaskWarnings(state, plan))
                 .addAllUnchecked(unchecked.services())
                 .build();
     }
 
-    static StackPlan accepted(Planned planned) throws StatusException {
+    static StackPlan requireAccepted(Planned planned) throws StatusException {
         return switch (planned) {
             case Planned.Accepted(var plan) -> plan;
             case Planned.Refused(var reasons) -> throw Replies.refused(PlanRefusals.refusal(reasons));
@@ -118,7 +118,7 @@ final class DeployReplies {
     }
 
     private static Stream<String> unchangedTaskWarnings(ClusterState state, String service) {
-        return Lookup.named(state, service).stream()
+        return Lookup.serviceByName(state, service).stream()
                 .flatMap(live -> state.tasks().of(live.id()).values())
                 .filter(task -> task.alive() && task.phase() == Phase.RUNNING)
                 .flatMap(task -> task.status().warnings().stream())

@@ -43,7 +43,7 @@ import java.util.TreeMap;
  */
 final class DeployRequests {
     /** Keeps the deadline within the range of an instant. */
-    private static final Duration LONGEST_TIMEOUT = Duration.ofDays(365);
+    private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     private final ContentVault vault;
     private final RequestLogins logins;
@@ -59,9 +59,9 @@ final class DeployRequests {
      *
      * @param unchecked the images that could not be checked, reported to the user whatever the outcome of the request
      */
-    record Read(StackRequests.Deploy request, UncheckedImages unchecked) {}
+    record Decoded(StackRequests.Deploy request, UncheckedImages unchecked) {}
 
-    static Read read(DeployRequest message, ClusterState state, ImageDigests digests) throws DecodeException {
+    static Decoded read(DeployRequest message, ClusterState state, ImageDigests digests) throws DecodeException {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
         var logins = RequestLogins.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
@@ -84,16 +84,16 @@ final class DeployRequests {
                             .map(state::spec)
                             .toList());
         }
-        var resolved = digests.resolved(stack, message.getResolveImage(), state, logins);
-        return new Read(new DeployRequests(vault, logins).request(message, resolved.spec()), resolved.unchecked());
+        var resolved = digests.resolve(stack, message.getResolveImage(), state, logins);
+        return new Decoded(new DeployRequests(vault, logins).request(message, resolved.spec()), resolved.unchecked());
     }
 
     /**
      * An older CLI uploads every bound directory that has files, even if it has a volume. Only a current CLI labels a project's
      * services to keep their anonymous volumes.
      */
-    static void refuseOlderClient(List<ServiceSpec> wanted, List<ServiceSpec> running) throws DecodeException {
-        for (var spec : wanted) {
+    static void refuseOlderClient(List<ServiceSpec> requested, List<ServiceSpec> running) throws DecodeException {
+        for (var spec : requested) {
             if (spec.mode().job() || AnonymousVolumes.generation(spec) > 0) {
                 continue;
             }
@@ -132,7 +132,7 @@ final class DeployRequests {
     private static Optional<Duration> timeout(DeployRequest message) {
         return Optional.of(message.getTimeout())
                 .filter(time -> time.getSeconds() > 0)
-                .map(time -> Duration.ofSeconds(Math.min(time.getSeconds(), LONGEST_TIMEOUT.toSeconds())));
+                .map(time -> Duration.ofSeconds(Math.min(time.getSeconds(), MAX_TIMEOUT.toSeconds())));
     }
 
     private StackRequests.Deploy request(DeployRequest message, StackSpec stack) throws DecodeException {
@@ -163,8 +163,8 @@ final class DeployRequests {
         return byName;
     }
 
-    private SecretSpec secret(Map<String, ByteString> given, SecretSpec secret) {
-        var content = given.get(secret.name());
+    private SecretSpec secret(Map<String, ByteString> contentsByName, SecretSpec secret) {
+        var content = contentsByName.get(secret.name());
         if (content == null) {
             return secret;
         }
@@ -186,8 +186,8 @@ final class DeployRequests {
         }
     }
 
-    private ConfigSpec config(Map<String, ByteString> given, ConfigSpec config) throws DecodeException {
-        var content = given.get(config.name());
+    private ConfigSpec config(Map<String, ByteString> contentsByName, ConfigSpec config) throws DecodeException {
+        var content = contentsByName.get(config.name());
         if (content == null) {
             return config;
         }

@@ -36,10 +36,10 @@ import java.util.regex.Pattern;
  */
 public final class Diagnosis {
     /** The prefix that Netty adds to the kernel's error message. */
-    private static final Pattern NATIVE = Pattern.compile("^.* failed with error\\(-?\\d+\\): ");
+    private static final Pattern NETTY_ERROR_PREFIX = Pattern.compile("^.* failed with error\\(-?\\d+\\): ");
 
-    private static final int REPORTED_VIOLATIONS = 50;
-    private static final int VIOLATION_LENGTH = 2_000;
+    private static final int MAX_VIOLATIONS = 50;
+    private static final int MAX_VIOLATION_LENGTH = 2_000;
 
     private final NodeId self;
     private final Peers peers;
@@ -62,32 +62,34 @@ public final class Diagnosis {
     }
 
     DiagnoseReply diagnose(int depth, ControlLoop loop) throws InterruptedException {
-        var now = state.get();
+        var snapshot = state.get();
         var reply = DiagnoseReply.newBuilder()
                 .setNodeId(self.value())
                 .setNow(Nanos.of(clock.instant()))
-                .setRevision(now.revision().value())
+                .setRevision(snapshot.revision().value())
                 .setLeader(peers.leader().map(NodeId::value).orElse(""))
-                .setHostname(name(now, self))
+                .setHostname(name(snapshot, self))
                 .addAllClocks(clocks.get())
                 .setSafeMode(loop.inSafeMode());
         loop.quarantines()
-                .shown(now)
+                .forClients(snapshot)
                 .forEach((_, quarantine) -> reply.addQuarantines(QuarantineCodec.toMessage(quarantine)));
-        if (depth >= ClientLimits.DIAGNOSIS_DEPTH) {
-            SpecPolicy.ofRunningServices(now, REPORTED_VIOLATIONS)
-                    .forEach(violation -> reply.addViolations(Strings.atMost(violation.text(), VIOLATION_LENGTH)));
+        if (depth >= ClientLimits.MAX_DIAGNOSIS_HOPS) {
+            SpecPolicy.ofRunningServices(snapshot, MAX_VIOLATIONS)
+                    .forEach(
+                            violation -> reply.addViolations(Strings.truncate(violation.text(), MAX_VIOLATION_LENGTH)));
         }
         if (depth > 0) {
-            reply.addAllOthers(others(now, Math.min(depth, ClientLimits.DIAGNOSIS_DEPTH) - 1));
+            reply.addAllOthers(queryOthers(snapshot, Math.min(depth, ClientLimits.MAX_DIAGNOSIS_HOPS) - 1));
         }
         return reply.build();
     }
 
-    private List<OtherManagerMessage> others(ClusterState now, int depth) throws InterruptedException {
+    private List<OtherManagerMessage> queryOthers(ClusterState snapshot, int depth) throws InterruptedException {
         var pending = new ArrayList<Future<OtherManagerMessage>>();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
-            managers(now).forEach(node -> pending.add(executor.submit(() -> query(node, name(now, node), depth))));
+            managers(snapshot)
+                    .forEach(node -> pending.add(executor.submit(() -> query(node, name(snapshot, node), depth))));
             var responses = new ArrayList<OtherManagerMessage>();
             for (var response : pending) {
                 responses.add(response.get());
@@ -102,16 +104,19 @@ public final class Diagnosis {
      * Returns the other managers, from both the cluster state and the Raft configuration. A manager that started
      * without a quorum knows only the Raft configuration.
      */
-    private SortedSet<NodeId> managers(ClusterState now) {
+    private SortedSet<NodeId> managers(ClusterState snapshot) {
         var managers = new TreeSet<NodeId>();
-        now.nodes().values().filter(node -> node.role() == Node.Role.MANAGER).forEach(node -> managers.add(node.id()));
+        snapshot.nodes()
+                .values()
+                .filter(node -> node.role() == Node.Role.MANAGER)
+                .forEach(node -> managers.add(node.id()));
         peers.quorum().get().ifPresent(quorum -> quorum.voters().forEach(voter -> managers.add(voter.node())));
         managers.remove(self);
         return managers;
     }
 
-    private static String name(ClusterState now, NodeId node) {
-        return now.nodes()
+    private static String name(ClusterState snapshot, NodeId node) {
+        return snapshot.nodes()
                 .get(node)
                 .map(found -> found.description().hostname())
                 .orElse("");
@@ -123,7 +128,7 @@ public final class Diagnosis {
      */
     private OtherManagerMessage query(NodeId node, String name, int depth) {
         var other = OtherManagerMessage.newBuilder().setNodeId(node.value()).setHostname(name);
-        var channel = peers.channels().to(node);
+        var channel = peers.channels().channelTo(node);
         if (channel.isEmpty()) {
             return other.setProblem("its address is unknown").build();
         }
@@ -132,25 +137,26 @@ public final class Diagnosis {
             // The first call may have to connect.
             call(control, 0);
             other.setRequestedAt(Nanos.of(clock.instant()));
-            var quick = call(control, 0);
+            var shallowReply = call(control, 0);
             other.setRespondedAt(Nanos.of(clock.instant()));
-            var whole = depth > 0 ? call(control, depth) : quick;
-            return other.setReply(whole.toBuilder().setNow(quick.getNow())).build();
+            var fullReply = depth > 0 ? call(control, depth) : shallowReply;
+            return other.setReply(fullReply.toBuilder().setNow(shallowReply.getNow()))
+                    .build();
         } catch (StatusRuntimeException failure) {
             return other.setProblem(problem(failure.getStatus())).build();
         }
     }
 
     private static DiagnoseReply call(ControlGrpc.ControlBlockingStub control, int depth) {
-        return control.withDeadlineAfter(limit(depth).toMillis(), TimeUnit.MILLISECONDS)
+        return control.withDeadlineAfter(timeout(depth).toMillis(), TimeUnit.MILLISECONDS)
                 .diagnose(DiagnoseRequest.newBuilder().setDepth(depth).build());
     }
 
     /** Each level must allow for three calls at the level below. */
-    private static Duration limit(int depth) {
+    private static Duration timeout(int depth) {
         return depth == 0
                 ? ClientLimits.DIAGNOSIS_TIMEOUT
-                : limit(depth - 1).multipliedBy(3).plus(ClientLimits.DIAGNOSIS_TIMEOUT);
+                : timeout(depth - 1).multipliedBy(3).plus(ClientLimits.DIAGNOSIS_TIMEOUT);
     }
 
     private static String problem(Status status) {
@@ -160,6 +166,6 @@ public final class Diagnosis {
         var cause = status.getCause();
         return cause == null || cause.getMessage() == null
                 ? String.valueOf(status.getDescription())
-                : NATIVE.matcher(cause.getMessage()).replaceFirst("");
+                : NETTY_ERROR_PREFIX.matcher(cause.getMessage()).replaceFirst("");
     }
 }

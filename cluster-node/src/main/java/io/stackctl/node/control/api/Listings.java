@@ -61,7 +61,7 @@ public final class Listings {
 
     /** Includes the quarantines that the leader has not stored yet, or cannot store. */
     static Listings of(ClusterState state, Quarantines quarantines) {
-        return new Listings(state, quarantines.shown(state));
+        return new Listings(state, quarantines.forClients(state));
     }
 
     ListStacksReply stacks() {
@@ -86,12 +86,12 @@ public final class Listings {
             Lookup.service(state, name).ifPresentOrElse(found::add, () -> reply.addNotFound(name));
         }
         boolean full = request.getNamesOrIdsCount() > 0;
-        found.forEach(service -> reply.addServices(full ? inFull(service) : service(service)));
+        found.forEach(service -> reply.addServices(full ? detailedService(service) : service(service)));
         return reply.addAllNodes(nodes()).build();
     }
 
-    /** {@code whole} includes the stacks that the caller may not see, because their tasks occupy the nodes too. */
-    ListTasksReply tasks(ListTasksRequest request, ClusterState whole) {
+    /** {@code fullState} includes the stacks that the caller may not see, because their tasks occupy the nodes too. */
+    ListTasksReply tasks(ListTasksRequest request, ClusterState fullState) {
         var reply = ListTasksReply.newBuilder();
         var found = new ArrayList<Service>();
         if (request.getServicesCount() == 0) {
@@ -102,8 +102,8 @@ public final class Listings {
         }
         if (request.getExplainPlacement()
                 && !found.isEmpty()
-                && whole.specs().contains(found.getFirst().spec())) {
-            Capacity.rejections(whole, found.getFirst().spec())
+                && fullState.specs().contains(found.getFirst().spec())) {
+            Capacity.rejections(fullState, found.getFirst().spec())
                     .forEach(rejection -> reply.addRejections(NodeRejectionMessage.newBuilder()
                             .setNodeId(rejection.node().value())
                             .setReason(rejection.reason())));
@@ -139,21 +139,21 @@ public final class Listings {
                 .build();
     }
 
-    ListNodesReply nodes(String self, String leader, List<NodeId> silent) {
+    ListNodesReply nodes(String self, String leader, List<NodeId> unreachable) {
         return nodesReply()
                 .addAllNodes(nodes())
                 .setSelf(self)
                 .setLeader(leader)
-                .addAllSilent(silent.stream().map(NodeId::value).toList())
-                .addAllNeedingRotation(RootRotation.waiting(state).stream()
+                .addAllSilent(unreachable.stream().map(NodeId::value).toList())
+                .addAllNeedingRotation(RootRotation.pendingNodes(state).stream()
                         .map(node -> node.id().value())
                         .toList())
                 .build();
     }
 
-    public StackStatusMessage status(String name, boolean removingToo) {
+    public StackStatusMessage status(String name, boolean includeRemoving) {
         var status = status(name);
-        var stack = StackPhase.find(state, name, removingToo);
+        var stack = StackPhase.find(state, name, includeRemoving);
         if (stack.isEmpty()) {
             return status.setPhase(StackCodec.toMessage(StackPhase.ABSENT)).build();
         }
@@ -199,10 +199,10 @@ public final class Listings {
     }
 
     private boolean runsOn(Service service, SortedSet<String> nodes) {
-        var on = new TreeSet<String>();
-        state.tasks().of(service.id()).forEach((_, task) -> task.node().ifPresent(node -> on.add(node.value())));
-        on.retainAll(nodes);
-        return !on.isEmpty();
+        var taskNodes = new TreeSet<String>();
+        state.tasks().of(service.id()).forEach((_, task) -> task.node().ifPresent(node -> taskNodes.add(node.value())));
+        taskNodes.retainAll(nodes);
+        return !taskNodes.isEmpty();
     }
 
     private ServiceStateMessage service(Service service) {
@@ -210,7 +210,7 @@ public final class Listings {
     }
 
     /** Includes the previous spec, if it is still stored. */
-    private ServiceStateMessage inFull(Service service) {
+    private ServiceStateMessage detailedService(Service service) {
         var message = service(service).toBuilder();
         service.previous()
                 .map(version -> new SpecKey(service.id(), version))

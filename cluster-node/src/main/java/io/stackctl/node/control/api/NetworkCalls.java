@@ -44,7 +44,7 @@ final class NetworkCalls {
 
     ListNetworksReply list(ListNetworksRequest message) {
         return new NetworkListings(Principal.current().visible(publisher.state()), message.getMembers())
-                .of(message.getNamesOrIdsList());
+                .list(message.getNamesOrIdsList());
     }
 
     RemoveContentsReply remove(RemoveContentsRequest message) throws StatusException, InterruptedException {

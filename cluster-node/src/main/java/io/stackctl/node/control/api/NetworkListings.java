@@ -31,17 +31,17 @@ import java.util.TreeMap;
 /** Builds listings of the cluster's networks and their members. */
 final class NetworkListings {
     private final ClusterState state;
-    private final boolean members;
+    private final boolean includeMembers;
     private final Map<String, List<Service>> users;
 
     /**
      * Creates the listings for a state.
      *
-     * @param members whether to include each network's services, tasks and nodes
+     * @param includeMembers whether to include each network's services, tasks and nodes
      */
-    NetworkListings(ClusterState state, boolean members) {
+    NetworkListings(ClusterState state, boolean includeMembers) {
         this.state = state;
-        this.members = members;
+        this.includeMembers = includeMembers;
         this.users = users(state);
     }
 
@@ -61,7 +61,7 @@ final class NetworkListings {
     }
 
     /** Lists the named networks, or all networks if none is named. */
-    ListNetworksReply of(List<String> namesOrIds) {
+    ListNetworksReply list(List<String> namesOrIds) {
         var reply = ListNetworksReply.newBuilder();
         if (namesOrIds.isEmpty()) {
             state.networks()
@@ -90,13 +90,13 @@ final class NetworkListings {
                 .setCreatedAt(Nanos.of(network.createdAt()))
                 .setUsed(!services.isEmpty());
         network.stack().flatMap(id -> state.stacks().get(id)).map(Stack::name).ifPresent(message::setStackName);
-        network.subnet().ifPresent(subnet -> addresses(network, subnet, message));
+        network.subnet().ifPresent(subnet -> addAddresses(network, subnet, message));
         network.ipv6().map(Ipv6Subnet::toString).ifPresent(message::setIpv6Subnet);
         services.stream()
                 .filter(service -> lacksAddress(network, service))
                 .map(Service::name)
                 .forEach(message::addWithoutAddress);
-        if (members) {
+        if (includeMembers) {
             services.forEach(service -> message.addServices(service(network, service)));
             message.getServicesList().stream()
                     .flatMap(service -> service.getTasksList().stream())
@@ -117,7 +117,7 @@ final class NetworkListings {
                 && !service.addresses().containsKey(network.id());
     }
 
-    private static void addresses(Network network, Subnet subnet, NetworkSummaryMessage.Builder message) {
+    private static void addAddresses(Network network, Subnet subnet, NetworkSummaryMessage.Builder message) {
         var pool = network.spec().pools().stream().findFirst();
         message.setSubnet(subnet.toString())
                 .setGateway(pool.flatMap(NetworkSpec.Pool::gateway)
@@ -134,18 +134,18 @@ final class NetworkListings {
                 .ifPresent(message::setAddress);
         for (var task : state.tasks().of(service.id()).values().toList()) {
             task.addresses().stream()
-                    .filter(given -> given.network().equals(network.id()) && task.alive())
-                    .forEach(given ->
-                            message.addTasks(task(service, task, given.address().toString())));
+                    .filter(assigned -> assigned.network().equals(network.id()) && task.alive())
+                    .forEach(assigned -> message.addTasks(
+                            task(service, task, assigned.address().toString())));
         }
         return message.build();
     }
 
     private static NetworkTaskMessage task(Service service, Task task, String address) {
-        var place = task.slot().suffix();
+        var slot = task.slot().suffix();
         var message = NetworkTaskMessage.newBuilder()
                 .setId(task.id().value())
-                .setName(service.name() + "." + place + "." + task.id())
+                .setName(service.name() + "." + slot + "." + task.id())
                 .setAddress(address);
         task.node().map(NodeId::value).ifPresent(message::setNodeId);
         task.status().container().ifPresent(message::setContainerId);

@@ -45,35 +45,37 @@ final class ServiceCalls {
     }
 
     ServiceReply create(CreateServiceRequest message) throws StatusException, DecodeException, InterruptedException {
-        var read = ServiceMessages.read(message, publisher.state(), digests);
-        var taken = ports.check(read.request().id(), List.of(read.request().spec()));
-        var found = volumes.find(List.of(read.request().spec()));
-        var notes = found.notes(publisher.state());
-        var done = parts.submit(found.with(read.request()), message.getPartOfStack());
-        var again = Lookup.service(publisher.state(), read.request().spec().name());
-        return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
-                .addAllWarnings(taken)
+        var decoded = ServiceMessages.read(message, publisher.state(), digests);
+        var portWarnings =
+                ports.check(decoded.request().id(), List.of(decoded.request().spec()));
+        var discovered = volumes.find(List.of(decoded.request().spec()));
+        var notes = discovered.notes(publisher.state());
+        var result = parts.submit(discovered.wrap(decoded.request()), message.getPartOfStack());
+        var current = Lookup.service(publisher.state(), decoded.request().spec().name());
+        return ServiceMessages.reply(result, current, decoded.unchecked()).toBuilder()
+                .addAllWarnings(portWarnings)
                 .addAllWarnings(notes)
                 .build();
     }
 
     ServiceReply update(UpdateServiceRequest message) throws StatusException, DecodeException, InterruptedException {
-        var read = ServiceMessages.read(message, publisher.state(), digests);
-        var taken = ports.check(read.request().id(), List.of(read.request().spec()));
-        var found = volumes.find(List.of(read.request().spec()));
-        var notes = found.notes(publisher.state());
-        var done = parts.submit(found.with(read.request()), message.getPartOfStack());
-        var again = Lookup.service(publisher.state(), message.getServiceId());
-        return ServiceMessages.reply(done, again, read.unchecked()).toBuilder()
-                .addAllWarnings(taken)
+        var decoded = ServiceMessages.read(message, publisher.state(), digests);
+        var portWarnings =
+                ports.check(decoded.request().id(), List.of(decoded.request().spec()));
+        var discovered = volumes.find(List.of(decoded.request().spec()));
+        var notes = discovered.notes(publisher.state());
+        var result = parts.submit(discovered.wrap(decoded.request()), message.getPartOfStack());
+        var current = Lookup.service(publisher.state(), message.getServiceId());
+        return ServiceMessages.reply(result, current, decoded.unchecked()).toBuilder()
+                .addAllWarnings(portWarnings)
                 .addAllWarnings(notes)
                 .build();
     }
 
     ServiceReply rollback(RollbackServiceRequest message) throws StatusException, InterruptedException {
-        var done = Replies.await(loop.submit(ServiceMessages.read(message)));
-        var again = Lookup.service(publisher.state(), message.getNameOrId());
-        return ServiceMessages.reply(done, again, UncheckedImages.NONE);
+        var result = Replies.await(loop.submit(ServiceMessages.read(message)));
+        var current = Lookup.service(publisher.state(), message.getNameOrId());
+        return ServiceMessages.reply(result, current, UncheckedImages.NONE);
     }
 
     RemoveContentsReply remove(RemoveContentsRequest message) throws StatusException, InterruptedException {

@@ -37,26 +37,26 @@ final class ServiceMessages {
      *
      * @param unchecked the images that could not be checked, reported to the user whatever the outcome of the request
      */
-    record Read<T>(T request, UncheckedImages unchecked) {}
+    record Decoded<T>(T request, UncheckedImages unchecked) {}
 
-    static Read<ServiceRequests.Create> read(CreateServiceRequest message, ClusterState state, ImageDigests digests)
+    static Decoded<ServiceRequests.Create> read(CreateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
         var logins =
                 RequestLogins.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
-        var resolved = resolved(message.getSpec(), message.getOptions(), state, digests, logins);
+        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, logins);
         var request = new ServiceRequests.Create(
                 new RequestId(message.getRequestId()),
                 resolved.spec(),
                 message.getOptions().getAllowPending(),
                 logins.sealed(List.of(resolved.spec())));
-        return new Read<>(request, resolved.unchecked());
+        return new Decoded<>(request, resolved.unchecked());
     }
 
-    static Read<ServiceRequests.Update> read(UpdateServiceRequest message, ClusterState state, ImageDigests digests)
+    static Decoded<ServiceRequests.Update> read(UpdateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
         var logins =
                 RequestLogins.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
-        var resolved = resolved(message.getSpec(), message.getOptions(), state, digests, logins);
+        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, logins);
         var request = new ServiceRequests.Update(
                 new RequestId(message.getRequestId()),
                 new ServiceId(message.getServiceId()),
@@ -66,58 +66,59 @@ final class ServiceMessages {
                 message.getOptions().getRecordUnchanged(),
                 message.getOptions().getAllowPending(),
                 logins.sealed(List.of(resolved.spec())));
-        return new Read<>(request, resolved.unchecked());
+        return new Decoded<>(request, resolved.unchecked());
     }
 
     static ServiceRequests.Rollback read(RollbackServiceRequest message) {
         return new ServiceRequests.Rollback(new RequestId(message.getRequestId()), message.getNameOrId());
     }
 
-    private static ImageDigests.Resolved<ServiceSpec> resolved(
+    private static ImageDigests.Resolved<ServiceSpec> resolve(
             ServiceSpecMessage message,
             ServiceOptionsMessage options,
             ClusterState state,
             ImageDigests digests,
             RequestLogins logins)
             throws DecodeException {
-        var sent = SpecCodec.fromMessage(message);
-        RequestLimits.check(List.of(sent), state);
+        var requested = SpecCodec.fromMessage(message);
+        RequestLimits.check(List.of(requested), state);
         // The manager determines the platforms from the image, which may have changed.
-        var spec = sent.withPlacement(sent.placement().withImagePlatforms(List.of()));
+        var spec = requested.withPlacement(requested.placement().withImagePlatforms(List.of()));
         // An update that keeps the image does not switch to a stored image of the same name, unless it asks for a
         // lookup.
-        boolean kept = Lookup.named(state, spec.name())
+        boolean sameImage = Lookup.serviceByName(state, spec.name())
                 .map(state::spec)
                 .filter(live -> live.container().image().equals(spec.container().image()))
                 .isPresent();
-        var stored =
-                kept && !options.getResolveImage() ? Optional.<ServiceSpec>empty() : ImageCatalog.resolve(state, spec);
+        var stored = sameImage && !options.getResolveImage()
+                ? Optional.<ServiceSpec>empty()
+                : ImageCatalog.resolve(state, spec);
         if (stored.isPresent()) {
             return new ImageDigests.Resolved<>(stored.get(), UncheckedImages.NONE);
         }
         return options.getResolveImage()
-                ? digests.resolved(spec, state, logins)
+                ? digests.resolve(spec, state, logins)
                 : new ImageDigests.Resolved<>(spec, UncheckedImages.NONE);
     }
 
     /**
      * Builds the response to a service request.
      *
-     * @param now the current service, used when the request is a retry of a completed request
+     * @param current the current service, used when the request is a retry of a completed request
      */
-    static ServiceReply reply(ServiceRequests.Done done, Optional<Service> now, UncheckedImages unchecked) {
+    static ServiceReply reply(ServiceRequests.Result result, Optional<Service> current, UncheckedImages unchecked) {
         var reply = ServiceReply.newBuilder()
-                .setRevision(done.revision().value())
-                .setChanged(done.changed())
+                .setRevision(result.revision().value())
+                .setChanged(result.changed())
                 .addAllWarnings(unchecked.warnings())
-                .addAllWarnings(done.warnings())
+                .addAllWarnings(result.warnings())
                 .addAllUnchecked(unchecked.services());
-        done.service()
-                .or(() -> now)
+        result.service()
+                .or(() -> current)
                 .ifPresent(service -> reply.setId(service.id().value())
                         .setName(service.name())
                         .setVersion(service.version().value()));
-        done.steps().forEach(step -> reply.addSteps(PlanCodec.toMessage(step)));
+        result.steps().forEach(step -> reply.addSteps(PlanCodec.toMessage(step)));
         return reply.build();
     }
 

@@ -76,10 +76,10 @@ final class StackDescriptions {
     private static Optional<StackSpec> of(ClusterState state, String name, long revision) {
         return StackPhase.find(state, name, false)
                 .flatMap(stack -> stack.revisions().stream()
-                        .filter(kept -> kept.number() == revision)
+                        .filter(stored -> stored.number() == revision)
                         .findFirst()
-                        .map(kept ->
-                                new StackDescriptions(state, stack, services(state, kept), Optional.of(kept)).spec()));
+                        .map(stored -> new StackDescriptions(state, stack, services(state, stored), Optional.of(stored))
+                                .spec()));
     }
 
     private static List<ServiceSpec> services(ClusterState state, StackRevision revision) {
@@ -98,36 +98,38 @@ final class StackDescriptions {
                 networks,
                 secrets,
                 configs,
-                others(
+                externalNames(
                         services.stream()
                                 .flatMap(service -> service.networks().stream())
                                 .map(attachment -> attachment.network()),
                         networks.stream().map(NetworkSpec::name).toList()),
-                others(
+                externalNames(
                         files(service -> service.container().secrets()),
                         secrets.stream().map(SecretSpec::name).toList()),
-                others(
+                externalNames(
                         files(service -> service.container().configs()),
                         configs.stream().map(ConfigSpec::name).toList()));
     }
 
-    private Stream<String> files(Function<ServiceSpec, List<FileReference>> of) {
-        return services.stream().flatMap(service -> of.apply(service).stream()).map(FileReference::name);
+    private Stream<String> files(Function<ServiceSpec, List<FileReference>> references) {
+        return services.stream()
+                .flatMap(service -> references.apply(service).stream())
+                .map(FileReference::name);
     }
 
     /** Returns the names that the stack uses but does not own. */
-    private static List<String> others(Stream<String> used, List<String> own) {
-        return used.filter(name -> !own.contains(name)).distinct().sorted().toList();
+    private static List<String> externalNames(Stream<String> used, List<String> owned) {
+        return used.filter(name -> !owned.contains(name)).distinct().sorted().toList();
     }
 
-    private boolean ours(Optional<StackId> owner) {
+    private boolean isOwned(Optional<StackId> owner) {
         return owner.equals(Optional.of(stack.id()));
     }
 
     private List<NetworkSpec> networks() {
         return state.networks()
                 .values()
-                .filter(network -> ours(network.stack()) && !network.removing())
+                .filter(network -> isOwned(network.stack()) && !network.removing())
                 .map(Network::spec)
                 .sorted(Comparator.comparing(NetworkSpec::name))
                 .toList();

@@ -26,18 +26,18 @@ final class StackLockCall implements Runnable {
     static StackLockCall of(
             LockStacksRequest message, StackLocks locks, ServerCallStreamObserver<LockStacksReply> observer)
             throws StatusException {
-        if (message.getStacksCount() == 0 || message.getStacksCount() > StackLockLimits.STACKS) {
-            throw invalid("a lock must cover 1 to " + StackLockLimits.STACKS + " stacks");
+        if (message.getStacksCount() == 0 || message.getStacksCount() > StackLockLimits.MAX_STACKS) {
+            throw invalid("a lock must cover 1 to " + StackLockLimits.MAX_STACKS + " stacks");
         }
-        if (message.getHolder().length() + message.getPurpose().length() > StackLockLimits.HOLDER_TEXT) {
+        if (message.getHolder().length() + message.getPurpose().length() > StackLockLimits.MAX_HOLDER_LENGTH) {
             throw invalid("the name of the lock holder is too long");
         }
-        if (message.getToken().isEmpty() || message.getToken().length() > StackLockLimits.TOKEN) {
-            throw invalid("a lock token must have 1 to " + StackLockLimits.TOKEN + " characters");
+        if (message.getToken().isEmpty() || message.getToken().length() > StackLockLimits.MAX_TOKEN_LENGTH) {
+            throw invalid("a lock token must have 1 to " + StackLockLimits.MAX_TOKEN_LENGTH + " characters");
         }
         var stacks = new TreeSet<>(message.getStacksList());
         var claim = locks.claim(message.getToken(), stacks, message.getHolder(), message.getPurpose());
-        return new StackLockCall(locks, claim, new Outbox<>(observer, () -> locks.end(claim)));
+        return new StackLockCall(locks, claim, new Outbox<>(observer, () -> locks.release(claim)));
     }
 
     @Override
@@ -47,36 +47,36 @@ final class StackLockCall implements Runnable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            locks.end(claim);
+            locks.release(claim);
             outbox.fail(Replies.noLeader());
         }
     }
 
     private void streamStatus() throws InterruptedException {
         Optional<StackLocks.ClaimStatus> reported = Optional.empty();
-        while (!outbox.over()) {
-            var now = locks.status(claim);
-            if (now instanceof StackLocks.ClaimStatus.Over) {
+        while (!outbox.isClosed()) {
+            var status = locks.status(claim);
+            if (status instanceof StackLocks.ClaimStatus.Released) {
                 return;
             }
-            if (!reported.equals(Optional.of(now)) && !outbox.send(reply(now), Limits.SEND_WAIT)) {
+            if (!reported.equals(Optional.of(status)) && !outbox.send(reply(status), Limits.SEND_TIMEOUT)) {
                 return;
             }
-            reported = Optional.of(now);
-            locks.await(claim, now, Limits.HEARTBEAT);
+            reported = Optional.of(status);
+            locks.await(claim, status, Limits.HEARTBEAT_INTERVAL);
         }
     }
 
     private LockStacksReply reply(StackLocks.ClaimStatus status) {
         return switch (status) {
-            case StackLocks.ClaimStatus.Waits(var holder) ->
+            case StackLocks.ClaimStatus.Waiting(var holder) ->
                 LockStacksReply.newBuilder().setWaitsFor(holder.toMessage()).build();
-            case StackLocks.ClaimStatus.Granted(), StackLocks.ClaimStatus.Over() ->
+            case StackLocks.ClaimStatus.Granted(), StackLocks.ClaimStatus.Released() ->
                 LockStacksReply.newBuilder().setHeld(true).build();
         };
     }
 
-    private static StatusException invalid(String sentence) {
-        return Status.INVALID_ARGUMENT.withDescription(sentence).asException();
+    private static StatusException invalid(String message) {
+        return Status.INVALID_ARGUMENT.withDescription(message).asException();
     }
 }

@@ -5,14 +5,14 @@ public final class StackLockLimits {
     private StackLockLimits() {}
 
     /** Maximum number of clients that hold or wait for stack locks. Further clients are rejected. */
-    public static final int CLAIMS = 256;
+    public static final int MAX_CLAIMS = 256;
 
     /** Maximum number of stacks that one client locks at once. */
-    public static final int STACKS = 64;
+    public static final int MAX_STACKS = 64;
 
     /** Maximum combined length of a lock's holder name and purpose. */
-    public static final int HOLDER_TEXT = 256;
+    public static final int MAX_HOLDER_LENGTH = 256;
 
     /** Maximum length of the secret token that identifies the lock holder's writes. */
-    public static final int TOKEN = 64;
+    public static final int MAX_TOKEN_LENGTH = 64;
 }

@@ -35,12 +35,12 @@ import java.util.function.Supplier;
 public final class StackLocks {
     /** The status of a claim. */
     sealed interface ClaimStatus {
-        record Waits(LockHolder holder) implements ClaimStatus {}
+        record Waiting(LockHolder holder) implements ClaimStatus {}
 
         record Granted() implements ClaimStatus {}
 
         /** The claim was released, or this manager is no longer the leader. */
-        record Over() implements ClaimStatus {}
+        record Released() implements ClaimStatus {}
     }
 
     /**
@@ -49,14 +49,14 @@ public final class StackLocks {
      * @param token chosen by the client, which may make successive calls for the same claim
      * @param call distinguishes those calls
      */
-    record Claim(String token, long call, SortedSet<String> stacks, String who, String what, Instant since) {
+    record Claim(String token, long call, SortedSet<String> stacks, String holderName, String purpose, Instant since) {
         Claim {
             stacks = Collections.unmodifiableSortedSet(new TreeSet<>(stacks));
         }
     }
 
     /** A write in progress. */
-    interface Writing extends AutoCloseable {
+    interface WriteLock extends AutoCloseable {
         @Override
         void close();
     }
@@ -66,7 +66,7 @@ public final class StackLocks {
     private final ReentrantLock mutex = new ReentrantLock();
     private final Condition changed = mutex.newCondition();
     private final Map<String, Claim> claims = new LinkedHashMap<>();
-    private final Map<String, Instant> granted = new HashMap<>();
+    private final Map<String, Instant> grantedAt = new HashMap<>();
     private OptionalLong term = OptionalLong.empty();
     private long calls;
 
@@ -81,24 +81,24 @@ public final class StackLocks {
     }
 
     /**
-     * Joins the queue, or takes over the position of an earlier call with the same token. {@link #end} leaves the
+     * Joins the queue, or takes over the position of an earlier call with the same token. {@link #release} leaves the
      * queue.
      *
      * @throws StatusException if this manager is not the leader, or the queue is full
      */
-    Claim claim(String token, SortedSet<String> stacks, String who, String what) throws StatusException {
+    Claim claim(String token, SortedSet<String> stacks, String holderName, String purpose) throws StatusException {
         mutex.lock();
         try {
-            lead();
+            requireLeader();
             var earlier = claims.get(token);
             if (earlier != null) {
                 return takeOver(earlier, stacks);
             }
-            if (claims.size() >= StackLockLimits.CLAIMS) {
+            if (claims.size() >= StackLockLimits.MAX_CLAIMS) {
                 throw Replies.refused(RequestError.of(
                         RequestError.Kind.LOCKED, "too many clients are waiting for locks (" + claims.size() + ")"));
             }
-            var claim = new Claim(token, ++calls, stacks, who, what, clock.instant());
+            var claim = new Claim(token, ++calls, stacks, holderName, purpose, clock.instant());
             add(claim);
             return claim;
         } finally {
@@ -112,10 +112,11 @@ public final class StackLocks {
                     .withDescription("the lock token is already in use for different stacks")
                     .asException();
         }
-        var same = new Claim(earlier.token(), ++calls, stacks, earlier.who(), earlier.what(), earlier.since());
-        claims.put(same.token(), same);
+        var replacement =
+                new Claim(earlier.token(), ++calls, stacks, earlier.holderName(), earlier.purpose(), earlier.since());
+        claims.put(replacement.token(), replacement);
         changed.signalAll();
-        return same;
+        return replacement;
     }
 
     ClaimStatus status(Claim claim) {
@@ -123,10 +124,10 @@ public final class StackLocks {
         try {
             forgetOtherTerms();
             if (!claim.equals(claims.get(claim.token()))) {
-                return new ClaimStatus.Over();
+                return new ClaimStatus.Released();
             }
             return blockingHolder(claim)
-                    .<ClaimStatus>map(ClaimStatus.Waits::new)
+                    .<ClaimStatus>map(ClaimStatus.Waiting::new)
                     .orElseGet(ClaimStatus.Granted::new);
         } finally {
             mutex.unlock();
@@ -134,12 +135,12 @@ public final class StackLocks {
     }
 
     /** Waits until the claim's status differs from {@code seen}, or until the timeout. */
-    void await(Claim claim, ClaimStatus seen, Duration limit) throws InterruptedException {
-        long left = limit.toNanos();
+    void await(Claim claim, ClaimStatus seen, Duration timeout) throws InterruptedException {
+        long remaining = timeout.toNanos();
         mutex.lockInterruptibly();
         try {
-            while (left > 0 && status(claim).equals(seen)) {
-                left = changed.awaitNanos(Math.min(left, TimeUnit.MINUTES.toNanos(1)));
+            while (remaining > 0 && status(claim).equals(seen)) {
+                remaining = changed.awaitNanos(Math.min(remaining, TimeUnit.MINUTES.toNanos(1)));
             }
         } finally {
             mutex.unlock();
@@ -150,11 +151,11 @@ public final class StackLocks {
      * Releases the claim and grants the next ones. Does nothing if the claim was already released or another call has
      * taken it over.
      */
-    void end(Claim claim) {
+    void release(Claim claim) {
         mutex.lock();
         try {
             if (claims.remove(claim.token(), claim)) {
-                granted.remove(claim.token());
+                grantedAt.remove(claim.token());
                 claims.values().forEach(this::grant);
                 changed.signalAll();
             }
@@ -169,24 +170,26 @@ public final class StackLocks {
      * @param token the token of the caller's own claim; an unknown token is ignored
      * @throws StatusException if another client holds the lock on one of the stacks
      */
-    Writing write(SortedSet<String> stacks, String token, String who, String what) throws StatusException {
+    WriteLock beginWrite(SortedSet<String> stacks, String token, String holderName, String purpose)
+            throws StatusException {
         mutex.lock();
         try {
-            lead();
-            var own = Optional.ofNullable(claims.get(token));
-            if (own.isPresent()
-                    && own.get().stacks().containsAll(stacks)
-                    && blockingHolder(own.get()).isEmpty()) {
+            requireLeader();
+            var callerClaim = Optional.ofNullable(claims.get(token));
+            if (callerClaim.isPresent()
+                    && callerClaim.get().stacks().containsAll(stacks)
+                    && blockingHolder(callerClaim.get()).isEmpty()) {
                 return () -> {};
             }
-            var momentary = new Claim(UUID.randomUUID().toString(), ++calls, stacks, who, what, clock.instant());
-            var holder = blockingHolder(momentary);
+            var temporary =
+                    new Claim(UUID.randomUUID().toString(), ++calls, stacks, holderName, purpose, clock.instant());
+            var holder = blockingHolder(temporary);
             if (holder.isPresent()) {
                 throw Replies.refused(
                         RequestError.of(RequestError.Kind.LOCKED, holder.get().toString()));
             }
-            add(momentary);
-            return () -> end(momentary);
+            add(temporary);
+            return () -> release(temporary);
         } finally {
             mutex.unlock();
         }
@@ -210,8 +213,8 @@ public final class StackLocks {
     }
 
     private LockHolder holder(String stack, Claim claim) {
-        var since = granted.getOrDefault(claim.token(), claim.since());
-        return new LockHolder(stack, claim.who(), claim.what(), since);
+        var since = grantedAt.getOrDefault(claim.token(), claim.since());
+        return new LockHolder(stack, claim.holderName(), claim.purpose(), since);
     }
 
     private void add(Claim claim) {
@@ -220,12 +223,12 @@ public final class StackLocks {
     }
 
     private void grant(Claim claim) {
-        if (!granted.containsKey(claim.token()) && blockingHolder(claim).isEmpty()) {
-            granted.put(claim.token(), clock.instant());
+        if (!grantedAt.containsKey(claim.token()) && blockingHolder(claim).isEmpty()) {
+            grantedAt.put(claim.token(), clock.instant());
         }
     }
 
-    private void lead() throws StatusException {
+    private void requireLeader() throws StatusException {
         forgetOtherTerms();
         if (term.isEmpty()) {
             throw Replies.noLeader();
@@ -233,11 +236,11 @@ public final class StackLocks {
     }
 
     private void forgetOtherTerms() {
-        var now = leadership.get();
-        if (!now.equals(term)) {
-            term = now;
+        var currentTerm = leadership.get();
+        if (!currentTerm.equals(term)) {
+            term = currentTerm;
             claims.clear();
-            granted.clear();
+            grantedAt.clear();
             changed.signalAll();
         }
     }

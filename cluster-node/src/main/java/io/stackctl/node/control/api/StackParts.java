@@ -12,7 +12,7 @@ import io.stackctl.node.control.rpc.Replies;
 final class StackParts {
     /** Acquires a stack's lock for the duration of a write. */
     interface Lock {
-        StackLocks.Writing take(String requestId, String stack) throws StatusException;
+        StackLocks.WriteLock acquire(String requestId, String stack) throws StatusException;
     }
 
     private final ControlLoop loop;
@@ -38,7 +38,7 @@ final class StackParts {
     }
 
     private <T> T submit(PartOfStack<T> part) throws StatusException, InterruptedException {
-        try (var _ = lock.take(part.id().value(), part.stack())) {
+        try (var _ = lock.acquire(part.id().value(), part.stack())) {
             return Replies.await(loop.submit(part));
         }
     }

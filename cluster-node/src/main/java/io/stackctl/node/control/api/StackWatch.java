@@ -29,26 +29,26 @@ final class StackWatch implements Runnable {
 
     @Override
     public void run() {
-        Bug.in(this::watch).ifPresent(bug -> outbox.fail(Replies.internal(bug)));
+        Bug.catching(this::watch).ifPresent(bug -> outbox.fail(Replies.internal(bug)));
     }
 
     private void watch() {
         try {
             Revision seen = Revision.ZERO;
             Optional<StackStatusMessage> last = Optional.empty();
-            while (!outbox.over() && !publisher.closed()) {
+            while (!outbox.isClosed() && !publisher.closed()) {
                 var state = publisher.state();
                 var listings = Listings.of(state, publisher.quarantines());
                 var status = message.getServiceId().isEmpty()
                         ? listings.status(message.getName(), message.getIncludeRemoving())
                         : listings.serviceStatus(message.getName(), new ServiceId(message.getServiceId()));
-                if (!last.map(before -> sameButTime(before, status)).orElse(false)
-                        && !outbox.send(status, Limits.SEND_WAIT)) {
+                if (!last.map(before -> equalsIgnoringTime(before, status)).orElse(false)
+                        && !outbox.send(status, Limits.SEND_TIMEOUT)) {
                     break;
                 }
                 last = Optional.of(status);
                 seen = state.revision();
-                publisher.after(seen, Limits.HEARTBEAT);
+                publisher.awaitAfter(seen, Limits.HEARTBEAT_INTERVAL);
             }
             outbox.fail(Status.UNAVAILABLE
                     .withDescription("the manager is stopping")
@@ -61,11 +61,11 @@ final class StackWatch implements Runnable {
         }
     }
 
-    private static boolean sameButTime(StackStatusMessage before, StackStatusMessage now) {
+    private static boolean equalsIgnoringTime(StackStatusMessage before, StackStatusMessage current) {
         return before.toBuilder()
-                .setRevision(now.getRevision())
-                .setAt(now.getAt())
+                .setRevision(current.getRevision())
+                .setAt(current.getAt())
                 .build()
-                .equals(now);
+                .equals(current);
     }
 }

@@ -23,7 +23,8 @@ public final class Bug {
                 .findFirst()
                 .map(frame -> " at " + frame.getFileName() + ":" + frame.getLineNumber())
                 .orElse("");
-        return new Bug(thrown.getClass().getSimpleName() + location, redacted(thrown, ContainmentLimits.CAUSES));
+        return new Bug(
+                thrown.getClass().getSimpleName() + location, redacted(thrown, ContainmentLimits.MAX_LOGGED_CAUSES));
     }
 
     /** A bug that was detected without an exception. */
@@ -41,7 +42,7 @@ public final class Bug {
     }
 
     /** Runs {@code work}, and returns the bug that it hit. */
-    public static Optional<Bug> in(Runnable work) {
+    public static Optional<Bug> catching(Runnable work) {
         return attempt(
                 () -> {
                     work.run();
@@ -69,7 +70,7 @@ public final class Bug {
     }
 
     /** The error message for a client whose request failed. */
-    public String forClient() {
+    public String clientMessage() {
         return "internal error: " + cause + ". This is a bug in stackctl; the manager's log has the stack trace";
     }
 

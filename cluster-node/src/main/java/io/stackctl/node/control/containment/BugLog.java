@@ -34,7 +34,7 @@ final class BugLog {
             intervalEnd = now.plus(ContainmentLimits.LOG_INTERVAL);
         }
         var line = "internal error while " + activity.description() + " (" + subject + "): " + bug.cause();
-        if (logged.size() < ContainmentLimits.BUGS_LOGGED && logged.add(line)) {
+        if (logged.size() < ContainmentLimits.MAX_LOGGED_BUGS && logged.add(line)) {
             LOG.error("{}", line, bug.trace());
         }
     }

@@ -35,15 +35,15 @@ public final class ContainedNodeStates {
     /** Workloads that are left out of the shared views. */
     private SortedMap<Workload, Bug> omitted = new TreeMap<>();
 
-    private Optional<Bug> general = Optional.empty();
+    private Optional<Bug> generalBug = Optional.empty();
 
     public ContainedNodeStates(Quarantines quarantines) {
         this.quarantines = quarantines;
     }
 
     /** Computes the desired node states from scratch. Returns empty after a bug that belongs to no workload. */
-    public Optional<Pictures> of(ClusterState state) {
-        general = Optional.empty();
+    public Optional<Pictures> compute(ClusterState state) {
+        generalBug = Optional.empty();
         var nodeStates = Bug.attempt(
                 () -> {
                     var complete = guarded(guard -> Pictures.of(state, guard));
@@ -55,10 +55,10 @@ public final class ContainedNodeStates {
         return nodeStates;
     }
 
-    /** Like {@link #of}, incrementally. */
+    /** Like {@link #compute}, incrementally. */
     public Optional<Pictures> next(Pictures before, ClusterState after, List<Change> changes) {
         if (!omitted.isEmpty()) {
-            return of(after);
+            return compute(after);
         }
         return Bug.attempt(
                 () -> {
@@ -68,13 +68,13 @@ public final class ContainedNodeStates {
                 },
                 bug -> {
                     quarantines.record(Activity.PUBLISH, "incremental update", bug);
-                    return of(after);
+                    return compute(after);
                 });
     }
 
     /** Why the last result was empty. */
     public Optional<Bug> generalBug() {
-        return general;
+        return generalBug;
     }
 
     /**
@@ -91,17 +91,17 @@ public final class ContainedNodeStates {
         return Bug.attempt(
                 () -> {
                     Function<SortedSet<Workload>, Optional<Bug>> trial =
-                            skipped -> Bug.in(() -> without(state, skipped));
+                            skipped -> Bug.catching(() -> without(state, skipped));
                     if (omitted.isEmpty()
                             || trial.apply(new TreeSet<>(omitted.keySet())).isPresent()) {
-                        omitted = FailingWorkloads.among(
+                        omitted = FailingWorkloads.find(
                                 Workload.all(state), new TreeSet<>(), Activity.PUBLISH, trial::apply);
                     }
                     return Optional.of(without(state, new TreeSet<>(omitted.keySet())));
                 },
                 _ -> {
                     quarantines.record(Activity.PUBLISH, "all nodes", bug);
-                    general = Optional.of(bug);
+                    generalBug = Optional.of(bug);
                     return Optional.empty();
                 });
     }

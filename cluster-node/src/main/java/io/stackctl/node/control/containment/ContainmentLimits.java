@@ -7,10 +7,10 @@ public final class ContainmentLimits {
     private ContainmentLimits() {}
 
     /** Trials in one search for failing workloads. After that, a failing group is blamed as a whole. */
-    static final int TRIALS = 256;
+    static final int MAX_TRIALS = 256;
 
     /** How often the leader retries a workload that failed in the reconciler. */
-    public static final Duration RETRY = Duration.ofMinutes(1);
+    public static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     /** Workloads that are retried in one turn of the control loop. */
     public static final int RETRIES_PER_TURN = 16;
@@ -19,8 +19,8 @@ public final class ContainmentLimits {
     static final Duration LOG_INTERVAL = Duration.ofMinutes(10);
 
     /** Distinct bugs that are logged in one such interval. */
-    static final int BUGS_LOGGED = 100;
+    static final int MAX_LOGGED_BUGS = 100;
 
     /** Causes of an exception that are logged. */
-    static final int CAUSES = 8;
+    static final int MAX_LOGGED_CAUSES = 8;
 }

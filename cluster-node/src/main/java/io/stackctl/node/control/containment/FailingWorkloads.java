@@ -23,7 +23,7 @@ public final class FailingWorkloads<E extends Exception> {
 
     private final Trial<E> trial;
     private final TreeSet<Workload> skipped;
-    private final SortedMap<Workload, Bug> found = new TreeMap<>();
+    private final SortedMap<Workload, Bug> failing = new TreeMap<>();
     private int trials;
 
     private FailingWorkloads(Trial<E> trial, Collection<Workload> all) {
@@ -32,22 +32,24 @@ public final class FailingWorkloads<E extends Exception> {
     }
 
     /**
-     * Searches all workloads except those in {@code known}, which every trial skips.
+     * Searches all workloads except those in {@code knownFailing}, which every trial skips.
      *
      * @throws IllegalStateException if the computation fails without any workload
      */
-    public static <E extends Exception> SortedMap<Workload, Bug> among(
-            List<Workload> all, SortedSet<Workload> known, Activity activity, Trial<E> trial) throws E {
+    public static <E extends Exception> SortedMap<Workload, Bug> find(
+            List<Workload> all, SortedSet<Workload> knownFailing, Activity activity, Trial<E> trial) throws E {
         var search = new FailingWorkloads<>(trial, all);
-        var general = trial.without(search.skipped);
-        if (general.isPresent()) {
-            throw general.get().fatal(activity);
+        var generalBug = trial.without(search.skipped);
+        if (generalBug.isPresent()) {
+            throw generalBug.get().fatal(activity);
         }
-        search.admit(all.stream().filter(workload -> !known.contains(workload)).toList());
-        return search.found;
+        search.bisect(all.stream()
+                .filter(workload -> !knownFailing.contains(workload))
+                .toList());
+        return search.failing;
     }
 
-    private void admit(List<Workload> group) throws E {
+    private void bisect(List<Workload> group) throws E {
         if (group.isEmpty()) {
             return;
         }
@@ -58,11 +60,11 @@ public final class FailingWorkloads<E extends Exception> {
             return;
         }
         skipped.addAll(group);
-        if (group.size() == 1 || trials >= ContainmentLimits.TRIALS) {
-            group.forEach(workload -> found.put(workload, bug.get()));
+        if (group.size() == 1 || trials >= ContainmentLimits.MAX_TRIALS) {
+            group.forEach(workload -> failing.put(workload, bug.get()));
         } else {
-            admit(group.subList(0, group.size() / 2));
-            admit(group.subList(group.size() / 2, group.size()));
+            bisect(group.subList(0, group.size() / 2));
+            bisect(group.subList(group.size() / 2, group.size()));
         }
     }
 }

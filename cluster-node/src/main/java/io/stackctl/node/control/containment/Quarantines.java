@@ -109,7 +109,7 @@ public final class Quarantines {
     }
 
     /** Returns the quarantines to show to clients together with that state. */
-    public Table<Workload, Quarantine> shown(ClusterState state) {
+    public Table<Workload, Quarantine> forClients(ClusterState state) {
         return leading ? active : state.quarantines();
     }
 

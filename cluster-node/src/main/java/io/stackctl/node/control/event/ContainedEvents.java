@@ -20,7 +20,7 @@ final class ContainedEvents {
         this.quarantines = quarantines;
     }
 
-    List<ClusterEvent> of(ClusterState before, ClusterState after, Transaction transaction) {
+    List<ClusterEvent> derive(ClusterState before, ClusterState after, Transaction transaction) {
         return Bug.attempt(
                 () -> ClusterEvents.of(before, after, transaction),
                 _ -> withoutFailingChanges(before, after, transaction));
@@ -29,7 +29,7 @@ final class ContainedEvents {
     private List<ClusterEvent> withoutFailingChanges(ClusterState before, ClusterState after, Transaction transaction) {
         var passing = new ArrayList<Change>();
         for (var change : transaction.changes()) {
-            Bug.in(() -> ClusterEvents.of(before, after, transaction.at(), List.of(change)))
+            Bug.catching(() -> ClusterEvents.of(before, after, transaction.at(), List.of(change)))
                     .ifPresentOrElse(bug -> report(after, change, bug), () -> passing.add(change));
         }
         return Bug.attempt(() -> ClusterEvents.of(before, after, transaction.at(), passing), bug -> {

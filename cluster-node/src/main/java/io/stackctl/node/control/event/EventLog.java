@@ -21,49 +21,49 @@ import java.util.concurrent.locks.ReentrantLock;
  */
 public final class EventLog implements Store.Listener {
     private final Store.Listener next;
-    private final ContainedEvents derived;
+    private final ContainedEvents containedEvents;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition more = lock.newCondition();
+    private final Condition eventsAdded = lock.newCondition();
     private final List<ClusterEvent> events = new ArrayList<>();
     /** Event counts since the manager started, including discarded events. */
     private final Map<EventKey, Long> counts = new HashMap<>();
     /** The sequence number of the oldest retained event, counted from the manager's start. */
-    private long first;
+    private long firstSequence;
 
     public EventLog(Store.Listener next, Quarantines quarantines) {
-        this.derived = new ContainedEvents(quarantines);
+        this.containedEvents = new ContainedEvents(quarantines);
         this.next = next;
     }
 
     @Override
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
         next.applied(before, after, transaction);
-        var happened = derived.of(before, after, transaction);
-        if (happened.isEmpty()) {
+        var newEvents = containedEvents.derive(before, after, transaction);
+        if (newEvents.isEmpty()) {
             return;
         }
         lock.lock();
         try {
-            events.addAll(happened);
-            happened.forEach(event -> counts.merge(
+            events.addAll(newEvents);
+            newEvents.forEach(event -> counts.merge(
                     new EventKey(event.type().name().toLowerCase(Locale.ROOT), event.action()), 1L, Long::sum));
-            forget();
-            more.signalAll();
+            discardOld();
+            eventsAdded.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
     /** Discards old events in batches, because each removal shifts the rest of the list. */
-    private void forget() {
-        int old = Math.max(0, events.size() - EventLimits.KEPT);
-        var oldest = events.getLast().at().minus(EventLimits.AGE);
-        while (old < events.size() && events.get(old).at().isBefore(oldest)) {
-            old++;
+    private void discardOld() {
+        int expired = Math.max(0, events.size() - EventLimits.MAX_EVENTS);
+        var oldest = events.getLast().at().minus(EventLimits.MAX_AGE);
+        while (expired < events.size() && events.get(expired).at().isBefore(oldest)) {
+            expired++;
         }
-        if (old > EventLimits.TOGETHER || old == events.size()) {
-            events.subList(0, old).clear();
-            first += old;
+        if (expired > EventLimits.BATCH_SIZE || expired == events.size()) {
+            events.subList(0, expired).clear();
+            firstSequence += expired;
         }
     }
 
@@ -78,10 +78,10 @@ public final class EventLog implements Store.Listener {
     }
 
     /** Returns the sequence number of the next event. */
-    long end() {
+    long nextSequence() {
         lock.lock();
         try {
-            return first + events.size();
+            return firstSequence + events.size();
         } finally {
             lock.unlock();
         }
@@ -104,7 +104,7 @@ public final class EventLog implements Store.Listener {
                     low = middle + 1;
                 }
             }
-            return first + low;
+            return firstSequence + low;
         } finally {
             lock.unlock();
         }
@@ -115,23 +115,23 @@ public final class EventLog implements Store.Listener {
      *
      * @param from the sequence number of the first event; higher than requested if events were discarded
      */
-    record Part(long from, List<ClusterEvent> events) {}
+    record Batch(long from, List<ClusterEvent> events) {}
 
     /**
      * Reads a batch of events starting at {@code from}. Waits for the first event, and returns an empty batch on
      * timeout.
      */
-    Part read(long from, Duration limit) throws InterruptedException {
-        long left = limit.toNanos();
+    Batch read(long from, Duration timeout) throws InterruptedException {
+        long remaining = timeout.toNanos();
         lock.lockInterruptibly();
         try {
-            while (from >= first + events.size() && left > 0) {
-                left = more.awaitNanos(left);
+            while (from >= firstSequence + events.size() && remaining > 0) {
+                remaining = eventsAdded.awaitNanos(remaining);
             }
-            long begin = Math.max(from, first);
-            int index = (int) Math.min(begin - first, events.size());
-            int end = Math.min(events.size(), index + EventLimits.TOGETHER);
-            return new Part(begin, List.copyOf(events.subList(index, end)));
+            long begin = Math.max(from, firstSequence);
+            int index = (int) Math.min(begin - firstSequence, events.size());
+            int end = Math.min(events.size(), index + EventLimits.BATCH_SIZE);
+            return new Batch(begin, List.copyOf(events.subList(index, end)));
         } finally {
             lock.unlock();
         }

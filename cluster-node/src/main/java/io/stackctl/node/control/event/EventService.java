@@ -39,21 +39,22 @@ public final class EventService extends EventsGrpc.EventsImplBase {
 
     private void serve(WatchEventsRequest request, Outbox<EventMessage> client, Grant grant) {
         try {
-            long number =
-                    request.getOnlyNew() ? log.end() : log.firstAfter(request.getRevision(), request.getOrdinal());
-            long end = request.getFollow() ? Long.MAX_VALUE : log.end();
-            while (!client.over() && number < end && !isOver(request)) {
-                var part = log.read(number, request.getFollow() ? wait(request) : Duration.ZERO);
-                if (part.from() > number) {
-                    send(missed(part.from() - number), client);
+            long sequence = request.getOnlyNew()
+                    ? log.nextSequence()
+                    : log.firstAfter(request.getRevision(), request.getOrdinal());
+            long end = request.getFollow() ? Long.MAX_VALUE : log.nextSequence();
+            while (!client.isClosed() && sequence < end && !isPastEndTime(request)) {
+                var batch = log.read(sequence, request.getFollow() ? pollTimeout(request) : Duration.ZERO);
+                if (batch.from() > sequence) {
+                    send(missed(batch.from() - sequence), client);
                 }
-                for (var event : part.events()) {
-                    if (isWanted(request, event)
+                for (var event : batch.events()) {
+                    if (isInTimeRange(request, event)
                             && (event.type() == ClusterEvent.Kind.NODE || grant.covers(event.stack()))) {
                         send(EventCodec.toMessage(event), client);
                     }
                 }
-                number = part.from() + part.events().size();
+                sequence = batch.from() + batch.events().size();
             }
             client.complete();
         } catch (InterruptedException stopping) {
@@ -66,25 +67,25 @@ public final class EventService extends EventsGrpc.EventsImplBase {
 
     /** Waits as long as the client needs: the user may be reading in a pager. */
     private static void send(EventMessage message, Outbox<EventMessage> client) throws InterruptedException {
-        while (!client.send(message, Limits.SEND_WAIT) && !client.over()) {
+        while (!client.send(message, Limits.SEND_TIMEOUT) && !client.isClosed()) {
             // The client is still connected. The transport detects a client that has gone away.
         }
     }
 
-    private boolean isOver(WatchEventsRequest request) {
+    private boolean isPastEndTime(WatchEventsRequest request) {
         return request.getFollow() && request.getUntil() > 0 && request.getUntil() <= Nanos.of(clock.instant());
     }
 
     /** Returns the time until the client's end time or the next disconnect check, whichever is sooner. */
-    private Duration wait(WatchEventsRequest request) {
+    private Duration pollTimeout(WatchEventsRequest request) {
         if (request.getUntil() == 0) {
-            return Limits.HEARTBEAT;
+            return Limits.HEARTBEAT_INTERVAL;
         }
-        var left = Duration.between(clock.instant(), Instant.EPOCH.plusNanos(request.getUntil()));
-        return left.compareTo(Limits.HEARTBEAT) < 0 ? left : Limits.HEARTBEAT;
+        var remaining = Duration.between(clock.instant(), Instant.EPOCH.plusNanos(request.getUntil()));
+        return remaining.compareTo(Limits.HEARTBEAT_INTERVAL) < 0 ? remaining : Limits.HEARTBEAT_INTERVAL;
     }
 
-    private static boolean isWanted(WatchEventsRequest request, ClusterEvent event) {
+    private static boolean isInTimeRange(WatchEventsRequest request, ClusterEvent event) {
         long at = Nanos.of(event.at());
         return at >= request.getSince() && (request.getUntil() == 0 || at <= request.getUntil());
     }

@@ -53,7 +53,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
 
     @Override
     public StreamObserver<ExecInput> exec(StreamObserver<ExecOutput> client) {
-        return new Incoming((ServerCallStreamObserver<ExecOutput>) client, name(Caller.current()));
+        return new ClientStream((ServerCallStreamObserver<ExecOutput>) client, name(Caller.current()));
     }
 
     private static String name(Caller caller) {
@@ -64,36 +64,36 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         };
     }
 
-    private final class Incoming implements StreamObserver<ExecInput> {
+    private final class ClientStream implements StreamObserver<ExecInput> {
         private final String id = ids.next();
-        private final String who;
+        private final String callerName;
         private final Principal principal = Principal.current();
-        private final CommandRelay passage;
+        private final CommandRelay relay;
         private boolean started;
 
-        Incoming(ServerCallStreamObserver<ExecOutput> client, String who) {
-            this.who = who;
-            this.passage = new CommandRelay(client, () -> broker.forget(id));
+        ClientStream(ServerCallStreamObserver<ExecOutput> client, String callerName) {
+            this.callerName = callerName;
+            this.relay = new CommandRelay(client, () -> broker.forget(id));
             client.disableAutoRequest();
-            client.setOnReadyHandler(passage::more);
-            client.setOnCancelHandler(this::gone);
+            client.setOnReadyHandler(relay::onReady);
+            client.setOnCancelHandler(this::clientDisconnected);
             client.request(1);
         }
 
         @Override
         public void onNext(ExecInput input) {
             if (started) {
-                passage.input(input);
+                relay.input(input);
                 return;
             }
             started = true;
             try {
                 start(input.getStart());
             } catch (StatusException refused) {
-                passage.fail(refused);
+                relay.fail(refused);
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
-                passage.fail(Status.UNAVAILABLE
+                relay.fail(Status.UNAVAILABLE
                         .withDescription("the manager is stopping")
                         .asException());
             }
@@ -105,33 +105,33 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
                         .withDescription("volumes are accessed through the Volumes service")
                         .asException();
             }
-            if (broker.size() >= ExecLimits.COMMANDS) {
+            if (broker.size() >= ExecLimits.MAX_COMMANDS) {
                 throw Status.RESOURCE_EXHAUSTED
-                        .withDescription(
-                                "the manager has reached its limit of " + ExecLimits.COMMANDS + " concurrent commands")
+                        .withDescription("the manager has reached its limit of " + ExecLimits.MAX_COMMANDS
+                                + " concurrent commands")
                         .asException();
             }
             var state = publisher.state();
             var node = start.hasWatch()
                     ? new NodeId(start.getWatch())
-                    : note(permitted(state, task(state, start.getTaskId())), start)
+                    : recordAccess(requireAccess(state, task(state, start.getTaskId())), start)
                             .node()
                             .orElseThrow();
             var session = session(state, node, start);
             var viewer = Principal.current();
             if (start.hasWatch() && !viewer.grant().isAdmin()) {
-                passage.filterOutput(output -> VisibleUsage.of(output, viewer.visible(publisher.state())));
+                relay.filterOutput(output -> VisibleUsage.of(output, viewer.visible(publisher.state())));
             }
-            broker.expect(id, node, passage);
+            broker.expect(id, node, relay);
             var request = ExecRequest.newBuilder().setId(id).setStart(start);
             if (!session.send(ManagerMessage.newBuilder().setCommand(request).build())) {
                 throw notConnected(state, node);
             }
-            Thread.ofVirtual().name("command-wait").start(() -> await(state, node));
+            Thread.ofVirtual().name("command-wait").start(() -> failAfterTimeout(state, node));
         }
 
         /** A shell in a privileged container that an admin deployed would be root on its node. */
-        private Task permitted(ClusterState state, Task task) throws StatusException {
+        private Task requireAccess(ClusterState state, Task task) throws StatusException {
             var refusal = PolicyRefusals.ofAccess(principal.grant(), state, state.spec(task.spec()));
             if (refusal.isPresent()) {
                 AuditLog.refused(
@@ -147,45 +147,45 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
          * Records the access, but not the command, which may contain secrets. Does not wait for the write, so that exec
          * also works while the cluster cannot commit.
          */
-        private Task note(Task task, ExecStart start) throws InterruptedException {
+        private Task recordAccess(Task task, ExecStart start) throws InterruptedException {
             if (!start.hasStatPath()) {
-                var use = switch (start.getUseCase()) {
+                var operation = switch (start.getUseCase()) {
                     case ATTACH -> "attach";
                     case TAKE, PUT -> "copy";
                     case PORT -> "port-forward";
                     case USE_NOT_SET, STAT_PATH, WATCH, VOLUME -> "exec";
                 };
-                LOG.info("{}: {} in task {}", who, use, task.id());
-                var _ = loop.submit(new RecordTaskAccess(new RequestId(id), task.key(), use, "by " + who));
+                LOG.info("{}: {} in task {}", callerName, operation, task.id());
+                var _ = loop.submit(new RecordTaskAccess(new RequestId(id), task.key(), operation, "by " + callerName));
             }
             return task;
         }
 
-        private void await(ClusterState state, NodeId node) {
+        private void failAfterTimeout(ClusterState state, NodeId node) {
             try {
-                TimeUnit.NANOSECONDS.sleep(ExecLimits.NODE_WAIT.toNanos());
-                passage.failUnjoined(notConnected(state, node));
+                TimeUnit.NANOSECONDS.sleep(ExecLimits.NODE_TIMEOUT.toNanos());
+                relay.failIfUnattached(notConnected(state, node));
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
             }
         }
 
-        private void gone() {
-            passage.fail(
+        private void clientDisconnected() {
+            relay.fail(
                     Status.CANCELLED.withDescription("the client disconnected").asException());
         }
 
         @Override
         public void onError(Throwable cause) {
-            gone();
+            clientDisconnected();
         }
 
         @Override
         public void onCompleted() {
             if (started) {
-                passage.endInput();
+                relay.endInput();
             } else {
-                passage.fail(Status.INVALID_ARGUMENT
+                relay.fail(Status.INVALID_ARGUMENT
                         .withDescription("the client did not specify a command")
                         .asException());
             }
@@ -195,7 +195,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     private static Task task(ClusterState state, String id) throws StatusException {
         var task = state.tasks()
                 .values()
-                .filter(it -> it.id().value().equals(id))
+                .filter(candidate -> candidate.id().value().equals(id))
                 .findFirst()
                 .orElseThrow(() -> Replies.notFound("no such task: " + id));
         if (task.node().isEmpty() || !task.phase().started()) {
@@ -208,10 +208,10 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
 
     private AgentSession session(ClusterState state, NodeId node, ExecStart start)
             throws StatusException, InterruptedException {
-        var session = connected(state, node).orElseThrow(() -> notConnected(state, node));
-        boolean command = start.getUseCase() == ExecStart.UseCase.USE_NOT_SET;
-        int format = start.hasPort() ? ExecLimits.FORMAT_OF_PORTS : ExecLimits.FORMAT_OF_USES;
-        if (!session.takesCommands() || (!command && session.formats() < format)) {
+        var session = awaitSession(state, node).orElseThrow(() -> notConnected(state, node));
+        boolean isExec = start.getUseCase() == ExecStart.UseCase.USE_NOT_SET;
+        int format = start.hasPort() ? ExecLimits.PORT_FORWARD_FORMAT : ExecLimits.CONTAINER_OPERATIONS_FORMAT;
+        if (!session.acceptsCommands() || (!isExec && session.formats() < format)) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("the daemon on node " + hostname(state, node)
                             + " is too old to support this operation remotely; upgrade it")
@@ -221,15 +221,15 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
     }
 
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
-    private Optional<AgentSession> connected(ClusterState state, NodeId node) throws InterruptedException {
+    private Optional<AgentSession> awaitSession(ClusterState state, NodeId node) throws InterruptedException {
         boolean up = state.nodes()
                 .get(node)
                 .filter(known -> known.status().state() != Node.State.DOWN)
                 .isPresent();
-        long end = System.nanoTime() + ExecLimits.NODE_WAIT.toNanos();
+        long deadline = System.nanoTime() + ExecLimits.NODE_TIMEOUT.toNanos();
         var session = agents.session(node);
-        while (up && session.isEmpty() && System.nanoTime() - end < 0) {
-            TimeUnit.NANOSECONDS.sleep(ExecLimits.NODE_POLL.toNanos());
+        while (up && session.isEmpty() && System.nanoTime() - deadline < 0) {
+            TimeUnit.NANOSECONDS.sleep(ExecLimits.NODE_POLL_INTERVAL.toNanos());
             session = agents.session(node);
         }
         return session;

@@ -5,19 +5,19 @@ import java.time.Duration;
 /** Limits for the commands that a manager relays. */
 final class ExecLimits {
     /** How long a node may take to connect, and then to call back. It normally calls back immediately. */
-    static final Duration NODE_WAIT = Duration.ofSeconds(10);
+    static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
     /** How often a manager checks whether a node has connected. */
-    static final Duration NODE_POLL = Duration.ofMillis(100);
+    static final Duration NODE_POLL_INTERVAL = Duration.ofMillis(100);
 
     /** Maximum concurrent commands across all clients. Each command holds two streams. */
-    static final int COMMANDS = 512;
+    static final int MAX_COMMANDS = 512;
 
     /** The lowest log format that a node must support for container operations other than exec. */
-    static final int FORMAT_OF_USES = 3;
+    static final int CONTAINER_OPERATIONS_FORMAT = 3;
 
     /** The lowest log format that a node must support to forward a port. */
-    static final int FORMAT_OF_PORTS = 8;
+    static final int PORT_FORWARD_FORMAT = 8;
 
     private ExecLimits() {}
 }

@@ -19,7 +19,7 @@ public final class ElectedLeader implements Forwarding.Leaders {
     public interface Pause {
         Pause REAL = () -> TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
 
-        void take() throws InterruptedException;
+        void sleep() throws InterruptedException;
     }
 
     /**
@@ -36,26 +36,26 @@ public final class ElectedLeader implements Forwarding.Leaders {
 
     @Override
     public Optional<Channel> await() throws InterruptedException {
-        long end = System.nanoTime() + LeaderLimits.LEADER_WAIT.toNanos();
+        long deadline = System.nanoTime() + LeaderLimits.LEADER_TIMEOUT.toNanos();
         while (true) {
-            var now = leader.get();
+            var current = leader.get();
             // This manager may have been elected while waiting, in which case no other leader will appear.
-            if (now.equals(Optional.of(self)) || System.nanoTime() > end) {
+            if (current.equals(Optional.of(self)) || System.nanoTime() > deadline) {
                 return Optional.empty();
             }
-            var found = now.flatMap(channels::to);
+            var found = current.flatMap(channels::channelTo);
             if (found.isPresent()) {
                 return found.map(channel -> channel);
             }
-            pause.take();
+            pause.sleep();
         }
     }
 
     @Override
-    public boolean moved(Channel channel) {
+    public boolean hasChanged(Channel channel) {
         return leader.get()
-                .map(now -> now.equals(self)
-                        || channels.to(now).filter(channel::equals).isEmpty())
+                .map(current -> current.equals(self)
+                        || channels.channelTo(current).filter(channel::equals).isEmpty())
                 .orElse(false);
     }
 }

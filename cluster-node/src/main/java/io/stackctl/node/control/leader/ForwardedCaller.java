@@ -19,7 +19,7 @@ import java.util.function.Supplier;
  * which may be stale, so the manager that handles the call checks the caller again.
  */
 public final class ForwardedCaller {
-    private static final Metadata.Key<String> FOR =
+    private static final Metadata.Key<String> FORWARDED_FOR =
             Metadata.Key.of("stackctl-forwarded-for", Metadata.ASCII_STRING_MARSHALLER);
     private static final String NODE = "node";
     private static final String CLIENT = "client";
@@ -36,12 +36,12 @@ public final class ForwardedCaller {
      * Adds the caller's identity to the headers of a forwarded call. A local caller acts as the forwarding manager
      * itself.
      */
-    static void name(Caller caller, Metadata headers) {
+    static void addIdentity(Caller caller, Metadata headers) {
         switch (caller) {
             case Caller.Member(var node, var _, var host) ->
-                headers.put(FOR, String.join(" ", NODE, node.value(), host));
+                headers.put(FORWARDED_FOR, String.join(" ", NODE, node.value(), host));
             case Caller.Client(var id, var _, var host, var _) ->
-                headers.put(FOR, String.join(" ", CLIENT, id.value(), host));
+                headers.put(FORWARDED_FOR, String.join(" ", CLIENT, id.value(), host));
             case Caller.Local _, Caller.Anonymous _ -> {}
         }
     }
@@ -49,20 +49,20 @@ public final class ForwardedCaller {
     /**
      * Returns the original caller of a forwarded call.
      *
-     * @param by the forwarding manager
+     * @param forwarder the forwarding manager
      * @throws StatusException if this manager's state does not authorize the caller
      */
-    Caller caller(Caller by, Metadata headers) throws StatusException {
-        var named = headers.get(FOR);
-        if (named == null) {
-            return by;
+    Caller caller(Caller forwarder, Metadata headers) throws StatusException {
+        var identity = headers.get(FORWARDED_FOR);
+        if (identity == null) {
+            return forwarder;
         }
-        var fields = named.split(" ", -1);
+        var fields = identity.split(" ", -1);
         if (fields.length != 3) {
             throw refused("the forwarding manager did not identify the caller");
         }
         return switch (fields[0]) {
-            case NODE -> checked(new Caller.Member(new NodeId(fields[1]), Node.Role.MANAGER, fields[2]));
+            case NODE -> verify(new Caller.Member(new NodeId(fields[1]), Node.Role.MANAGER, fields[2]));
             case CLIENT -> client(new ClientId(fields[1]), fields[2]);
             default -> throw refused("the forwarding manager sent an unknown caller type: " + fields[0]);
         };
@@ -73,7 +73,7 @@ public final class ForwardedCaller {
      *
      * @throws StatusException if the caller is not, or no longer, authorized
      */
-    Caller checked(Caller caller) throws StatusException {
+    Caller verify(Caller caller) throws StatusException {
         return switch (caller) {
             case Caller.Member(var id, var _, var _) -> {
                 var role = state.get().nodes().get(id).map(Node::role);
@@ -98,15 +98,15 @@ public final class ForwardedCaller {
     }
 
     /** Returns the header that lists the managers' addresses for a remote CLI. */
-    Metadata managers() {
+    Metadata managersHeader() {
         var headers = new Metadata();
         headers.put(ManagersHeader.KEY, String.join(",", ManagerAddresses.of(state.get())));
         return headers;
     }
 
-    private static StatusException refused(String why) {
+    private static StatusException refused(String reason) {
         return Status.PERMISSION_DENIED
-                .withDescription("Permission denied: " + why)
+                .withDescription("Permission denied: " + reason)
                 .asException();
     }
 }

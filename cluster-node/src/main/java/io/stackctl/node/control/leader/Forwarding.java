@@ -28,13 +28,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Forwarding implements ServerInterceptor {
     /** The node that forwarded the call. */
-    private static final Metadata.Key<String> FORWARDED =
+    private static final Metadata.Key<String> FORWARDED_BY =
             Metadata.Key.of("stackctl-forwarded-by", Metadata.ASCII_STRING_MARSHALLER);
 
     private static final Context.Key<NodeId> ORIGINAL_RECIPIENT = Context.key("asked");
 
     /** How often to check that the target of a forwarded call is still the leader. */
-    private static final Duration LEADER_WATCH = Duration.ofMillis(250);
+    private static final Duration LEADER_CHECK_INTERVAL = Duration.ofMillis(250);
 
     private final NodeId self;
     private final BooleanSupplier isLeader;
@@ -51,7 +51,7 @@ public final class Forwarding implements ServerInterceptor {
         Optional<Channel> await() throws InterruptedException;
 
         /** Whether the leader is known to be a different manager than the one that the channel connects to. */
-        default boolean moved(Channel channel) {
+        default boolean hasChanged(Channel channel) {
             return false;
         }
     }
@@ -83,13 +83,15 @@ public final class Forwarding implements ServerInterceptor {
     public <Q, R> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, R> incoming, Metadata headers, ServerCallHandler<Q, R> next) {
         // Only managers may forward calls on behalf of others.
-        boolean client = Caller.current() instanceof Caller.Client;
-        var by = client ? null : headers.get(FORWARDED);
-        var call = client ? withHeaders(incoming, callers.managers()) : incoming;
-        if (by == null && reads.isPresent()) {
+        boolean isClient = Caller.current() instanceof Caller.Client;
+        var forwarder = isClient ? null : headers.get(FORWARDED_BY);
+        var call = isClient ? withHeaders(incoming, callers.managersHeader()) : incoming;
+        if (forwarder == null && reads.isPresent()) {
             return read(reads.get(), call, headers, next);
         }
-        return by == null || mayServe(call) ? decide(call, headers, next, by) : refuse(call, Replies.noLeader());
+        return forwarder == null || mayServe(call)
+                ? serveOrForward(call, headers, next, forwarder)
+                : refuse(call, Replies.noLeader());
     }
 
     private boolean mayServe(ServerCall<?, ?> call) {
@@ -104,16 +106,16 @@ public final class Forwarding implements ServerInterceptor {
 
     /** Blocks the call's own thread while waiting for a quorum. */
     private <Q, R> ServerCall.Listener<Q> read(
-            ReadRouter known, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+            ReadRouter router, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
-            return switch (known.route(call.getMethodDescriptor().getFullMethodName(), headers)) {
-                case ReadRouter.ReadRoute.ByLeader() -> decide(call, headers, next, null);
-                case ReadRouter.ReadRoute.Here(var added) -> {
+            return switch (router.route(call.getMethodDescriptor().getFullMethodName(), headers)) {
+                case ReadRouter.ReadRoute.ByLeader() -> serveOrForward(call, headers, next, null);
+                case ReadRouter.ReadRoute.Local(var added) -> {
                     // The caller was authorized against the state from before the quorum check, so check again.
-                    var caller = callers.checked(Caller.current());
+                    var caller = callers.verify(Caller.current());
                     yield Contexts.interceptCall(context(self, caller), withHeaders(call, added), headers, next);
                 }
-                case ReadRouter.ReadRoute.Refused(var why) -> refuse(call, why);
+                case ReadRouter.ReadRoute.Refused(var failure) -> refuse(call, failure);
             };
         } catch (StatusException refused) {
             return refuse(call, refused);
@@ -127,8 +129,8 @@ public final class Forwarding implements ServerInterceptor {
         return Context.current().withValue(ORIGINAL_RECIPIENT, recipient).withValue(Caller.KEY, caller);
     }
 
-    private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, StatusException why) {
-        call.close(why.getStatus(), new Metadata());
+    private static <Q, R> ServerCall.Listener<Q> refuse(ServerCall<Q, R> call, StatusException failure) {
+        call.close(failure.getStatus(), new Metadata());
         return new ServerCall.Listener<>() {};
     }
 
@@ -142,17 +144,17 @@ public final class Forwarding implements ServerInterceptor {
         };
     }
 
-    private <Q, R> ServerCall.Listener<Q> decide(
-            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next, @Nullable String by) {
-        if (by != null) {
+    private <Q, R> ServerCall.Listener<Q> serveOrForward(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next, @Nullable String forwarder) {
+        if (forwarder != null) {
             try {
                 var caller = callers.caller(Caller.current(), headers);
-                var context = context(new NodeId(by), caller);
-                var named = Principal.passedOn(headers).map(name -> Principal.named(context, name));
-                return Contexts.interceptCall(named.orElse(context), call, headers, next);
+                var context = context(new NodeId(forwarder), caller);
+                var principalContext = Principal.forwardedName(headers).map(name -> Principal.withName(context, name));
+                return Contexts.interceptCall(principalContext.orElse(context), call, headers, next);
             } catch (StatusException refused) {
                 AuditLog.refused(
-                        Principal.passedOn(headers).orElse("a caller of node " + by),
+                        Principal.forwardedName(headers).orElse("a caller of node " + forwarder),
                         call.getMethodDescriptor().getFullMethodName(),
                         String.valueOf(refused.getStatus().getDescription()));
                 return refuse(call, isLeader.getAsBoolean() ? refused : Replies.noLeader());
@@ -161,13 +163,13 @@ public final class Forwarding implements ServerInterceptor {
         if (isLeader.getAsBoolean()) {
             return Contexts.interceptCall(context(self, Caller.current()), call, headers, next);
         }
-        var passed = new Metadata();
-        passed.put(FORWARDED, self.value());
-        ForwardedCaller.name(Caller.current(), passed);
-        Principal.passOn(passed);
-        ReaderFormat.passOn(headers, passed);
-        MetadataLimit.passOn(headers, passed);
-        var relay = new Relay<>(call, passed);
+        var forwardedHeaders = new Metadata();
+        forwardedHeaders.put(FORWARDED_BY, self.value());
+        ForwardedCaller.addIdentity(Caller.current(), forwardedHeaders);
+        Principal.forwardName(forwardedHeaders);
+        ReaderFormat.forward(headers, forwardedHeaders);
+        MetadataLimit.forward(headers, forwardedHeaders);
+        var relay = new Relay<>(call, forwardedHeaders);
         Thread.ofVirtual().name("forward").start(() -> connect(relay));
         return relay;
     }
@@ -181,8 +183,8 @@ public final class Forwarding implements ServerInterceptor {
             }
             relay.start(channel.get());
             // A leader behind packet loss neither responds nor fails the call, so watch for a new leader.
-            while (!relay.awaitEnd(LEADER_WATCH)) {
-                if (leaders.moved(channel.get())) {
+            while (!relay.awaitEnd(LEADER_CHECK_INTERVAL)) {
+                if (leaders.hasChanged(channel.get())) {
                     relay.abandon();
                 }
             }

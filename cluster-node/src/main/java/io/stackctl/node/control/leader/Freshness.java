@@ -16,7 +16,7 @@ public final class Freshness implements AutoCloseable {
     private final Supplier<Optional<Quorum>> quorum;
     private final Thread thread;
     /** When the last check that a quorum confirmed was started, as a {@link System#nanoTime} value. */
-    private volatile OptionalLong sure = OptionalLong.empty();
+    private volatile OptionalLong confirmedAt = OptionalLong.empty();
 
     public Freshness(Supplier<Optional<Quorum>> quorum) {
         this.quorum = quorum;
@@ -38,13 +38,13 @@ public final class Freshness implements AutoCloseable {
      * Waits until the state includes every write acknowledged before this call. Returns false if no quorum responds in
      * time.
      */
-    public boolean await(Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    public boolean await(Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             if (confirmWithQuorum()) {
                 return true;
             }
-            if (System.nanoTime() - end >= 0) {
+            if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
             TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
@@ -52,18 +52,18 @@ public final class Freshness implements AutoCloseable {
     }
 
     private boolean confirmWithQuorum() throws InterruptedException {
-        var now = quorum.get();
-        long began = System.nanoTime();
-        if (now.isEmpty() || !now.get().awaitFresh(LeaderLimits.READ_INDEX_TIMEOUT)) {
+        var group = quorum.get();
+        long startedAt = System.nanoTime();
+        if (group.isEmpty() || !group.get().awaitFresh(LeaderLimits.READ_INDEX_TIMEOUT)) {
             return false;
         }
-        sure = OptionalLong.of(began);
+        confirmedAt = OptionalLong.of(startedAt);
         return true;
     }
 
     /** Returns the time since the state was last confirmed current, or empty if it never was. */
     Optional<Duration> age() {
-        var last = sure;
+        var last = confirmedAt;
         return last.isEmpty()
                 ? Optional.empty()
                 : Optional.of(Duration.ofNanos(Math.max(0, System.nanoTime() - last.getAsLong())));
@@ -73,7 +73,7 @@ public final class Freshness implements AutoCloseable {
         try {
             while (true) {
                 var _ = confirmWithQuorum();
-                TimeUnit.NANOSECONDS.sleep(PollIntervals.FRESH.toNanos());
+                TimeUnit.NANOSECONDS.sleep(PollIntervals.FRESHNESS_CHECK.toNanos());
             }
         } catch (InterruptedException _) {
             // The manager is stopping.

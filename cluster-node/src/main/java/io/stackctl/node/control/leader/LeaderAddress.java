@@ -36,23 +36,24 @@ public final class LeaderAddress {
     }
 
     public Optional<NodeId> node() {
-        return loop.leading() ? Optional.of(self) : elected.get().filter(other -> !other.equals(self));
+        return loop.isLeader() ? Optional.of(self) : elected.get().filter(other -> !other.equals(self));
     }
 
     /** Returns the leader, or empty if there is none or this manager is the leader. */
-    Optional<NodeId> other() {
+    Optional<NodeId> remoteLeader() {
         return node().filter(leader -> !leader.equals(self));
     }
 
     /** Returns the leader's HOST:PORT, or empty if there is no leader or this manager is the leader. */
-    public Optional<String> elsewhere() {
-        return other().flatMap(leader -> announcedAddress
-                .apply(leader)
-                .or(() -> publisher
-                        .state()
-                        .nodes()
-                        .get(leader)
-                        .map(node -> node.status().address())
-                        .filter(address -> !address.isEmpty())));
+    public Optional<String> remoteAddress() {
+        return remoteLeader()
+                .flatMap(leader -> announcedAddress
+                        .apply(leader)
+                        .or(() -> publisher
+                                .state()
+                                .nodes()
+                                .get(leader)
+                                .map(node -> node.status().address())
+                                .filter(address -> !address.isEmpty())));
     }
 }

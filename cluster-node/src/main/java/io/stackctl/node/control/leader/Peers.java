@@ -31,15 +31,15 @@ public record Peers(
      * Confirms with a quorum that no other manager was elected before this call. Always true for a store that is not
      * replicated.
      */
-    public boolean confirmLead() throws InterruptedException {
-        var now = quorum.get();
-        return now.isPresent() ? now.get().confirmLead(LeaderLimits.READ_INDEX_TIMEOUT) : raft.isEmpty();
+    public boolean confirmLeadership() throws InterruptedException {
+        var group = quorum.get();
+        return group.isPresent() ? group.get().confirmLeadership(LeaderLimits.READ_INDEX_TIMEOUT) : raft.isEmpty();
     }
 
     /** Returns the incarnation in which a node votes, or empty if the committed configuration excludes the node. */
-    public Optional<Integer> votesAs(NodeId node) {
+    public Optional<Integer> voterIncarnation(NodeId node) {
         return quorum.get()
-                .flatMap(now -> now.counting().stream()
+                .flatMap(group -> group.possibleVoters().stream()
                         .filter(voter -> voter.node().equals(node))
                         .findFirst())
                 .map(Peer::incarnation);

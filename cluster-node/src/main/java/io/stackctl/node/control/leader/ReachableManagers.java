@@ -36,14 +36,14 @@ public final class ReachableManagers {
      * late. On a follower, returns the nodes that the cluster state marks as ready.
      */
     public SortedSet<NodeId> poll(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
-        long end = System.nanoTime() + DisasterLimits.MANAGER_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + DisasterLimits.MANAGER_TIMEOUT.toNanos();
         while (true) {
             var responded = quorum.get().map(Quorum::responsiveVoters).orElse(List.of());
             if (responded.isEmpty()) {
-                return ready(state);
+                return readyNodes(state);
             }
-            var reachable = voting(responded, state);
-            if (enough.test(reachable) || System.nanoTime() - end >= 0) {
+            var reachable = currentVoters(responded, state);
+            if (enough.test(reachable) || System.nanoTime() - deadline >= 0) {
                 return reachable;
             }
             TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
@@ -54,7 +54,7 @@ public final class ReachableManagers {
      * Excludes managers that respond as an earlier incarnation. A manager that was demoted and promoted again counts
      * only once it votes with its new log; until then, losing another manager could break the quorum.
      */
-    static SortedSet<NodeId> voting(List<Peer> responsive, ClusterState state) {
+    static SortedSet<NodeId> currentVoters(List<Peer> responsive, ClusterState state) {
         return new TreeSet<>(responsive.stream()
                 .filter(peer -> state.nodes()
                         .get(peer.node())
@@ -65,7 +65,7 @@ public final class ReachableManagers {
     }
 
     /** Returns the managers in the cluster state that are not responding. */
-    public List<NodeId> silent(ClusterState state) throws InterruptedException {
+    public List<NodeId> unreachable(ClusterState state) throws InterruptedException {
         var managers = state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
@@ -75,7 +75,7 @@ public final class ReachableManagers {
         return managers.stream().filter(manager -> !reachable.contains(manager)).toList();
     }
 
-    private static SortedSet<NodeId> ready(ClusterState state) {
+    private static SortedSet<NodeId> readyNodes(ClusterState state) {
         return new TreeSet<>(state.nodes()
                 .values()
                 .filter(node -> node.status().state() == Node.State.READY)

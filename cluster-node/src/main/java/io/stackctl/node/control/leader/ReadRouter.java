@@ -23,13 +23,13 @@ import java.util.function.Supplier;
  */
 public final class ReadRouter {
     /** Served by the leader, because only the leader knows whether the other managers are reachable. */
-    private static final String NODES = ControlGrpc.getListNodesMethod().getFullMethodName();
+    private static final String LIST_NODES = ControlGrpc.getListNodesMethod().getFullMethodName();
 
-    private static final SortedSet<String> METHODS = new TreeSet<>(List.of(
+    private static final SortedSet<String> READ_METHODS = new TreeSet<>(List.of(
             ControlGrpc.getListStacksMethod().getFullMethodName(),
             ControlGrpc.getListServicesMethod().getFullMethodName(),
             ControlGrpc.getListTasksMethod().getFullMethodName(),
-            NODES,
+            LIST_NODES,
             ControlGrpc.getDescribeStackMethod().getFullMethodName(),
             ControlGrpc.getDescribeRevisionMethod().getFullMethodName(),
             ControlGrpc.getAwaitRevisionMethod().getFullMethodName(),
@@ -60,22 +60,22 @@ public final class ReadRouter {
          *
          * @param headers the headers to add to the response
          */
-        record Here(Metadata headers) implements ReadRoute {}
+        record Local(Metadata headers) implements ReadRoute {}
 
         /** On the leader. */
         record ByLeader() implements ReadRoute {}
 
-        record Refused(StatusException why) implements ReadRoute {}
+        record Refused(StatusException failure) implements ReadRoute {}
     }
 
     /** Routes a call, waiting for a quorum if the call needs one. */
     ReadRoute route(String method, Metadata requestHeaders) throws InterruptedException {
         if (method.equals(ControlGrpc.getDiagnoseMethod().getFullMethodName())) {
             // Diagnostics describe this particular manager, especially when it is partitioned.
-            return new ReadRoute.Here(new Metadata());
+            return new ReadRoute.Local(new Metadata());
         }
         boolean stale = requestHeaders.containsKey(StaleRead.REQUESTED);
-        if (!METHODS.contains(method)) {
+        if (!READ_METHODS.contains(method)) {
             return stale
                     ? refused(Status.INVALID_ARGUMENT, "--stale can only be used with read-only commands")
                     : new ReadRoute.ByLeader();
@@ -85,15 +85,15 @@ public final class ReadRouter {
                     ? refused(
                             Status.FAILED_PRECONDITION,
                             "this manager has not reached a quorum since its daemon started, so it has no confirmed state to read")
-                    : new ReadRoute.Here(age());
+                    : new ReadRoute.Local(stalenessHeaders());
         }
         if (!freshness.isReplicated()) {
             return new ReadRoute.ByLeader();
         }
-        if (freshness.await(LeaderLimits.LEADER_WAIT)) {
-            return method.equals(NODES) || needsUnstoredQuarantines(method)
+        if (freshness.await(LeaderLimits.LEADER_TIMEOUT)) {
+            return method.equals(LIST_NODES) || needsUnstoredQuarantines(method)
                     ? new ReadRoute.ByLeader()
-                    : new ReadRoute.Here(new Metadata());
+                    : new ReadRoute.Local(new Metadata());
         }
         return refused(
                 Status.UNAVAILABLE,
@@ -107,7 +107,7 @@ public final class ReadRouter {
      * knowing, so a read waits for a quorum. A write needs a quorum anyway.
      */
     boolean mayServe(String method) throws InterruptedException {
-        return !METHODS.contains(method) || freshness.await(LeaderLimits.LEADER_WAIT);
+        return !READ_METHODS.contains(method) || freshness.await(LeaderLimits.LEADER_TIMEOUT);
     }
 
     /** Until the log format can store quarantines, only the leader knows them. */
@@ -116,11 +116,11 @@ public final class ReadRouter {
                 && !Quarantines.areStored(state.get());
     }
 
-    private static ReadRoute refused(Status status, String sentence) {
-        return new ReadRoute.Refused(status.withDescription(sentence).asException());
+    private static ReadRoute refused(Status status, String message) {
+        return new ReadRoute.Refused(status.withDescription(message).asException());
     }
 
-    private Metadata age() {
+    private Metadata stalenessHeaders() {
         var headers = new Metadata();
         headers.put(StaleRead.MANAGER, self.value());
         headers.put(StaleRead.REVISION, state.get().revision().toString());

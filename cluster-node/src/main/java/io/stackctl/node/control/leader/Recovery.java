@@ -29,25 +29,27 @@ public final class Recovery {
      * @throws StatusException if a quorum responds, or this manager cannot become the only voter; nothing is changed in
      *     that case
      */
-    public void standAlone() throws StatusException, InterruptedException {
-        var now = quorum.get()
+    public void becomeSoleVoter() throws StatusException, InterruptedException {
+        var group = quorum.get()
                 .orElseThrow(() -> Status.UNAVAILABLE
                         .withDescription("this manager's store is not open yet; try again")
                         .asException());
-        long end = System.nanoTime() + DisasterLimits.RECOVER_WATCH.toNanos();
-        while (System.nanoTime() < end) {
-            if (now.awaitFresh(DisasterLimits.RECOVERY_CHECK_TIMEOUT)) {
-                if (isHalfDone(now)) {
+        long deadline = System.nanoTime() + DisasterLimits.RECOVERY_QUORUM_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline) {
+            if (group.awaitFresh(DisasterLimits.RECOVERY_CHECK_TIMEOUT)) {
+                if (wasInterrupted(group)) {
                     return;
                 }
-                throw refused(healthy(now));
+                throw refused(nothingToRecoverMessage(group));
             }
             TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
         }
-        switch (now.standAlone()) {
-            case Quorum.Voted.Done() -> {}
-            case Quorum.Voted.NotLeader() -> throw new IllegalStateException("recovery does not require a leader");
-            case Quorum.Voted.Failed(var why) -> throw refused("this manager cannot become the only manager: " + why);
+        switch (group.forceSingleVoter()) {
+            case Quorum.ChangeResult.Done() -> {}
+            case Quorum.ChangeResult.NotLeader() ->
+                throw new IllegalStateException("recovery does not require a leader");
+            case Quorum.ChangeResult.Failed(var reason) ->
+                throw refused("this manager cannot become the only manager: " + reason);
         }
     }
 
@@ -55,19 +57,19 @@ public final class Recovery {
      * Whether the Raft configuration has dropped managers that the cluster state still lists, because the daemon
      * stopped during a recovery.
      */
-    private boolean isHalfDone(Quorum now) {
+    private boolean wasInterrupted(Quorum group) {
         return state.get()
                 .nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
-                .anyMatch(node -> now.abandoned(new Peer(node.id(), node.incarnation())));
+                .anyMatch(node -> group.hasAbandoned(new Peer(node.id(), node.incarnation())));
     }
 
-    private static String healthy(Quorum now) {
-        return now.voters().size() == 1
+    private static String nothingToRecoverMessage(Quorum group) {
+        return group.voters().size() == 1
                 ? "this manager is already the only manager: there is nothing to recover"
                 : "the swarm has a quorum, and "
-                        + now.leader()
+                        + group.leader()
                                 .map(Peer::node)
                                 .map(node -> node + " is the leader")
                                 .orElse("one of the managers is the leader")
@@ -75,7 +77,7 @@ public final class Recovery {
                         + "\"stackctl node rm\"";
     }
 
-    private static StatusException refused(String sentence) {
-        return Status.FAILED_PRECONDITION.withDescription(sentence).asException();
+    private static StatusException refused(String message) {
+        return Status.FAILED_PRECONDITION.withDescription(message).asException();
     }
 }

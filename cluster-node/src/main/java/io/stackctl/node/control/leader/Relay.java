@@ -21,8 +21,8 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
     private final ServerCall<Q, R> caller;
     private final Metadata headers;
     private final @Nullable Deadline deadline;
-    private volatile Optional<ClientCall<Q, R>> onward = Optional.empty();
-    private final CountDownLatch over = new CountDownLatch(1);
+    private volatile Optional<ClientCall<Q, R>> outgoing = Optional.empty();
+    private final CountDownLatch ended = new CountDownLatch(1);
 
     Relay(ServerCall<Q, R> caller, Metadata headers) {
         this.caller = caller;
@@ -33,50 +33,50 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
     /**
      * Starts the outgoing call and requests the caller's first message. Nothing is read from the caller before this.
      */
-    synchronized void start(Channel to) {
-        if (over.getCount() == 0) {
+    synchronized void start(Channel channel) {
+        if (ended.getCount() == 0) {
             return;
         }
         var options = deadline == null ? CallOptions.DEFAULT : CallOptions.DEFAULT.withDeadline(deadline);
-        var call = to.newCall(caller.getMethodDescriptor(), options);
+        var call = channel.newCall(caller.getMethodDescriptor(), options);
         call.start(new ResponseListener(call), headers);
         call.request(1);
         // Publish the call only after starting it: the caller's listener runs on another thread, and a call cannot be
         // used before it starts.
-        onward = Optional.of(call);
+        outgoing = Optional.of(call);
         caller.request(1);
     }
 
-    synchronized void refuse(StatusException why) {
-        if (end()) {
-            var trailers = why.getTrailers();
-            caller.close(why.getStatus(), trailers == null ? new Metadata() : trailers);
+    synchronized void refuse(StatusException failure) {
+        if (markEnded()) {
+            var trailers = failure.getTrailers();
+            caller.close(failure.getStatus(), trailers == null ? new Metadata() : trailers);
         }
     }
 
     /** Abandons the call because its target is no longer the leader. The request may or may not have been applied. */
     synchronized void abandon() {
         refuse(Status.UNAVAILABLE
-                .withDescription(Replies.unknown("the leader has changed"))
+                .withDescription(Replies.unknownOutcome("the leader has changed"))
                 .asException());
-        onward.ifPresent(call -> call.cancel("the target is no longer the leader", null));
+        outgoing.ifPresent(call -> call.cancel("the target is no longer the leader", null));
     }
 
     /** Waits for the call to end. Returns false on timeout. */
-    boolean awaitEnd(Duration limit) throws InterruptedException {
-        return over.await(limit.toMillis(), TimeUnit.MILLISECONDS);
+    boolean awaitEnd(Duration timeout) throws InterruptedException {
+        return ended.await(timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Marks the call as ended, and returns true the first time. The caller must hold the lock. */
-    private boolean end() {
-        boolean first = over.getCount() > 0;
-        over.countDown();
+    private boolean markEnded() {
+        boolean first = ended.getCount() > 0;
+        ended.countDown();
         return first;
     }
 
     @Override
     public void onMessage(Q message) {
-        var call = onward.orElseThrow();
+        var call = outgoing.orElseThrow();
         call.sendMessage(message);
         if (call.isReady()) {
             caller.request(1);
@@ -85,18 +85,18 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
 
     @Override
     public void onHalfClose() {
-        onward.orElseThrow().halfClose();
+        outgoing.orElseThrow().halfClose();
     }
 
     @Override
     public synchronized void onCancel() {
-        var _ = end();
-        onward.ifPresent(call -> call.cancel("the caller canceled the call", null));
+        var _ = markEnded();
+        outgoing.ifPresent(call -> call.cancel("the caller canceled the call", null));
     }
 
     @Override
     public void onReady() {
-        onward.ifPresent(call -> call.request(1));
+        outgoing.ifPresent(call -> call.request(1));
     }
 
     private final class ResponseListener extends ClientCall.Listener<R> {
@@ -122,7 +122,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         @Override
         public void onClose(Status status, Metadata trailers) {
             synchronized (Relay.this) {
-                if (end()) {
+                if (markEnded()) {
                     caller.close(status, trailers);
                 }
             }
@@ -134,7 +134,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
          */
         @Override
         public void onReady() {
-            if (onward.isPresent()) {
+            if (outgoing.isPresent()) {
                 caller.request(1);
             }
         }

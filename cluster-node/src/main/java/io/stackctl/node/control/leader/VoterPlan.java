@@ -20,7 +20,7 @@ sealed interface VoterPlan {
     record Remove(Peer voter) implements VoterPlan {}
 
     /** The leader itself must be removed, so it transfers leadership to a manager that can remove it. */
-    record HandOver() implements VoterPlan {}
+    record TransferLeadership() implements VoterPlan {}
 
     /**
      * Plans the next step. Removals come first: a voter whose disk is lost never votes again, but still counts toward
@@ -32,31 +32,31 @@ sealed interface VoterPlan {
      * @return empty if the voters are correct, or if the state has no managers yet
      */
     static Optional<VoterPlan> next(ClusterState state, List<Peer> voters, Peer self, Set<Peer> failed) {
-        var wanted = new TreeSet<>(Comparator.comparing(Peer::toString));
+        var desired = new TreeSet<>(Comparator.comparing(Peer::toString));
         state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
-                .forEach(node -> wanted.add(new Peer(node.id(), node.incarnation())));
-        if (wanted.isEmpty()) {
+                .forEach(node -> desired.add(new Peer(node.id(), node.incarnation())));
+        if (desired.isEmpty()) {
             return Optional.empty();
         }
-        var gone = voters.stream()
-                .filter(voter -> !wanted.contains(voter) && !voter.equals(self))
+        var obsolete = voters.stream()
+                .filter(voter -> !desired.contains(voter) && !voter.equals(self))
                 .findFirst();
-        if (gone.isPresent()) {
-            return Optional.of(new Remove(gone.get()));
+        if (obsolete.isPresent()) {
+            return Optional.of(new Remove(obsolete.get()));
         }
         // A node may be needed in a different incarnation than its current one. It is added again only after it has
         // been removed.
-        var missing = wanted.stream()
+        var missing = desired.stream()
                 .filter(peer -> voters.stream().noneMatch(voter -> voter.node().equals(peer.node())))
                 .toList();
         var next = missing.stream().filter(peer -> !failed.contains(peer)).findFirst();
         if (next.isPresent()) {
             return Optional.of(new Add(next.get()));
         }
-        if (!wanted.contains(self) && voters.size() > 1) {
-            return Optional.of(new HandOver());
+        if (!desired.contains(self) && voters.size() > 1) {
+            return Optional.of(new TransferLeadership());
         }
         return missing.stream().findFirst().map(Add::new);
     }

@@ -22,7 +22,7 @@ public final class VoterReconciler implements AutoCloseable {
 
     /** Waits a limited time for a state after a revision, and returns the latest state. */
     public interface States {
-        ClusterState after(Revision seen) throws InterruptedException;
+        ClusterState awaitAfter(Revision seen) throws InterruptedException;
     }
 
     private final Peer self;
@@ -49,10 +49,10 @@ public final class VoterReconciler implements AutoCloseable {
         try {
             var seen = Revision.ZERO;
             while (true) {
-                var state = states.after(seen);
+                var state = states.awaitAfter(seen);
                 seen = state.revision();
                 while (isLeader.getAsBoolean() && step(state)) {
-                    state = states.after(Revision.ZERO);
+                    state = states.awaitAfter(Revision.ZERO);
                 }
             }
         } catch (InterruptedException _) {
@@ -62,55 +62,58 @@ public final class VoterReconciler implements AutoCloseable {
 
     /** Makes one change to the voters. Returns false if there is nothing to do, or nothing can be done now. */
     private boolean step(ClusterState state) throws InterruptedException {
-        var now = quorum.get();
-        if (now.isEmpty()) {
+        var group = quorum.get();
+        if (group.isEmpty()) {
             return false;
         }
-        var plan = VoterPlan.next(state, now.get().voters(), self, failed);
+        var plan = VoterPlan.next(state, group.get().voters(), self, failed);
         if (plan.isEmpty()) {
             failed.clear();
-            transferLeadership(state, now.get());
+            transferLeadership(state, group.get());
             return false;
         }
         return switch (plan.get()) {
-            case VoterPlan.Add(var voter) -> added(voter, now.get());
+            case VoterPlan.Add(var voter) -> addVoter(voter, group.get());
             case VoterPlan.Remove(var voter) ->
-                done("remove " + voter + " from the managers", now.get().remove(voter, LeaderLimits.VOTER_CHANGE));
-            case VoterPlan.HandOver() -> {
+                logResult(
+                        "remove " + voter + " from the managers",
+                        group.get().remove(voter, LeaderLimits.VOTER_CHANGE_TIMEOUT));
+            case VoterPlan.TransferLeadership() -> {
                 LOG.info("this node is no longer a manager; transferring leadership");
-                now.get().handOver(StoreLimits.HAND_OVER);
+                group.get().transferLeadership(StoreLimits.LEADERSHIP_TRANSFER_TIMEOUT);
                 yield false;
             }
         };
     }
 
     /** Attempts are spaced out, because no write is accepted during one. */
-    private void transferLeadership(ClusterState state, Quorum now) throws InterruptedException {
-        var successor = VoterPlan.successor(state, now.responsiveVoters(), self);
+    private void transferLeadership(ClusterState state, Quorum group) throws InterruptedException {
+        var successor = VoterPlan.successor(state, group.responsiveVoters(), self);
         if (successor.isPresent() && System.nanoTime() - nextTransferAt >= 0) {
-            nextTransferAt = System.nanoTime() + LeaderLimits.LEADERSHIP_TRANSFER_PAUSE.toNanos();
+            nextTransferAt = System.nanoTime() + LeaderLimits.LEADERSHIP_TRANSFER_INTERVAL.toNanos();
             LOG.warn("this node's disk is full; transferring leadership to {}", successor.get());
-            now.handOver(successor.get(), StoreLimits.HAND_OVER);
+            group.transferLeadership(successor.get(), StoreLimits.LEADERSHIP_TRANSFER_TIMEOUT);
         }
     }
 
-    private boolean added(Peer voter, Quorum now) throws InterruptedException {
-        boolean again = failed.contains(voter);
-        boolean done = done("make " + voter + " a manager", now.add(voter, LeaderLimits.VOTER_CHANGE));
-        if (!done) {
+    private boolean addVoter(Peer voter, Quorum group) throws InterruptedException {
+        boolean failedBefore = failed.contains(voter);
+        boolean succeeded =
+                logResult("make " + voter + " a manager", group.add(voter, LeaderLimits.VOTER_CHANGE_TIMEOUT));
+        if (!succeeded) {
             failed.add(voter);
         }
         // After a repeated failure, wait for the next poll. After a first failure, continue with the other voters.
-        return done || !again;
+        return succeeded || !failedBefore;
     }
 
-    private static boolean done(String what, Quorum.Voted voted) {
-        switch (voted) {
-            case Quorum.Voted.Done() -> LOG.info("voter change completed: {}", what);
-            case Quorum.Voted.NotLeader() -> LOG.info("cannot {}: another manager is the leader", what);
-            case Quorum.Voted.Failed(var why) -> LOG.warn("cannot {} yet: {}", what, why);
+    private static boolean logResult(String action, Quorum.ChangeResult result) {
+        switch (result) {
+            case Quorum.ChangeResult.Done() -> LOG.info("voter change completed: {}", action);
+            case Quorum.ChangeResult.NotLeader() -> LOG.info("cannot {}: another manager is the leader", action);
+            case Quorum.ChangeResult.Failed(var reason) -> LOG.warn("cannot {} yet: {}", action, reason);
         }
-        return voted instanceof Quorum.Voted.Done;
+        return result instanceof Quorum.ChangeResult.Done;
     }
 
     @Override

@@ -50,17 +50,17 @@ final class LogAggregator implements AutoCloseable {
     private final Instant requestedAt = Instant.now();
     private final List<NodeLogStream> streams = new ArrayList<>();
     /** Streams that have ended but may still have lines to forward. */
-    private final List<NodeLogStream> left = new ArrayList<>();
+    private final List<NodeLogStream> draining = new ArrayList<>();
 
-    private final SortedSet<TaskKey> known = new TreeSet<>();
+    private final SortedSet<TaskKey> requestedTasks = new TreeSet<>();
     /** The tasks that existed when the request began. */
-    private final SortedSet<TaskKey> first = new TreeSet<>();
+    private final SortedSet<TaskKey> initialTasks = new TreeSet<>();
 
-    private final SortedSet<NodeId> missed = new TreeSet<>();
+    private final SortedSet<NodeId> unavailable = new TreeSet<>();
     /** How often the connection to each node was lost before the node had sent all lines. */
-    private final SortedMap<NodeId, Integer> cuts = new TreeMap<>();
+    private final SortedMap<NodeId, Integer> disconnects = new TreeMap<>();
     /** Nodes that are up but not connected. After a leader change they need a moment to reconnect. */
-    private final SortedMap<NodeId, Awaited> awaited = new TreeMap<>();
+    private final SortedMap<NodeId, PendingNode> pendingNodes = new TreeMap<>();
 
     private final ConcurrentLinkedQueue<String> warnings = new ConcurrentLinkedQueue<>();
     private boolean started;
@@ -74,7 +74,7 @@ final class LogAggregator implements AutoCloseable {
      *
      * @param source reserves the node's place in the merge
      */
-    private record Awaited(int source, long since) {}
+    private record PendingNode(int source, long since) {}
 
     /** A log request sent to one node. */
     private final class NodeLogStream implements LogBroker.LogSubscriber {
@@ -86,7 +86,7 @@ final class LogAggregator implements AutoCloseable {
         private final int source = lines.open();
         private volatile boolean ended;
         /** Whether the stream broke. Lines that were not forwarded are requested again. */
-        private volatile boolean cut;
+        private volatile boolean interrupted;
 
         NodeLogStream(NodeId node, String hostname, AgentSession session, LogRequest request, List<TaskKey> tasks) {
             this.node = node;
@@ -103,8 +103,8 @@ final class LogAggregator implements AutoCloseable {
 
         @Override
         public void ended(Optional<String> problem) {
-            problem.filter(why -> !why.equals(problems.put(node, why)))
-                    .ifPresent(why -> warnings.add("node " + hostname + ": " + why));
+            problem.filter(reason -> !reason.equals(problems.put(node, reason)))
+                    .ifPresent(reason -> warnings.add("node " + hostname + ": " + reason));
             ended = true;
             lines.end(source);
         }
@@ -114,7 +114,7 @@ final class LogAggregator implements AutoCloseable {
             if (options.getFollow()) {
                 ended(Optional.empty());
             } else {
-                cut = true;
+                interrupted = true;
                 lines.end(source);
             }
         }
@@ -123,106 +123,109 @@ final class LogAggregator implements AutoCloseable {
     /**
      * Creates the reader.
      *
-     * @param read the positions that the client has already read up to
+     * @param positions the positions that the client has already read up to
      */
-    LogAggregator(AgentService agents, LogBroker broker, Ids ids, LogOptions options, List<LogMark> read) {
+    LogAggregator(AgentService agents, LogBroker broker, Ids ids, LogOptions options, List<LogMark> positions) {
         this.agents = agents;
         this.broker = broker;
         this.ids = ids;
         this.options = options;
-        this.marks = new LogMarks(read);
+        this.marks = new LogMarks(positions);
         this.lines = new MergedLines(
-                LogLimits.LINES_WAITING, options.getFollow() ? Optional.of(LogLimits.ORDER) : Optional.empty());
+                LogLimits.MAX_QUEUED_LINES,
+                options.getFollow() ? Optional.of(LogLimits.REORDER_DELAY) : Optional.empty());
     }
 
     /** Requests logs for the tasks that have a container and have not been requested yet. */
     void requestLogs(ClusterState state, List<Task> tasks) throws InterruptedException {
         var byNode = new TreeMap<NodeId, List<Task>>();
         for (var task : tasks) {
-            if (task.node().isPresent() && task.status().container().isPresent() && isWanted(task.key())) {
+            if (task.node().isPresent() && task.status().container().isPresent() && needsRequest(task.key())) {
                 byNode.computeIfAbsent(task.node().get(), _ -> new ArrayList<>())
                         .add(task);
             }
         }
         // Open every source before reading the first line, which may not be the earliest.
         var next = new ArrayList<NodeLogStream>();
-        byNode.forEach((node, its) -> agents.session(node)
-                .ifPresentOrElse(session -> next.addAll(open(state, node, session, its)), () -> await(state, node)));
-        for (var one : next) {
-            streams.add(one);
-            if (!one.session.send(
-                    ManagerMessage.newBuilder().setLogs(one.request).build())) {
-                drop(state, one);
+        byNode.forEach((node, group) -> agents.session(node)
+                .ifPresentOrElse(
+                        session -> next.addAll(open(state, node, session, group)), () -> markPending(state, node)));
+        for (var stream : next) {
+            streams.add(stream);
+            if (!stream.session.send(
+                    ManagerMessage.newBuilder().setLogs(stream.request).build())) {
+                drop(state, stream);
             }
         }
         started = true;
     }
 
-    private boolean isWanted(TaskKey task) {
+    private boolean needsRequest(TaskKey task) {
         if (!started) {
-            first.add(task);
+            initialTasks.add(task);
         }
-        return !known.contains(task) && (options.getFollow() || first.contains(task));
+        return !requestedTasks.contains(task) && (options.getFollow() || initialTasks.contains(task));
     }
 
-    private void await(ClusterState state, NodeId node) {
+    private void markPending(ClusterState state, NodeId node) {
         boolean up = state.nodes()
                 .get(node)
-                .filter(known -> known.status().state() == Node.State.READY)
+                .filter(stored -> stored.status().state() == Node.State.READY)
                 .isPresent();
-        var one = awaited.computeIfAbsent(node, _ -> new Awaited(lines.open(), System.nanoTime()));
-        if (!up || System.nanoTime() - one.since > LogLimits.NODE_WAIT.toNanos()) {
-            miss(state, node);
-            lines.end(one.source);
+        var pending = pendingNodes.computeIfAbsent(node, _ -> new PendingNode(lines.open(), System.nanoTime()));
+        if (!up || System.nanoTime() - pending.since > LogLimits.NODE_TIMEOUT.toNanos()) {
+            markUnavailable(state, node);
+            lines.end(pending.source);
         }
     }
 
     /** Whether some nodes may still connect or reconnect. */
-    boolean awaits() {
-        return !missed.containsAll(awaited.keySet())
-                || !left.isEmpty()
-                || streams.stream().anyMatch(one -> one.cut);
+    boolean hasPendingNodes() {
+        return !unavailable.containsAll(pendingNodes.keySet())
+                || !draining.isEmpty()
+                || streams.stream().anyMatch(stream -> stream.interrupted);
     }
 
     /** How long to wait for a line before checking the node sessions. */
-    Duration pause() {
-        return awaits() ? LogLimits.POLL : Limits.HEARTBEAT;
+    Duration pollInterval() {
+        return hasPendingNodes() ? LogLimits.POLL_INTERVAL : Limits.HEARTBEAT_INTERVAL;
     }
 
     private List<NodeLogStream> open(ClusterState state, NodeId node, AgentSession session, List<Task> tasks) {
-        var together = new LinkedHashMap<LogOptions, List<Task>>();
-        tasks.forEach(task -> together.computeIfAbsent(wanted(task.key()), _ -> new ArrayList<>())
+        var byOptions = new LinkedHashMap<LogOptions, List<Task>>();
+        tasks.forEach(task -> byOptions
+                .computeIfAbsent(optionsFor(task.key()), _ -> new ArrayList<>())
                 .add(task));
         var opened = new ArrayList<NodeLogStream>();
-        together.forEach((wanted, its) -> {
-            var request = LogRequest.newBuilder().setId(ids.next()).setOptions(wanted);
-            for (var task : its) {
+        byOptions.forEach((taskOptions, group) -> {
+            var request = LogRequest.newBuilder().setId(ids.next()).setOptions(taskOptions);
+            for (var task : group) {
                 request.addTaskIds(task.id().value());
-                marks.again(task.id().value()).ifPresent(request::addRead);
+                marks.resume(task.id().value()).ifPresent(request::addRead);
             }
-            var keys = its.stream().map(Task::key).toList();
-            known.addAll(keys);
-            var one = new NodeLogStream(node, hostname(state, node), session, request.build(), keys);
-            broker.subscribe(one.request.getId(), one);
-            opened.add(one);
+            var keys = group.stream().map(Task::key).toList();
+            requestedTasks.addAll(keys);
+            var stream = new NodeLogStream(node, hostname(state, node), session, request.build(), keys);
+            broker.subscribe(stream.request.getId(), stream);
+            opened.add(stream);
         });
-        missed.remove(node);
-        Optional.ofNullable(awaited.remove(node)).ifPresent(before -> lines.end(before.source));
+        unavailable.remove(node);
+        Optional.ofNullable(pendingNodes.remove(node)).ifPresent(before -> lines.end(before.source));
         return opened;
     }
 
     /** For a task that started while following, request the entire log. */
-    private LogOptions wanted(TaskKey task) {
+    private LogOptions optionsFor(TaskKey task) {
         if (!started) {
             return options;
         }
-        return first.contains(task)
-                ? LogMarks.again(options, requestedAt)
+        return initialTasks.contains(task)
+                ? LogMarks.resumeOptions(options, requestedAt)
                 : options.toBuilder().setTail(LogMarks.ALL).build();
     }
 
     boolean isCheckDue() {
-        return System.nanoTime() - checkedAt > pause().toNanos();
+        return System.nanoTime() - checkedAt > pollInterval().toNanos();
     }
 
     /**
@@ -230,48 +233,49 @@ final class LogAggregator implements AutoCloseable {
      */
     void check(ClusterState state) {
         checkedAt = System.nanoTime();
-        for (var one : List.copyOf(streams)) {
-            var session = agents.session(one.node);
-            boolean lost = !session.equals(Optional.of(one.session));
+        for (var stream : List.copyOf(streams)) {
+            var session = agents.session(stream.node);
+            boolean lost = !session.equals(Optional.of(stream.session));
             // Lines from a lost node may still be arriving, and they cannot be requested again until the node is back.
-            boolean over = options.getFollow()
+            boolean shouldDrop = options.getFollow()
                     ? (lost && session.isPresent())
-                            || (one.ended && (lost || one.tasks.stream().anyMatch(task -> runs(state, task))))
-                    : lost || one.cut;
-            if (over) {
-                drop(state, one);
+                            || (stream.ended
+                                    && (lost || stream.tasks.stream().anyMatch(task -> isRunning(state, task))))
+                    : lost || stream.interrupted;
+            if (shouldDrop) {
+                drop(state, stream);
             }
         }
-        for (var one : List.copyOf(left)) {
-            if (!lines.isOpen(one.source)) {
-                left.remove(one);
+        for (var stream : List.copyOf(draining)) {
+            if (!lines.isOpen(stream.source)) {
+                draining.remove(stream);
                 // Tasks that are still running, or whose node returns, are requested again.
-                known.removeAll(one.tasks);
+                requestedTasks.removeAll(stream.tasks);
             }
         }
     }
 
-    private static boolean runs(ClusterState state, TaskKey key) {
+    private static boolean isRunning(ClusterState state, TaskKey key) {
         return state.tasks().get(key).filter(task -> task.phase().started()).isPresent();
     }
 
-    private void drop(ClusterState state, NodeLogStream one) {
-        streams.remove(one);
-        broker.forget(one.request.getId());
-        if (!options.getFollow() && one.ended) {
+    private void drop(ClusterState state, NodeLogStream stream) {
+        streams.remove(stream);
+        broker.forget(stream.request.getId());
+        if (!options.getFollow() && stream.ended) {
             return;
         }
-        lines.end(one.source);
-        if (options.getFollow() || cuts.merge(one.node, 1, Integer::sum) <= LogLimits.TRIES) {
-            left.add(one);
+        lines.end(stream.source);
+        if (options.getFollow() || disconnects.merge(stream.node, 1, Integer::sum) <= LogLimits.MAX_ATTEMPTS) {
+            draining.add(stream);
         } else {
-            miss(state, one.node);
+            markUnavailable(state, stream.node);
         }
     }
 
     /** Warns once per node, however many tasks it has. */
-    private void miss(ClusterState state, NodeId node) {
-        if (missed.add(node)) {
+    private void markUnavailable(ClusterState state, NodeId node) {
+        if (unavailable.add(node)) {
             warnings.add("node " + hostname(state, node) + " is not available");
         }
     }
@@ -281,29 +285,29 @@ final class LogAggregator implements AutoCloseable {
     }
 
     /** Returns the next line or warning. Returns empty on timeout, or if the line was already read. */
-    Optional<LogLine> next(Duration limit) throws InterruptedException {
+    Optional<LogLine> next(Duration timeout) throws InterruptedException {
         var warning = Optional.ofNullable(warnings.poll());
-        if (warning.isEmpty() && lines.over() && (options.getFollow() || awaits())) {
-            TimeUnit.NANOSECONDS.sleep(limit.toNanos());
+        if (warning.isEmpty() && lines.isExhausted() && (options.getFollow() || hasPendingNodes())) {
+            TimeUnit.NANOSECONDS.sleep(timeout.toNanos());
         }
         return warning.isPresent()
                 ? warning.map(text -> LogLine.newBuilder().setWarning(text).build())
-                : lines.next(limit).filter(marks::take);
+                : lines.next(timeout).filter(marks::accept);
     }
 
     /** Whether all lines have been read. */
-    boolean over() {
-        return lines.over() && warnings.isEmpty() && !awaits();
+    boolean isFinished() {
+        return lines.isExhausted() && warnings.isEmpty() && !hasPendingNodes();
     }
 
     @Override
     public void close() {
         lines.close();
-        streams.forEach(one -> broker.forget(one.request.getId()));
+        streams.forEach(stream -> broker.forget(stream.request.getId()));
         try {
-            for (var one : streams) {
-                one.session.send(ManagerMessage.newBuilder()
-                        .setCancelLogs(LogCancel.newBuilder().setId(one.request.getId()))
+            for (var stream : streams) {
+                stream.session.send(ManagerMessage.newBuilder()
+                        .setCancelLogs(LogCancel.newBuilder().setId(stream.request.getId()))
                         .build());
             }
         } catch (InterruptedException e) {

@@ -48,20 +48,20 @@ public final class TaskLogs {
     /** Runs until the logs end or the client disconnects. Unavailable logs are reported as warning lines. */
     public void serve(LogsRequest request, Principal principal, Outbox<LogLine> client) {
         var term = leadership.get();
-        try (var reading = new LogAggregator(agents, broker, ids, request.getOptions(), request.getReadList())) {
+        try (var aggregator = new LogAggregator(agents, broker, ids, request.getOptions(), request.getReadList())) {
             var state = publisher.state();
-            reading.requestLogs(state, targets(principal.visible(state), request));
-            while (!client.over() && (request.getOptions().getFollow() || !reading.over())) {
-                var line = reading.next(reading.pause());
-                requireLead(term);
+            aggregator.requestLogs(state, targets(principal.visible(state), request));
+            while (!client.isClosed() && (request.getOptions().getFollow() || !aggregator.isFinished())) {
+                var line = aggregator.next(aggregator.pollInterval());
+                requireLeader(term);
                 if (line.isPresent()) {
-                    pass(line.get(), client, term);
+                    forward(line.get(), client, term);
                 }
-                if (reading.isCheckDue()) {
-                    check(request, principal, reading);
+                if (aggregator.isCheckDue()) {
+                    check(request, principal, aggregator);
                 }
             }
-            requireLead(term);
+            requireLeader(term);
             client.complete();
         } catch (StatusException e) {
             client.fail(e);
@@ -74,17 +74,17 @@ public final class TaskLogs {
     }
 
     /** Waits as long as the client needs: the user may be reading in a pager. */
-    private void pass(LogLine line, Outbox<LogLine> client, OptionalLong term)
+    private void forward(LogLine line, Outbox<LogLine> client, OptionalLong term)
             throws StatusException, InterruptedException {
-        while (!client.send(line, Limits.SEND_WAIT) && !client.over()) {
-            requireLead(term);
+        while (!client.send(line, Limits.SEND_TIMEOUT) && !client.isClosed()) {
+            requireLeader(term);
         }
     }
 
     /**
      * Nodes disconnect from a former leader, so the client must resume on the new leader. It tracks its own position.
      */
-    private void requireLead(OptionalLong term) throws StatusException {
+    private void requireLeader(OptionalLong term) throws StatusException {
         if (term.isEmpty() || !leadership.get().equals(term)) {
             throw Status.UNAVAILABLE
                     .withDescription("this manager is no longer the leader; try again")
@@ -93,13 +93,13 @@ public final class TaskLogs {
     }
 
     /** Checks for lost nodes and, when following, for new tasks. */
-    private void check(LogsRequest request, Principal principal, LogAggregator reading) throws InterruptedException {
+    private void check(LogsRequest request, Principal principal, LogAggregator aggregator) throws InterruptedException {
         var state = publisher.state();
-        boolean more = request.getOptions().getFollow() || reading.awaits();
-        reading.check(state);
-        if (more) {
+        boolean expectsMore = request.getOptions().getFollow() || aggregator.hasPendingNodes();
+        aggregator.check(state);
+        if (expectsMore) {
             try {
-                reading.requestLogs(state, targets(principal.visible(state), request));
+                aggregator.requestLogs(state, targets(principal.visible(state), request));
             } catch (StatusException gone) {
                 // The target was removed, but lines from its last tasks may still arrive.
             }

@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class ComparisonCache implements Comparisons {
     /** Enough for a few revisions of the networks of a large deploy. Each cache entry keeps old lists in memory. */
-    private static final int MOST = 256;
+    private static final int MAX_ENTRIES = 256;
 
-    private final Map<Compared, Object> latest = new LinkedHashMap<>(MOST, 0.75f, true);
+    private final Map<Key, Object> entries = new LinkedHashMap<>(MAX_ENTRIES, 0.75f, true);
 
-    private record Compared(Object before, Object after, Object difference) {
+    private record Key(Object before, Object after, Object difference) {
         @Override
         @SuppressWarnings("ReferenceEquality") // Testing equality would cost as much as the comparison itself.
         public boolean equals(@Nullable Object other) {
-            return other instanceof Compared that
+            return other instanceof Key that
                     && before == that.before
                     && after == that.after
                     && difference == that.difference;
@@ -36,24 +36,24 @@ final class ComparisonCache implements Comparisons {
     @Override
     @SuppressWarnings("unchecked") // The cached value came from the same function.
     public <T, D> D between(T before, T after, BiFunction<T, T, D> difference) {
-        var compared = new Compared(before, after, difference);
-        var known = find(compared);
-        if (known != null) {
-            return (D) known;
+        var key = new Key(before, after, difference);
+        var cached = find(key);
+        if (cached != null) {
+            return (D) cached;
         }
-        var found = difference.apply(before, after);
-        keep(compared, found);
-        return found;
+        var result = difference.apply(before, after);
+        put(key, result);
+        return result;
     }
 
-    private synchronized @Nullable Object find(Compared compared) {
-        return latest.get(compared);
+    private synchronized @Nullable Object find(Key key) {
+        return entries.get(key);
     }
 
-    private synchronized void keep(Compared compared, Object found) {
-        latest.put(compared, found);
-        if (latest.size() > MOST) {
-            latest.remove(latest.keySet().iterator().next());
+    private synchronized void put(Key key, Object result) {
+        entries.put(key, result);
+        if (entries.size() > MAX_ENTRIES) {
+            entries.remove(entries.keySet().iterator().next());
         }
     }
 }

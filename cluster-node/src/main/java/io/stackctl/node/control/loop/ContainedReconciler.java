@@ -71,22 +71,22 @@ final class ContainedReconciler {
                 ? Optional.empty()
                 : retries.values().stream()
                         .min(Instant::compareTo)
-                        .or(() -> Optional.of(now.plus(ContainmentLimits.RETRY)));
+                        .or(() -> Optional.of(now.plus(ContainmentLimits.RETRY_INTERVAL)));
     }
 
-    private Tick isolate(ClusterState state, Observed observed, SortedSet<Workload> known, Bug first) {
+    private Tick isolate(ClusterState state, Observed observed, SortedSet<Workload> quarantined, Bug originalBug) {
         reset();
-        var failing = FailingWorkloads.among(
+        var failing = FailingWorkloads.find(
                 Workload.all(state),
-                known,
+                quarantined,
                 Activity.RECONCILE,
-                skipped -> Bug.in(() -> lastTrial = trial(state, observed, skipped)));
+                skipped -> Bug.catching(() -> lastTrial = trial(state, observed, skipped)));
         if (failing.isEmpty()) {
-            quarantines.record(Activity.RECONCILE, "not reproducible", first);
+            quarantines.record(Activity.RECONCILE, "not reproducible", originalBug);
         }
         failing.forEach((workload, bug) -> {
             quarantines.quarantine(state, workload, Activity.RECONCILE, bug);
-            retries.put(workload, observed.now().plus(ContainmentLimits.RETRY));
+            retries.put(workload, observed.now().plus(ContainmentLimits.RETRY_INTERVAL));
         });
         // The last trial that passed covered every workload except the culprits.
         return lastTrial;
@@ -106,10 +106,10 @@ final class ContainedReconciler {
         for (var workload : due) {
             var others = new TreeSet<>(Workload.all(state));
             others.remove(workload);
-            var bug = Bug.in(() -> trial(state, observed, others));
+            var bug = Bug.catching(() -> trial(state, observed, others));
             if (bug.isPresent()) {
                 quarantines.quarantine(state, workload, Activity.RECONCILE, bug.get());
-                retries.put(workload, observed.now().plus(ContainmentLimits.RETRY));
+                retries.put(workload, observed.now().plus(ContainmentLimits.RETRY_INTERVAL));
             } else {
                 quarantines.lift(workload);
                 retries.remove(workload);

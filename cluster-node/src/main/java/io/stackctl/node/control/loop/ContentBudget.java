@@ -16,17 +16,17 @@ import java.util.Optional;
  * @param bytes the total size that the leader can hold
  */
 public record ContentBudget(long bytes) {
-    private static final int PART_OF_HEAP = 4;
+    private static final int HEAP_DIVISOR = 4;
     private static final long MEBIBYTE = 1 << 20;
     private static final String MORE_MEMORY = "more memory (STACKD_JAVA_OPTIONS=-Xmx...)";
 
     /** Returns the budget for this process's heap. */
     static ContentBudget ofThisProcess() {
-        return new ContentBudget(room(Runtime.getRuntime().maxMemory()));
+        return new ContentBudget(capacity(Runtime.getRuntime().maxMemory()));
     }
 
-    private static long room(long heapBytes) {
-        return heapBytes / PART_OF_HEAP;
+    private static long capacity(long heapBytes) {
+        return heapBytes / HEAP_DIVISOR;
     }
 
     /** Returns a refusal if the changes would exceed the budget. */
@@ -35,20 +35,20 @@ public record ContentBudget(long bytes) {
         if (added == 0) {
             return Optional.empty();
         }
-        long wanted = ContentIndex.bytes(state) + added;
-        var smallest = smallestManager(state).filter(manager -> room(manager.heapBytes()) < bytes);
-        long room = smallest.map(manager -> room(manager.heapBytes())).orElse(bytes);
-        if (wanted <= room) {
+        long required = ContentIndex.bytes(state) + added;
+        var smallest = smallestManager(state).filter(manager -> capacity(manager.heapBytes()) < bytes);
+        long available = smallest.map(manager -> capacity(manager.heapBytes())).orElse(bytes);
+        if (required <= available) {
             return Optional.empty();
         }
-        var who = smallest.map(manager -> "manager " + manager.hostname() + " has")
+        var limitedBy = smallest.map(manager -> "manager " + manager.hostname() + " has")
                 .orElse("the managers have");
         var subject =
                 smallest.map(manager -> "the daemon on " + manager.hostname()).orElse("the managers");
         return Optional.of(RequestError.of(
                 RequestError.Kind.INVALID,
-                "the swarm's secrets and configs would use " + wanted / MEBIBYTE + " MiB, but " + who
-                        + " room for only " + room / MEBIBYTE + " MiB: remove unused secrets or configs, or give "
+                "the swarm's secrets and configs would use " + required / MEBIBYTE + " MiB, but " + limitedBy
+                        + " room for only " + available / MEBIBYTE + " MiB: remove unused secrets or configs, or give "
                         + subject + " " + MORE_MEMORY));
     }
 
@@ -57,11 +57,11 @@ public record ContentBudget(long bytes) {
      * configs.
      */
     public static Optional<String> tooSmall(ClusterState state, Node.Description description) {
-        long held = ContentIndex.bytes(state);
-        return description.heapBytes() <= 0 || held <= room(description.heapBytes())
+        long used = ContentIndex.bytes(state);
+        return description.heapBytes() <= 0 || used <= capacity(description.heapBytes())
                 ? Optional.empty()
-                : Optional.of("the swarm's secrets and configs use " + held / MEBIBYTE + " MiB, but "
-                        + description.hostname() + " has room for only " + room(description.heapBytes()) / MEBIBYTE
+                : Optional.of("the swarm's secrets and configs use " + used / MEBIBYTE + " MiB, but "
+                        + description.hostname() + " has room for only " + capacity(description.heapBytes()) / MEBIBYTE
                         + " MiB: give its daemon " + MORE_MEMORY + " before it becomes a manager");
     }
 

@@ -27,27 +27,27 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The only writer of the cluster state. All input arrives as messages in one bounded queue. While this manager is the
- * leader, one thread processes the queued messages in batches called turns. On a follower, requests get a not-leader
+ * leader, one thread processes the queued messages in batches, one per iteration (turn). On a follower, requests get a not-leader
  * response and other messages are dropped; agents resend them to the next leader.
  */
 public final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
 
     /** Nothing signals that the wall clock was set, so the loop checks it while it waits for a timer. */
-    private static final Duration WALL_CLOCK_CHECK = Duration.ofSeconds(1);
+    private static final Duration WALL_CLOCK_CHECK_INTERVAL = Duration.ofSeconds(1);
 
     private final Store store;
     private final Ids ids;
-    private final InstantSource wall;
+    private final InstantSource wallClock;
     private final LongSupplier nanos;
     private final Supplier<TickSource> reconcilers;
     private final Consumer<Throwable> fatal;
     private final Optional<SafeMode> safeMode;
     private final Quarantines quarantines;
-    private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(LoopLimits.CONTROL_QUEUE);
+    private final BlockingQueue<Message> queue = new ArrayBlockingQueue<>(LoopLimits.QUEUE_CAPACITY);
     private final Thread thread;
-    private final DurationHistogram turns = new DurationHistogram();
-    private final DurationHistogram writes = new DurationHistogram();
+    private final DurationHistogram iterationTimes = new DurationHistogram();
+    private final DurationHistogram writeTimes = new DurationHistogram();
     private volatile CompletableFuture<Void> elected = new CompletableFuture<>();
     private volatile OptionalLong term = OptionalLong.empty();
     private volatile Optional<LeaderClock> leaderClock = Optional.empty();
@@ -62,27 +62,27 @@ public final class ControlLoop implements AutoCloseable {
     public ControlLoop(
             Store store,
             Ids ids,
-            InstantSource wall,
+            InstantSource wallClock,
             LongSupplier nanos,
             Supplier<TickSource> reconcilers,
             Consumer<Throwable> fatal) {
-        this(store, ids, wall, nanos, reconcilers, Optional.empty(), fatal);
+        this(store, ids, wallClock, nanos, reconcilers, Optional.empty(), fatal);
     }
 
     /** As above; {@code safeMode} is empty for normal operation. */
     public ControlLoop(
             Store store,
             Ids ids,
-            InstantSource wall,
+            InstantSource wallClock,
             LongSupplier nanos,
             Supplier<TickSource> reconcilers,
             Optional<SafeMode> safeMode,
             Consumer<Throwable> fatal) {
         this.safeMode = safeMode;
-        this.quarantines = new Quarantines(wall, this::wake);
+        this.quarantines = new Quarantines(wallClock, this::wake);
         this.store = store;
         this.ids = ids;
-        this.wall = wall;
+        this.wallClock = wallClock;
         this.nanos = nanos;
         this.reconcilers = reconcilers;
         this.fatal = fatal;
@@ -116,12 +116,12 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /** Whether this manager believes that it is the leader. */
-    public boolean leading() {
+    public boolean isLeader() {
         return term.isPresent();
     }
 
     /** Returns the term in which this manager is the leader, or empty if it believes that it is not. */
-    public OptionalLong leadership() {
+    public OptionalLong leaderTerm() {
         return term;
     }
 
@@ -131,30 +131,30 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /** The histogram of turn durations. */
-    public DurationHistogram.Counted turnTimes() {
-        return turns.counted();
+    public DurationHistogram.Snapshot iterationTimes() {
+        return iterationTimes.snapshot();
     }
 
     /** The histogram of Raft commit durations. */
-    public DurationHistogram.Counted writeTimes() {
-        return writes.counted();
+    public DurationHistogram.Snapshot writeTimes() {
+        return writeTimes.snapshot();
     }
 
     /** The number of queued messages. */
-    public int waiting() {
+    public int queueSize() {
         return queue.size();
     }
 
     /** Waits until this manager is the leader. */
-    public boolean awaitLeading(Duration limit) throws InterruptedException {
+    public boolean awaitLeading(Duration timeout) throws InterruptedException {
         try {
-            elected.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            elected.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
-            return leading();
+            return isLeader();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the election future never completes exceptionally", e);
         }
-        return leading();
+        return isLeader();
     }
 
     /**
@@ -166,7 +166,7 @@ public final class ControlLoop implements AutoCloseable {
         if (closed
                 || !queue.offer(
                         new Message.Submission<>(request, outcome, Principal.current()),
-                        LoopLimits.QUEUE_WAIT.toMillis(),
+                        LoopLimits.QUEUE_TIMEOUT.toMillis(),
                         TimeUnit.MILLISECONDS)) {
             outcome.complete(new Outcome.NotLeader<>());
         }
@@ -177,21 +177,21 @@ public final class ControlLoop implements AutoCloseable {
      * Submits a request once this manager is the leader. If a term that is just ending rejects the request or leaves
      * its outcome unknown, the request is submitted again, which is idempotent.
      */
-    public <T> CompletableFuture<Outcome<T>> submitWhenLeader(Request<T> request, Duration limit)
+    public <T> CompletableFuture<Outcome<T>> submitWhenLeader(Request<T> request, Duration timeout)
             throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
-        while (awaitLeading(Duration.ofNanos(Math.max(0, end - System.nanoTime())))) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (awaitLeading(Duration.ofNanos(Math.max(0, deadline - System.nanoTime())))) {
             var outcome = submit(request);
-            if (!endsWithItsLead(outcome) || System.nanoTime() > end) {
+            if (!lostLeadership(outcome) || System.nanoTime() > deadline) {
                 return outcome;
             }
         }
         return CompletableFuture.completedFuture(new Outcome.NotLeader<>());
     }
 
-    private static <T> boolean endsWithItsLead(CompletableFuture<Outcome<T>> outcome) throws InterruptedException {
+    private static <T> boolean lostLeadership(CompletableFuture<Outcome<T>> outcome) throws InterruptedException {
         try {
-            return switch (outcome.get(LoopLimits.REQUEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            return switch (outcome.get(LoopLimits.REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 case Outcome.Done<T> _, Outcome.Refused<T> _ -> false;
                 case Outcome.NotLeader<T> _, Outcome.Unknown<T> _ -> true;
             };
@@ -208,21 +208,21 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /** Submits a message unless the queue stays full for the given time. Returns whether it was submitted. */
-    public boolean offer(Message message, Duration limit) throws InterruptedException {
-        return queue.offer(message, limit.toNanos(), TimeUnit.NANOSECONDS);
+    public boolean offer(Message message, Duration timeout) throws InterruptedException {
+        return queue.offer(message, timeout.toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**
      * Waits until all previously submitted messages are processed, or until the timeout. Returns immediately on a
      * follower.
      */
-    public void settle(Duration limit) {
+    public void flush(Duration timeout) {
         var done = new CompletableFuture<Void>();
-        if (!leading() || !queue.offer(new Message.Fence(() -> done.complete(null)))) {
+        if (!isLeader() || !queue.offer(new Message.Fence(() -> done.complete(null)))) {
             return;
         }
         try {
-            done.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            done.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (TimeoutException e) {
             // Best effort: flushing only helps the next leader.
         } catch (ExecutionException e) {
@@ -239,7 +239,7 @@ public final class ControlLoop implements AutoCloseable {
         try {
             // If the agent fails to start, the daemon closes the loop before starting it.
             if (thread.getState() != Thread.State.NEW) {
-                thread.join(Limits.CLOSE_WAIT);
+                thread.join(Limits.CLOSE_TIMEOUT);
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -275,7 +275,7 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     private void lead(Message.LeaderStarted started) {
-        var clock = LeaderClock.startingAt(store.state().at(), wall, nanos);
+        var clock = LeaderClock.startingAt(store.state().at(), wallClock, nanos);
         var leadership = new Leadership(
                 store,
                 started.term(),
@@ -284,19 +284,19 @@ public final class ControlLoop implements AutoCloseable {
                 quarantines,
                 safeMode,
                 ids,
-                writes);
+                writeTimes);
         leaderClock = Optional.of(clock);
         term = OptionalLong.of(started.term());
         elected.complete(null);
         try {
-            turns(leadership, clock, started);
+            runIterations(leadership, clock, started);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
             elected = new CompletableFuture<>();
             term = OptionalLong.empty();
             leaderClock = Optional.empty();
-            leadership.leftOver().forEach(ControlLoop::reject);
+            leadership.drainUnprocessed().forEach(ControlLoop::reject);
         }
         if (Thread.interrupted()) {
             closed = true;
@@ -307,18 +307,18 @@ public final class ControlLoop implements AutoCloseable {
         return (state, observed, ids) -> reconciler.tick(state, observed.withWallOffset(clock.wallOffset()), ids);
     }
 
-    private void turns(Leadership leadership, LeaderClock clock, Message.LeaderStarted started)
+    private void runIterations(Leadership leadership, LeaderClock clock, Message.LeaderStarted started)
             throws InterruptedException {
         Optional<Instant> wakeAt = Optional.of(leadership.now());
-        while (!closed && !leadership.lost()) {
-            if (leadership.unfinished()) {
+        while (!closed && !leadership.isLost()) {
+            if (leadership.hasRemainder()) {
                 long startedAt = System.nanoTime();
-                leadership.goOn();
-                turns.since(startedAt);
+                leadership.processRemainder();
+                iterationTimes.recordSince(startedAt);
                 wakeAt = Optional.of(leadership.now());
                 continue;
             }
-            var batch = next(leadership, wakeAt);
+            var batch = nextBatch(leadership, wakeAt);
             if (batch.isEmpty() && wakeAt.filter(clock.now()::isBefore).isPresent() && !clock.wallStepped()) {
                 continue;
             }
@@ -326,50 +326,55 @@ public final class ControlLoop implements AutoCloseable {
                 batch.forEach(ControlLoop::reject);
                 return;
             }
-            batch.removeIf(message -> message instanceof Message.LeaderStarted again && again.term() == started.term());
+            batch.removeIf(
+                    message -> message instanceof Message.LeaderStarted repeated && repeated.term() == started.term());
             long startedAt = System.nanoTime();
-            wakeAt = leadership.take(batch);
-            turns.since(startedAt);
+            wakeAt = leadership.process(batch);
+            iterationTimes.recordSince(startedAt);
         }
     }
 
     /** Returns the queued messages. Waits for at least one, unless it is time to wake up or to check the wall clock. */
-    private List<Message> next(Leadership leadership, Optional<Instant> wakeAt) throws InterruptedException {
+    private List<Message> nextBatch(Leadership leadership, Optional<Instant> wakeAt) throws InterruptedException {
         var batch = new ArrayList<Message>();
         var first =
-                wakeAt.isEmpty() ? queue.take() : queue.poll(waiting(leadership, wakeAt.get()), TimeUnit.NANOSECONDS);
+                wakeAt.isEmpty() ? queue.take() : queue.poll(waitNanos(leadership, wakeAt.get()), TimeUnit.NANOSECONDS);
         // Messages after the end of a term, in particular the start of the next term, must not join this batch.
         var message = first;
         long collectUntil = System.nanoTime()
-                + LoopLimits.COLLECT_PER_NODE.toNanos() * store.state().nodes().size();
+                + LoopLimits.BATCH_DELAY_PER_NODE.toNanos()
+                        * store.state().nodes().size();
         int counted = 0;
         while (message != null) {
             batch.add(message);
             counted += message instanceof Message.RevisionApplied || message instanceof Message.UpdateDelayed ? 0 : 1;
             if (message instanceof Message.LeaderStopped
                     || counted == LoopLimits.MESSAGES_PER_TURN
-                    || batch.size() == LoopLimits.CONTROL_QUEUE) {
+                    || batch.size() == LoopLimits.QUEUE_CAPACITY) {
                 break;
             }
             if (!(message instanceof Message.OfNode)) {
                 collectUntil = System.nanoTime();
             }
             // A batch with a request never waits, so an interrupt leaves no request unanswered.
-            long left = collectUntil - System.nanoTime();
-            message = left > 0 ? queue.poll(left, TimeUnit.NANOSECONDS) : queue.poll();
+            long remaining = collectUntil - System.nanoTime();
+            message = remaining > 0 ? queue.poll(remaining, TimeUnit.NANOSECONDS) : queue.poll();
         }
         return batch;
     }
 
-    private static long waiting(Leadership leadership, Instant until) {
-        var left = Duration.between(leadership.now(), until);
-        return left.isNegative() ? 0 : (left.compareTo(WALL_CLOCK_CHECK) < 0 ? left : WALL_CLOCK_CHECK).toNanos();
+    private static long waitNanos(Leadership leadership, Instant until) {
+        var remaining = Duration.between(leadership.now(), until);
+        return remaining.isNegative()
+                ? 0
+                : (remaining.compareTo(WALL_CLOCK_CHECK_INTERVAL) < 0 ? remaining : WALL_CLOCK_CHECK_INTERVAL)
+                        .toNanos();
     }
 
     private List<Message> drain() {
-        var rest = new ArrayList<Message>();
-        queue.drainTo(rest);
-        return rest;
+        var remaining = new ArrayList<Message>();
+        queue.drainTo(remaining);
+        return remaining;
     }
 
     private static void reject(Message message) {

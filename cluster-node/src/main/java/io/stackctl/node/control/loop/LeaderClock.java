@@ -12,25 +12,25 @@ import java.util.function.LongSupplier;
  */
 final class LeaderClock {
     /** Smaller differences arise from reading two clocks one after the other. */
-    private static final Duration SMALLEST_STEP = Duration.ofMillis(500);
+    private static final Duration MIN_STEP = Duration.ofMillis(500);
 
-    private final InstantSource wall;
+    private final InstantSource wallClock;
     private final Instant origin;
     private final long originNanos;
     private final LongSupplier nanos;
 
     private Duration wallOffset = Duration.ZERO;
 
-    private LeaderClock(Instant origin, InstantSource wall, LongSupplier nanos) {
-        this.wall = wall;
+    private LeaderClock(Instant origin, InstantSource wallClock, LongSupplier nanos) {
+        this.wallClock = wallClock;
         this.origin = origin;
         this.nanos = nanos;
         this.originNanos = nanos.getAsLong();
     }
 
-    static LeaderClock startingAt(Instant lastTransaction, InstantSource wall, LongSupplier nanos) {
-        var now = wall.instant();
-        return new LeaderClock(now.isAfter(lastTransaction) ? now : lastTransaction, wall, nanos);
+    static LeaderClock startingAt(Instant lastTransaction, InstantSource wallClock, LongSupplier nanos) {
+        var now = wallClock.instant();
+        return new LeaderClock(now.isAfter(lastTransaction) ? now : lastTransaction, wallClock, nanos);
     }
 
     Instant now() {
@@ -40,13 +40,17 @@ final class LeaderClock {
     /** How far the wall clock is ahead of {@link #now}. Changes only when the wall clock is set. For the control loop's thread only. */
     Duration wallOffset() {
         if (wallStepped()) {
-            wallOffset = Duration.between(now(), wall.instant());
+            wallOffset = Duration.between(now(), wallClock.instant());
         }
         return wallOffset;
     }
 
     /** Whether the wall clock has been set since the last call of {@link #wallOffset}. */
     boolean wallStepped() {
-        return Duration.between(now(), wall.instant()).minus(wallOffset).abs().compareTo(SMALLEST_STEP) >= 0;
+        return Duration.between(now(), wallClock.instant())
+                        .minus(wallOffset)
+                        .abs()
+                        .compareTo(MIN_STEP)
+                >= 0;
     }
 }

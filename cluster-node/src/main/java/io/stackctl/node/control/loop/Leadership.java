@@ -51,18 +51,18 @@ final class Leadership {
     private final RequestPlanner requests;
     private final boolean safeMode;
     private final Ids ids;
-    private final DurationHistogram writes;
+    private final DurationHistogram writeTimes;
 
-    private final RetryBatches parts = new RetryBatches();
+    private final RetryBatches retries = new RetryBatches();
     /** After a rejected turn, the leader's own changes are proposed separately. */
-    private boolean separately;
+    private boolean ownChangesPending;
 
     private boolean lost;
 
     /**
      * Starts a term.
      *
-     * @param writes records the duration of each Raft commit
+     * @param writeTimes records the duration of each Raft commit
      */
     Leadership(
             Store store,
@@ -72,7 +72,7 @@ final class Leadership {
             Quarantines quarantines,
             Optional<SafeMode> safeMode,
             Ids ids,
-            DurationHistogram writes) {
+            DurationHistogram writeTimes) {
         this.quarantines = quarantines;
         this.requests = new RequestPlanner(quarantines, safeMode);
         this.safeMode = safeMode.isPresent();
@@ -81,13 +81,13 @@ final class Leadership {
         this.clock = clock;
         this.reconciler = reconciler;
         this.ids = ids;
-        this.writes = writes;
+        this.writeTimes = writeTimes;
         this.liveness = new NodeLiveness(clock.now());
         this.lag = new NodeLag(liveness::applied);
     }
 
     /** Whether a proposal failed permanently or its result is unknown. Nothing more may be proposed in this term. */
-    boolean lost() {
+    boolean isLost() {
         return lost;
     }
 
@@ -96,63 +96,63 @@ final class Leadership {
     }
 
     /**
-     * Processes the messages and reconciles once. Must not be called while a previous turn is {@link #unfinished}.
+     * Processes the messages and reconciles once. Must not be called while a previous turn is {@link #hasRemainder}.
      *
      * @return when to run the next turn if no message arrives; empty for never
      */
-    Optional<Instant> take(List<Message> messages) throws InterruptedException {
-        var iteration = turn(messages);
-        int brought = iteration.size();
+    Optional<Instant> process(List<Message> messages) throws InterruptedException {
+        var iteration = newIteration(messages);
+        int messageChanges = iteration.size();
         runHousekeeping(iteration);
         var tick = tick(iteration);
         updateQuarantines(iteration);
-        var refused = settle(iteration);
+        var refused = commit(iteration);
         if (refused.isPresent()) {
             reconciler.reset();
-            separately = true;
-            if (iteration.size() == brought && !messages.isEmpty()) {
-                halve(messages, refused.get());
+            ownChangesPending = true;
+            if (iteration.size() == messageChanges && !messages.isEmpty()) {
+                splitOrRefuse(messages, refused.get());
             } else {
-                parts.again(messages);
+                retries.requeue(messages);
             }
         }
-        return iteration.size() > brought ? Optional.of(clock.now()) : nextWakeUp(tick);
+        return iteration.size() > messageChanges ? Optional.of(clock.now()) : nextWakeUp(tick);
     }
 
     /** Whether part of a turn remains, which must be processed before anything else. */
-    boolean unfinished() {
-        return separately || !parts.isEmpty();
+    boolean hasRemainder() {
+        return ownChangesPending || !retries.isEmpty();
     }
 
     /** Processes one remaining part of a turn. */
-    void goOn() throws InterruptedException {
-        if (!parts.isEmpty()) {
-            var messages = parts.next();
-            settle(turn(messages)).ifPresent(why -> halve(messages, why));
+    void processRemainder() throws InterruptedException {
+        if (!retries.isEmpty()) {
+            var messages = retries.next();
+            commit(newIteration(messages)).ifPresent(reason -> splitOrRefuse(messages, reason));
             return;
         }
-        separately = false;
-        var housekeeping = turn(List.of());
+        ownChangesPending = false;
+        var housekeeping = newIteration(List.of());
         runHousekeeping(housekeeping);
-        settleOwn(housekeeping);
+        commitOwn(housekeeping);
         if (!lost) {
-            var own = turn(List.of());
-            var _ = tick(own);
-            if (settle(own).isPresent()) {
+            var reconciliation = newIteration(List.of());
+            var _ = tick(reconciliation);
+            if (commit(reconciliation).isPresent()) {
                 isolateRefusal();
             }
         }
         if (!lost) {
-            var rest = turn(List.of());
-            updateQuarantines(rest);
-            settleOwn(rest);
+            var quarantineUpdate = newIteration(List.of());
+            updateQuarantines(quarantineUpdate);
+            commitOwn(quarantineUpdate);
         }
     }
 
     /** Proposes the reconciler's changes for subsets of the workloads. The parts that the log accepts are committed. */
     private void isolateRefusal() throws InterruptedException {
         reconciler.reset();
-        FailingWorkloads.among(
+        FailingWorkloads.find(
                         Workload.all(store.state()), quarantines.workloads(), Activity.COMMIT, this::proposeWithout)
                 .forEach((workload, bug) -> quarantines.quarantine(store.state(), workload, Activity.COMMIT, bug));
     }
@@ -161,8 +161,8 @@ final class Leadership {
         if (lost) {
             return Optional.empty();
         }
-        var iteration = turn(List.of());
-        var bug = Bug.in(() -> iteration.add(
+        var iteration = newIteration(List.of());
+        var bug = Bug.catching(() -> iteration.add(
                 "reconcile",
                 reconciler
                         .trial(iteration.draft(), liveness.observed(clock.now()), skipped)
@@ -170,8 +170,8 @@ final class Leadership {
         if (bug.isPresent()) {
             return bug;
         }
-        var refused = settle(iteration);
-        refused.ifPresent(why -> LOG.warn("the Raft log rejected the reconciler's changes: {}", why));
+        var refused = commit(iteration);
+        refused.ifPresent(reason -> LOG.warn("the Raft log rejected the reconciler's changes: {}", reason));
         return refused.map(_ -> Bug.described("the Raft log rejected the reconciler's changes"));
     }
 
@@ -197,13 +197,13 @@ final class Leadership {
     }
 
     /** Returns the messages that remain unprocessed at the end of this term. */
-    List<Message> leftOver() {
-        return parts.drain();
+    List<Message> drainUnprocessed() {
+        return retries.drain();
     }
 
-    private LoopIteration turn(List<Message> messages) {
+    private LoopIteration newIteration(List<Message> messages) {
         var iteration = new LoopIteration(store.state(), clock.now());
-        messages.forEach(message -> take(message, iteration));
+        messages.forEach(message -> process(message, iteration));
         return iteration;
     }
 
@@ -215,7 +215,8 @@ final class Leadership {
         iteration.add("assign transit addresses", TransitAddresses.changes(iteration.draft()));
         iteration.add("liveness", liveness.changes(iteration.draft(), clock.now()));
         iteration.add(
-                "node sync status changed", lag.changes(iteration.draft(), clock.now(), NodeLimits.CHANGED_PER_TURN));
+                "node sync status changed",
+                lag.changes(iteration.draft(), clock.now(), NodeLimits.MAX_CHANGED_PER_TURN));
         iteration.add("root rotation completed", RootRotation.finish(iteration.draft()));
     }
 
@@ -241,32 +242,36 @@ final class Leadership {
         return tick;
     }
 
-    private void take(Message message, LoopIteration iteration) {
+    private void process(Message message, LoopIteration iteration) {
         switch (message) {
             case Message.Submission<?> submission -> plan(submission, iteration);
-            case Message.Reported(var node, var statuses, var taken) -> {
-                if (Bug.in(() -> report(iteration, node, statuses)).isPresent()) {
+            case Message.Reported(var node, var statuses, var onProcessed) -> {
+                if (Bug.catching(() -> report(iteration, node, statuses)).isPresent()) {
                     statuses.forEach((task, status) -> reportAlone(iteration, node, task, status));
                 }
                 iteration.whenDone((revision, _) -> {
                     if (revision != null) {
-                        taken.run();
+                        onProcessed.run();
                     }
                 });
             }
-            case Message.Joined(var node, var session, var description, var address) -> {
-                liveness.joined(node, session, clock.now());
+            case Message.SessionStarted(var node, var session, var description, var address) -> {
+                liveness.sessionStarted(node, session, clock.now());
                 iteration.add(
-                        "node joined", NodeReports.joined(iteration.draft(), node, description, address, clock.now()));
+                        "node joined",
+                        NodeReports.sessionStarted(iteration.draft(), node, description, address, clock.now()));
             }
             case Message.Described(var node, var description) ->
                 iteration.add("node changed", NodeReports.described(iteration.draft(), node, description, clock.now()));
-            case Message.Checked(var node, var report) ->
-                iteration.add("node conditions", NodeReports.checked(iteration.draft(), node, report, clock.now()));
+            case Message.ConditionsReported(var node, var report) ->
+                iteration.add(
+                        "node conditions",
+                        NodeReports.conditionsReported(iteration.draft(), node, report, clock.now()));
             case Message.Certified(var node, var root) ->
                 iteration.add("certificate of " + node, RootRotation.certified(iteration.draft(), node, root));
-            case Message.SessionEnded(var node, var session, var back, var silence) ->
-                liveness.parted(node, session, back, clock.now().minus(silence))
+            case Message.SessionEnded(var node, var session, var expectedDowntime, var silence) ->
+                liveness.sessionEnded(
+                                node, session, expectedDowntime, clock.now().minus(silence))
                         .ifPresent(backBy -> iteration.add(
                                 "node " + node + " is stopping",
                                 NodeReports.stopped(iteration.draft(), node, backBy, clock.now())));
@@ -284,7 +289,7 @@ final class Leadership {
     }
 
     private void reportAlone(LoopIteration iteration, NodeId node, TaskKey task, Status status) {
-        Bug.in(() -> report(iteration, node, new TreeMap<>(Map.of(task, status))))
+        Bug.catching(() -> report(iteration, node, new TreeMap<>(Map.of(task, status))))
                 .ifPresent(bug -> Workload.of(iteration.draft(), task.service())
                         .ifPresent(
                                 workload -> quarantines.quarantine(iteration.draft(), workload, Activity.REPORT, bug)));
@@ -298,26 +303,26 @@ final class Leadership {
         var request = submission.request();
         var result = iteration.draft().requests().get(request.id());
         if (result.isPresent()) {
-            requests.repeat(submission, result.get());
+            requests.respondToRetry(submission, result.get());
             return;
         }
         if (iteration.hasResult(request.id())) {
             // A duplicate request in the same turn gets the first request's response once that has been applied.
-            parts.addLast(submission);
+            retries.addLast(submission);
             return;
         }
         requests.plan(submission, iteration, new Request.Context(clock.now(), ids));
     }
 
-    private void settleOwn(LoopIteration iteration) throws InterruptedException {
-        var refused = settle(iteration);
+    private void commitOwn(LoopIteration iteration) throws InterruptedException {
+        var refused = commit(iteration);
         if (refused.isPresent()) {
             throw new IllegalStateException("the Raft log rejected the leader's own transaction: " + refused.get());
         }
     }
 
     /** Proposes the turn to the Raft log. Returns the reason if the log rejects it. */
-    private Optional<String> settle(LoopIteration iteration) throws InterruptedException {
+    private Optional<String> commit(LoopIteration iteration) throws InterruptedException {
         if (iteration.isEmpty()) {
             // No changes: the state already satisfies everything in this turn.
             iteration.applied(store.state().revision());
@@ -326,47 +331,47 @@ final class Leadership {
         var transaction = iteration.transaction();
         long startedAt = System.nanoTime();
         var proposed = store.propose(transaction, term);
-        writes.since(startedAt);
+        writeTimes.recordSince(startedAt);
         switch (proposed) {
             case ProposalOutcome.Applied(var revision) -> {
                 LOG.info("revision {}: {} ({} changes)", revision, transaction.reason(), iteration.size());
                 iteration.applied(revision);
             }
-            case ProposalOutcome.Refused(var why) -> {
-                return Optional.of(why);
+            case ProposalOutcome.Refused(var reason) -> {
+                return Optional.of(reason);
             }
             case ProposalOutcome.Stale(var expected, var actual) ->
-                lose(iteration, "another leader wrote revision " + actual + " where " + expected + " was expected");
-            case ProposalOutcome.NotLeader() -> lose(iteration, "this manager is no longer the leader");
-            case ProposalOutcome.Unknown(var why) -> lose(iteration, why);
+                stepDown(iteration, "another leader wrote revision " + actual + " where " + expected + " was expected");
+            case ProposalOutcome.NotLeader() -> stepDown(iteration, "this manager is no longer the leader");
+            case ProposalOutcome.Unknown(var reason) -> stepDown(iteration, reason);
         }
         return Optional.empty();
     }
 
-    private void lose(LoopIteration iteration, String why) {
-        LOG.warn("stepping down as leader in term {}: {}", term, why);
+    private void stepDown(LoopIteration iteration, String reason) {
+        LOG.warn("stepping down as leader in term {}: {}", term, reason);
         lost = true;
-        iteration.unknown(why);
+        iteration.outcomeUnknown(reason);
     }
 
-    private void halve(List<Message> messages, String why) {
-        parts.halve(messages).ifPresent(alone -> refuse(alone, why));
+    private void splitOrRefuse(List<Message> messages, String reason) {
+        retries.split(messages).ifPresent(rejected -> refuse(rejected, reason));
     }
 
-    private static void refuse(Message message, String why) {
+    private static void refuse(Message message, String reason) {
         if (message instanceof Message.Submission<?> submission) {
             LOG.warn(
                     "the Raft log rejected the request \"{}\": {}",
                     submission.request().reason(),
-                    why);
-            RequestPlanner.refuse(submission, RequestError.of(RequestError.Kind.INVALID, why));
+                    reason);
+            RequestPlanner.refuse(submission, RequestError.of(RequestError.Kind.INVALID, reason));
             return;
         }
-        if (message instanceof Message.OfNode text) {
-            LOG.warn("dropping a report from node {} because the Raft log rejected it: {}", text.node(), why);
+        if (message instanceof Message.OfNode report) {
+            LOG.warn("dropping a report from node {} because the Raft log rejected it: {}", report.node(), reason);
         }
         if (message instanceof Message.Reported reported) {
-            reported.taken().run();
+            reported.onProcessed().run();
         }
     }
 }

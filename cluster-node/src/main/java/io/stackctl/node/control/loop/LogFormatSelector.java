@@ -30,11 +30,11 @@ public final class LogFormatSelector {
 
     /** Returns why a node is too old to become a manager, or empty if it is not. */
     public static Optional<String> tooOld(ClusterState state, Node node) {
-        int written = state.settings().format();
-        int reads = node.description().formats();
-        return reads >= written
+        int clusterFormat = state.settings().format();
+        int nodeFormat = node.description().formats();
+        return nodeFormat >= clusterFormat
                 ? Optional.empty()
-                : Optional.of("node " + node.id() + " supports Raft log formats up to " + reads
-                        + ", but this cluster uses format " + written + ": upgrade its daemon first");
+                : Optional.of("node " + node.id() + " supports Raft log formats up to " + nodeFormat
+                        + ", but this cluster uses format " + clusterFormat + ": upgrade its daemon first");
     }
 }

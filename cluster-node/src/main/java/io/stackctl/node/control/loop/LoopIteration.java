@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class LoopIteration {
     /** Receives the result of the turn. A null revision means that the result is unknown. */
     interface Waiter {
-        void done(@Nullable Revision revision, String why);
+        void done(@Nullable Revision revision, String reason);
     }
 
     private final ClusterState before;
@@ -44,23 +44,23 @@ final class LoopIteration {
         return requestIds.contains(id);
     }
 
-    void add(String reason, List<Change> more) {
-        if (!more.isEmpty()) {
+    void add(String reason, List<Change> added) {
+        if (!added.isEmpty()) {
             // First, so that an exception leaves the turn as it was.
-            draft = draft.with(more);
+            draft = draft.with(added);
             reasons.add(reason);
-            changes.addAll(more);
+            changes.addAll(added);
         }
     }
 
     /** Adds a request's changes with their verified caller, if every manager can read that. */
-    void add(String reason, List<Change> more, String caller) {
-        if (caller.isEmpty() || more.isEmpty() || before.settings().format() < Grant.FORMAT) {
-            add(reason, more);
+    void add(String reason, List<Change> added, String caller) {
+        if (caller.isEmpty() || added.isEmpty() || before.settings().format() < Grant.FORMAT) {
+            add(reason, added);
             return;
         }
-        var origin = new Transaction.Origin(caller, changes.size(), more.size());
-        add(reason, RevisionCallers.record(draft, more, caller));
+        var origin = new Transaction.Origin(caller, changes.size(), added.size());
+        add(reason, RevisionCallers.record(draft, added, caller));
         origins.add(origin);
     }
 
@@ -88,11 +88,11 @@ final class LoopIteration {
         forEachWaiter(waiter -> waiter.done(revision, ""));
     }
 
-    void unknown(String why) {
-        forEachWaiter(waiter -> waiter.done(null, why));
+    void outcomeUnknown(String reason) {
+        forEachWaiter(waiter -> waiter.done(null, reason));
     }
 
-    private void forEachWaiter(Consumer<Waiter> what) {
-        waiters.forEach(what);
+    private void forEachWaiter(Consumer<Waiter> action) {
+        waiters.forEach(action);
     }
 }

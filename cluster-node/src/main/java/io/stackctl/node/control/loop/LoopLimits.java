@@ -7,7 +7,7 @@ public final class LoopLimits {
     private LoopLimits() {}
 
     /** Capacity of the control loop's queue, with room for a report and an acknowledgement from every node. Senders block while it is full. */
-    public static final int CONTROL_QUEUE = 8192;
+    public static final int QUEUE_CAPACITY = 8192;
 
     /** Maximum messages per turn, and therefore per transaction. Those about the progress of updates change no state and do not count. */
     public static final int MESSAGES_PER_TURN = 1024;
@@ -16,13 +16,13 @@ public final class LoopLimits {
      * How long a turn collects messages from nodes, per node of the cluster. Every turn visits all nodes, and every
      * revision is checked by all sessions. A request ends the wait.
      */
-    public static final Duration COLLECT_PER_NODE = Duration.ofNanos(50_000);
+    public static final Duration BATCH_DELAY_PER_NODE = Duration.ofNanos(50_000);
 
     /** How long a request waits for space in the queue before it is rejected. */
-    public static final Duration QUEUE_WAIT = Duration.ofSeconds(5);
+    public static final Duration QUEUE_TIMEOUT = Duration.ofSeconds(5);
 
     /** How long a client's request may take before its outcome is reported as unknown. */
-    public static final Duration REQUEST_WAIT = Duration.ofSeconds(30);
+    public static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
     /** How long to wait for a daemon to return when its port refuses connections, which shows that the host is up. */
     public static final Duration DAEMON_GRACE = Duration.ofSeconds(30);

@@ -25,8 +25,8 @@ public sealed interface Message {
     record Submission<T>(Request<T> request, CompletableFuture<Outcome<T>> outcome, Principal principal)
             implements Message {}
 
-    /** The latest statuses of a node's tasks. {@code taken} runs once they have been committed or discarded. */
-    record Reported(NodeId node, SortedMap<TaskKey, Status> statuses, Runnable taken) implements OfNode {
+    /** The latest statuses of a node's tasks. {@code onProcessed} runs once they have been committed or discarded. */
+    record Reported(NodeId node, SortedMap<TaskKey, Status> statuses, Runnable onProcessed) implements OfNode {
         public Reported {
             statuses = io.stackctl.spec.Immutable.sorted((Map<TaskKey, Status>) statuses);
         }
@@ -37,12 +37,12 @@ public sealed interface Message {
      *
      * @param session the session's sequence number on this manager; later sessions have higher numbers
      */
-    record Joined(NodeId node, long session, Node.Description description, String address) implements OfNode {}
+    record SessionStarted(NodeId node, long session, Node.Description description, String address) implements OfNode {}
 
     record Described(NodeId node, Node.Description description) implements OfNode {}
 
     /** The results of a node's checks of its host. */
-    record Checked(NodeId node, ConditionReport report) implements OfNode {}
+    record ConditionsReported(NodeId node, ConditionReport report) implements OfNode {}
 
     /** A node's certificate chains to the root certificate with this digest, and the node trusts that root. */
     record Certified(NodeId node, String root) implements OfNode {}
@@ -50,11 +50,12 @@ public sealed interface Message {
     /**
      * A node's session has ended. The node may already have opened another.
      *
-     * @param back after a deliberate stop, the time within which the daemon will return; zero means that the node is
+     * @param expectedDowntime after a deliberate stop, the time within which the daemon will return; zero means that the node is
      *     leaving
      * @param silence how long the node had been silent before the session ended
      */
-    record SessionEnded(NodeId node, long session, Optional<Duration> back, Duration silence) implements OfNode {}
+    record SessionEnded(NodeId node, long session, Optional<Duration> expectedDowntime, Duration silence)
+            implements OfNode {}
 
     /** The result of probing the port of a node that has no session. */
     record Probed(NodeId node, ProbeResult result) implements OfNode {}
@@ -66,11 +67,11 @@ public sealed interface Message {
      */
     record RevisionApplied(NodeId node, Supplier<Revision> latest) implements OfNode {}
 
-    /** A node's update has waited this long for the leader's processors. */
+    /** A node's update has waited this long for CPU time on the leader. */
     record UpdateDelayed(NodeId node, Duration delay) implements OfNode {}
 
-    /** A barrier: {@code reached} runs once all earlier messages have been committed or discarded. */
-    record Fence(Runnable reached) implements Message {}
+    /** A barrier: {@code onReached} runs once all earlier messages have been committed or discarded. */
+    record Fence(Runnable onReached) implements Message {}
 
     record LeaderStarted(long term) implements Message {}
 

@@ -25,11 +25,11 @@ import java.util.TreeMap;
  * starts empty, and gives every node the full timeout before marking it down.
  */
 final class NodeLiveness {
-    private final Instant since;
+    private final Instant termStart;
     private final Map<NodeId, LivenessRecord> records = new HashMap<>();
 
     /** When a probe last reached the daemon of each node. */
-    private final Map<NodeId, Instant> reached = new HashMap<>();
+    private final Map<NodeId, Instant> lastReached = new HashMap<>();
 
     /** When a node last opened its first session of this term. */
     private Instant lastConnected;
@@ -41,37 +41,38 @@ final class NodeLiveness {
      * The leader's liveness record for a node.
      *
      * @param session the latest session, or 0 for none
-     * @param back the time within which the daemon said it would return; zero if the node is leaving
+     * @param expectedDowntime the time within which the daemon said it would return; zero if the node is leaving
      * @param probe the latest probe result, while there is no session
      * @param lastContact when the last message from the node was received
-     * @param lived when the host was last known to be up
+     * @param hostUpAt when the host was last known to be up
      */
     private record LivenessRecord(
             long session,
             boolean connected,
-            Optional<Duration> back,
+            Optional<Duration> expectedDowntime,
             Optional<ProbeResult> probe,
             Instant lastContact,
-            Instant lived,
+            Instant hostUpAt,
             Revision applied) {
         LivenessRecord probed(ProbeResult result, Instant now) {
-            var life = result == ProbeResult.REFUSED ? now : lived;
-            return new LivenessRecord(session, connected, back, Optional.of(result), lastContact, life, applied);
+            var lastUp = result == ProbeResult.REFUSED ? now : hostUpAt;
+            return new LivenessRecord(
+                    session, connected, expectedDowntime, Optional.of(result), lastContact, lastUp, applied);
         }
 
         LivenessRecord withApplied(Revision revision) {
-            return new LivenessRecord(session, connected, back, probe, lastContact, lived, revision);
+            return new LivenessRecord(session, connected, expectedDowntime, probe, lastContact, hostUpAt, revision);
         }
     }
 
-    NodeLiveness(Instant since) {
-        this.since = since;
-        this.lastConnected = since;
+    NodeLiveness(Instant termStart) {
+        this.termStart = termStart;
+        this.lastConnected = termStart;
     }
 
-    void joined(NodeId node, long session, Instant now) {
-        var known = records.get(node);
-        if (known == null || known.session == 0) {
+    void sessionStarted(NodeId node, long session, Instant now) {
+        var existing = records.get(node);
+        if (existing == null || existing.session == 0) {
             lastConnected = now;
         }
         record(node, new LivenessRecord(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
@@ -83,19 +84,20 @@ final class NodeLiveness {
      * @param lastContact when the last message from the node was received
      * @return the deadline for the node's return, if it said that it would return
      */
-    Optional<Instant> parted(NodeId node, long session, Optional<Duration> back, Instant lastContact) {
+    Optional<Instant> sessionEnded(
+            NodeId node, long session, Optional<Duration> expectedDowntime, Instant lastContact) {
         var liveness = records.get(node);
         if (liveness == null || liveness.session != session) {
             return Optional.empty();
         }
-        var time = back.map(NodeLiveness::granted);
+        var time = expectedDowntime.map(NodeLiveness::clampDowntime);
         record(
                 node,
                 new LivenessRecord(session, false, time, Optional.empty(), lastContact, lastContact, liveness.applied));
         return time.filter(Duration::isPositive).map(lastContact::plus);
     }
 
-    private static Duration granted(Duration requested) {
+    private static Duration clampDowntime(Duration requested) {
         if (requested.isNegative()) {
             return Duration.ZERO;
         }
@@ -108,11 +110,12 @@ final class NodeLiveness {
      */
     void probed(NodeId node, ProbeResult result, Instant now) {
         var liveness = records.getOrDefault(
-                node, new LivenessRecord(0, false, Optional.empty(), Optional.empty(), since, since, Revision.ZERO));
+                node,
+                new LivenessRecord(0, false, Optional.empty(), Optional.empty(), termStart, termStart, Revision.ZERO));
         if (!liveness.connected) {
             record(node, liveness.probed(result, now));
             if (result == ProbeResult.OPENED) {
-                reached.put(node, now);
+                lastReached.put(node, now);
             }
         }
     }
@@ -137,7 +140,7 @@ final class NodeLiveness {
     }
 
     Observed observed(Instant now) {
-        return new Observed(now, since, observations);
+        return new Observed(now, termStart, observations);
     }
 
     /**
@@ -147,7 +150,7 @@ final class NodeLiveness {
     List<Change> changes(ClusterState state, Instant now) {
         var changes = new ArrayList<Change>();
         for (var node : state.nodes()) {
-            if (changes.size() == NodeLimits.CHANGED_PER_TURN) {
+            if (changes.size() == NodeLimits.MAX_CHANGED_PER_TURN) {
                 break;
             }
             var liveness = recordOf(node);
@@ -183,37 +186,37 @@ final class NodeLiveness {
      * connections to the port, which shows that the host is up.
      */
     private Instant downAt(ClusterState state, Node node, Optional<LivenessRecord> liveness) {
-        boolean met = liveness.map(known -> known.session > 0).orElse(false);
-        var lastContact = met ? liveness.orElseThrow().lastContact : later(node.createdAt(), since);
-        var back = liveness.flatMap(LivenessRecord::back);
-        if (back.map(Duration::isZero).orElse(false)) {
+        boolean hadSession = liveness.map(existing -> existing.session > 0).orElse(false);
+        var lastContact = hadSession ? liveness.orElseThrow().lastContact : later(node.createdAt(), termStart);
+        var expectedDowntime = liveness.flatMap(LivenessRecord::expectedDowntime);
+        if (expectedDowntime.map(Duration::isZero).orElse(false)) {
             return lastContact;
         }
-        var usual = usual(state, met);
-        var silent = later(
-                later(lastContact, liveness.map(LivenessRecord::lived).orElse(lastContact))
-                        .plus(usual),
-                reconnectedBy(state, node, usual));
+        var timeout = downTimeout(state, hadSession);
+        var silenceDeadline = later(
+                later(lastContact, liveness.map(LivenessRecord::hostUpAt).orElse(lastContact))
+                        .plus(timeout),
+                reconnectDeadline(state, node, timeout));
         // A shutdown announced to the previous leader still applies.
-        var goodbye = back.map(lastContact::plus).or(node.status()::backBy);
-        var unknown = goodbye.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
+        var returnDeadline = expectedDowntime.map(lastContact::plus).or(node.status()::backBy);
+        var assumedProbe = returnDeadline.isPresent() ? ProbeResult.OPENED : ProbeResult.SILENCE;
         // A running daemon that has not connected to this leader yet is still searching for it.
-        boolean probing = !met && liveness.flatMap(LivenessRecord::probe).isPresent();
-        return switch (liveness.flatMap(LivenessRecord::probe).orElse(unknown)) {
-            case SILENCE -> silent;
+        boolean probing = !hadSession && liveness.flatMap(LivenessRecord::probe).isPresent();
+        return switch (liveness.flatMap(LivenessRecord::probe).orElse(assumedProbe)) {
+            case SILENCE -> silenceDeadline;
             case OPENED ->
                 later(
-                        later(silent, goodbye.orElse(silent)),
+                        later(silenceDeadline, returnDeadline.orElse(silenceDeadline)),
                         probing
                                 ? later(
-                                        lastContact.plus(NodeLimits.meetLeader(
+                                        lastContact.plus(NodeLimits.reconnectTimeout(
                                                 state.nodes().size())),
-                                        waveEnd(state))
+                                        reconnectWindowEnd(state))
                                 : lastContact);
             case REFUSED ->
                 later(
-                        lastContact.plus(usual),
-                        later(lastContact.plus(LoopLimits.DAEMON_GRACE), goodbye.orElse(lastContact)));
+                        lastContact.plus(timeout),
+                        later(lastContact.plus(LoopLimits.DAEMON_GRACE), returnDeadline.orElse(lastContact)));
         };
     }
 
@@ -221,41 +224,41 @@ final class NodeLiveness {
      * While all nodes of a large cluster connect to a new leader, probes are late and new sessions break. A node is
      * then waited for until a probe has failed, and none has succeeded recently.
      */
-    private Instant reconnectedBy(ClusterState state, Node node, Duration usual) {
+    private Instant reconnectDeadline(ClusterState state, Node node, Duration timeout) {
         if (state.nodes().size() < NodeLimits.LARGE_CLUSTER) {
-            return since;
+            return termStart;
         }
         if (recordOf(node).flatMap(LivenessRecord::probe).orElse(ProbeResult.OPENED) == ProbeResult.OPENED) {
-            return waveEnd(state);
+            return reconnectWindowEnd(state);
         }
-        var last = reached.get(node.id());
-        return last == null ? since : Collections.min(List.of(last.plus(usual), waveEnd(state)));
+        var last = lastReached.get(node.id());
+        return last == null ? termStart : Collections.min(List.of(last.plus(timeout), reconnectWindowEnd(state)));
     }
 
     /** How long the nodes need to reconnect depends on the leader's speed, so the time grows while they keep connecting. */
-    private Instant waveEnd(ClusterState state) {
+    private Instant reconnectWindowEnd(ClusterState state) {
         int nodes = state.nodes().size();
         return later(
-                since.plus(NodeLimits.meetLeader(nodes)),
+                termStart.plus(NodeLimits.reconnectTimeout(nodes)),
                 Collections.min(List.of(
-                        lastConnected.plus(NodeLimits.nextConnection(nodes)),
-                        since.plus(NodeLimits.longestMeetLeader(nodes)))));
+                        lastConnected.plus(NodeLimits.nextConnectionTimeout(nodes)),
+                        termStart.plus(NodeLimits.maxReconnectTimeout(nodes)))));
     }
 
     /** A node that has not connected to this leader yet may still be searching for it. */
-    private static Duration usual(ClusterState state, boolean met) {
-        var set = NodeLimits.downAfter(
+    private static Duration downTimeout(ClusterState state, boolean hadSession) {
+        var configured = NodeLimits.downAfter(
                 state.settings().nodeDownAfter(), state.nodes().size());
-        var search = NodeLimits.findLeader(state.nodes().size());
-        return met || set.compareTo(search) > 0 ? set : search;
+        var searchTime = NodeLimits.findLeaderTimeout(state.nodes().size());
+        return hadSession || configured.compareTo(searchTime) > 0 ? configured : searchTime;
     }
 
-    private static Instant later(Instant one, Instant other) {
-        return one.isBefore(other) ? other : one;
+    private static Instant later(Instant first, Instant second) {
+        return first.isBefore(second) ? second : first;
     }
 
-    private static Change put(Node node, Node.State reached, String message, Instant now) {
+    private static Change put(Node node, Node.State nodeState, String message, Instant now) {
         return new Change.PutNode(
-                node.with(new Node.NodeStatus(reached, message, node.status().address()), now));
+                node.with(new Node.NodeStatus(nodeState, message, node.status().address()), now));
     }
 }

@@ -17,10 +17,10 @@ import java.util.Optional;
 final class NodeReports {
     private NodeReports() {}
 
-    static List<Change> joined(
+    static List<Change> sessionStarted(
             ClusterState state, NodeId id, Node.Description description, String address, Instant now) {
         return state.nodes().get(id).stream()
-                .map(node -> node.with(greeted(node.description(), description), now)
+                .map(node -> node.with(mergeHello(node.description(), description), now)
                         .with(new Node.NodeStatus(Node.State.READY, Lag.of(node).message(), address), now))
                 // A daemon that was downgraded would never end its conditions.
                 .map(node -> description.formats() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
@@ -28,23 +28,24 @@ final class NodeReports {
                 // services.
                 .filter(node -> state.nodes()
                         .get(id)
-                        .filter(known -> known.with(known.status(), now).equals(node))
+                        .filter(existing ->
+                                existing.with(existing.status(), now).equals(node))
                         .isEmpty())
                 .<Change>map(Change.PutNode::new)
                 .toList();
     }
 
     /**
-     * The greeting is compatible with the oldest manager, so it omits the data path and networks. A daemon that was not
+     * The Hello message is compatible with the oldest manager, so it omits the data path and networks. A daemon that was not
      * downgraded sends its full description right afterward. Keep the known values until then, or every new session
      * would briefly disconnect the node from the overlay networks.
      */
-    private static Node.Description greeted(Node.Description known, Node.Description reported) {
-        return reported.dataPath().isEmpty() && reported.formats() >= known.formats()
-                ? reported.with(known.dataPath())
-                        .withServiceAddresses(known.serviceAddresses())
-                        .with(known.networks())
-                        .withVersion(known.version())
+    private static Node.Description mergeHello(Node.Description existing, Node.Description reported) {
+        return reported.dataPath().isEmpty() && reported.formats() >= existing.formats()
+                ? reported.with(existing.dataPath())
+                        .withServiceAddresses(existing.serviceAddresses())
+                        .with(existing.networks())
+                        .withVersion(existing.version())
                 : reported;
     }
 
@@ -72,7 +73,7 @@ final class NodeReports {
     }
 
     /** The leader's clock dates a condition, because the node's clock may be the problem. */
-    static List<Change> checked(ClusterState state, NodeId id, ConditionReport report, Instant now) {
+    static List<Change> conditionsReported(ClusterState state, NodeId id, ConditionReport report, Instant now) {
         var node = state.nodes().get(id);
         if (node.isEmpty() || state.settings().format() < NodeCondition.FORMAT) {
             return List.of();
@@ -80,17 +81,17 @@ final class NodeReports {
         var stored = node.get().conditions();
         var next = new ArrayList<NodeCondition>();
         for (var kind : NodeCondition.Kind.values()) {
-            var known = stored.stream()
+            var existing = stored.stream()
                     .filter(condition -> condition.kind() == kind)
                     .findFirst();
             var message = report.problems().get(kind);
             if (message != null) {
                 next.add(new NodeCondition(
                         kind,
-                        Strings.atMost(message, NodeCondition.MESSAGE_LENGTH),
-                        known.map(NodeCondition::since).orElse(now)));
+                        Strings.truncate(message, NodeCondition.MAX_MESSAGE_LENGTH),
+                        existing.map(NodeCondition::since).orElse(now)));
             } else if (report.undecided().contains(kind)) {
-                known.ifPresent(next::add);
+                existing.ifPresent(next::add);
             }
         }
         return next.equals(stored)

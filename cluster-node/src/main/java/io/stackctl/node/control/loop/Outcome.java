@@ -10,5 +10,5 @@ public sealed interface Outcome<T> {
     record NotLeader<T>() implements Outcome<T> {}
 
     /** The request may or may not have been applied. Retry with the same request ID. */
-    record Unknown<T>(String why) implements Outcome<T> {}
+    record Unknown<T>(String reason) implements Outcome<T> {}
 }

@@ -14,10 +14,10 @@ import java.util.Optional;
 
 /** Applies the {@link SpecPolicy} to callers with the deploy role. Admins are exempt, and the view role changes nothing. */
 public final class PolicyRefusals {
-    /** With {@link #TEXT_LENGTH}, keeps a refusal within the size of gRPC metadata. */
-    private static final int REPORTED = 20;
+    /** With {@link #MAX_TEXT_LENGTH}, keeps a refusal within the size of gRPC metadata. */
+    private static final int MAX_VIOLATIONS = 20;
 
-    private static final int TEXT_LENGTH = 512;
+    private static final int MAX_TEXT_LENGTH = 512;
 
     private PolicyRefusals() {}
 
@@ -43,27 +43,31 @@ public final class PolicyRefusals {
                 : Optional.empty();
     }
 
-    private static Optional<RequestError> refusal(String why, List<Violation> all) {
-        if (all.isEmpty()) {
+    private static Optional<RequestError> refusal(String reason, List<Violation> violations) {
+        if (violations.isEmpty()) {
             return Optional.empty();
         }
-        var reported =
-                all.stream().limit(REPORTED).map(PolicyRefusals::shortened).toList();
-        var count = all.size() > REPORTED ? " (showing " + REPORTED + " of " + all.size() + ")" : "";
+        var reported = violations.stream()
+                .limit(MAX_VIOLATIONS)
+                .map(PolicyRefusals::truncate)
+                .toList();
+        var count = violations.size() > MAX_VIOLATIONS
+                ? " (showing " + MAX_VIOLATIONS + " of " + violations.size() + ")"
+                : "";
         return Optional.of(new RequestError(
                 RequestError.Kind.DENIED,
-                "Permission denied: " + why + count,
+                "Permission denied: " + reason + count,
                 reported.stream().map(Violation::text).toList(),
                 reported));
     }
 
-    private static Violation shortened(Violation violation) {
-        var needs = violation.needs();
+    private static Violation truncate(Violation violation) {
+        var permission = violation.needs();
         return new Violation(
                 violation.section(),
                 violation.name(),
                 violation.key(),
-                Strings.atMost(violation.item(), TEXT_LENGTH),
-                new Permission(needs.kind(), Strings.atMost(needs.value(), TEXT_LENGTH)));
+                Strings.truncate(violation.item(), MAX_TEXT_LENGTH),
+                new Permission(permission.kind(), Strings.truncate(permission.value(), MAX_TEXT_LENGTH)));
     }
 }

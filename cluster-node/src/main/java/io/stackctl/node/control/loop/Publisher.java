@@ -38,7 +38,7 @@ import java.util.concurrent.locks.ReentrantLock;
 public final class Publisher implements Store.Listener {
     private final ControlLoop loop;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition moved = lock.newCondition();
+    private final Condition revisionChanged = lock.newCondition();
     private volatile Pictures nodeStates = Pictures.of(ClusterState.EMPTY);
     private final Comparisons comparisons = new ComparisonCache();
 
@@ -46,25 +46,25 @@ public final class Publisher implements Store.Listener {
     private volatile LastChanges lastChanges = LastChanges.everything(Revision.ZERO);
 
     private volatile List<String> managers = List.of();
-    private volatile Entering entering = Entering.NONE;
+    private volatile EnteringTasks entering = EnteringTasks.NONE;
     private volatile boolean closed;
-    private final ContainedNodeStates derived;
+    private final ContainedNodeStates containedStates;
 
     /** False while {@link #nodeStates} holds only the state: in safe mode, or after a bug that belongs to no service. */
-    private volatile boolean assigning;
+    private volatile boolean hasNodeStates;
 
     /** Used only by the store's thread. */
     private boolean leading;
 
     public Publisher(ControlLoop loop) {
         this.loop = loop;
-        this.derived = new ContainedNodeStates(loop.quarantines());
-        this.assigning = !loop.inSafeMode();
+        this.containedStates = new ContainedNodeStates(loop.quarantines());
+        this.hasNodeStates = !loop.inSafeMode();
     }
 
     /** Whether {@link #nodeStates} may be sent to nodes. Check this after reading them. */
-    public boolean assigning() {
-        return assigning;
+    public boolean hasNodeStates() {
+        return hasNodeStates;
     }
 
     public Quarantines quarantines() {
@@ -100,12 +100,12 @@ public final class Publisher implements Store.Listener {
      *
      * @return the latest desired node states, in every case
      */
-    public Pictures after(Revision seen, Duration limit) throws InterruptedException {
-        long left = limit.toNanos();
+    public Pictures awaitAfter(Revision seen, Duration timeout) throws InterruptedException {
+        long remaining = timeout.toNanos();
         lock.lockInterruptibly();
         try {
-            while (!closed && left > 0 && nodeStates.state().revision().compareTo(seen) <= 0) {
-                left = moved.awaitNanos(Math.min(left, TimeUnit.MINUTES.toNanos(1)));
+            while (!closed && remaining > 0 && nodeStates.state().revision().compareTo(seen) <= 0) {
+                remaining = revisionChanged.awaitNanos(Math.min(remaining, TimeUnit.MINUTES.toNanos(1)));
             }
         } finally {
             lock.unlock();
@@ -118,8 +118,10 @@ public final class Publisher implements Store.Listener {
      * its own node is ready to accept it, so that node gets the revision first: the other nodes are waiting for it.
      */
     public boolean shouldDelay(NodeId node) {
-        var now = entering;
-        return !now.urgent() && !now.tasks().isEmpty() && !now.tasks().containsValue(node);
+        var current = entering;
+        return !current.urgent()
+                && !current.tasks().isEmpty()
+                && !current.tasks().containsValue(node);
     }
 
     /**
@@ -129,17 +131,18 @@ public final class Publisher implements Store.Listener {
      * @param urgent whether the latest revision takes other tasks out of service, which every node must learn
      *     immediately
      */
-    private record Entering(Map<TaskKey, NodeId> tasks, boolean urgent) {
-        static final Entering NONE = new Entering(Map.of(), false);
+    private record EnteringTasks(Map<TaskKey, NodeId> tasks, boolean urgent) {
+        static final EnteringTasks NONE = new EnteringTasks(Map.of(), false);
 
-        Entering next(ClusterState after, List<Change> changes) {
+        EnteringTasks next(ClusterState after, List<Change> changes) {
             var next = new HashMap<TaskKey, NodeId>();
             var candidates = new HashSet<>(tasks.keySet());
-            boolean absent = false;
+            boolean anyLeaving = false;
             for (var change : changes) {
                 if (change instanceof Change.PutTask(var task)) {
                     candidates.add(task.key());
-                    absent |= !(task.serving() instanceof Serving.Pending) && !(task.serving() instanceof Serving.In);
+                    anyLeaving |=
+                            !(task.serving() instanceof Serving.Pending) && !(task.serving() instanceof Serving.In);
                 }
             }
             for (var key : candidates) {
@@ -149,7 +152,7 @@ public final class Publisher implements Store.Listener {
                         .flatMap(Task::node)
                         .ifPresent(node -> next.put(key, node));
             }
-            return new Entering(next, absent);
+            return new EnteringTasks(next, anyLeaving);
         }
     }
 
@@ -159,9 +162,9 @@ public final class Publisher implements Store.Listener {
 
     @Override
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
-        if (assigning) {
+        if (hasNodeStates) {
             entering = entering.next(after, transaction.changes());
-            var next = derived.next(nodeStates, after, transaction.changes());
+            var next = containedStates.next(nodeStates, after, transaction.changes());
             publish(
                     after,
                     next,
@@ -174,8 +177,8 @@ public final class Publisher implements Store.Listener {
 
     @Override
     public void restored(ClusterState state) {
-        entering = Entering.NONE;
-        publish(state, loop.inSafeMode() ? Optional.empty() : derived.of(state));
+        entering = EnteringTasks.NONE;
+        publish(state, loop.inSafeMode() ? Optional.empty() : containedStates.compute(state));
     }
 
     @Override
@@ -183,21 +186,21 @@ public final class Publisher implements Store.Listener {
         leading = true;
         if (!loop.inSafeMode()) {
             quarantines().startLeading();
-            if (assigning) {
-                derived.reportFailing(state());
+            if (hasNodeStates) {
+                containedStates.reportFailing(state());
             } else {
                 // The cause may have been removed since: a manager replays old entries when it starts.
-                publish(state(), derived.of(state()));
+                publish(state(), containedStates.compute(state()));
             }
         }
-        hand(new Message.LeaderStarted(term));
+        post(new Message.LeaderStarted(term));
     }
 
     @Override
     public void leaderStop() {
         leading = false;
         quarantines().stopLeading();
-        hand(new Message.LeaderStopped());
+        post(new Message.LeaderStopped());
     }
 
     public void close() {
@@ -213,11 +216,11 @@ public final class Publisher implements Store.Listener {
         }
         if (next.isPresent()) {
             nodeStates = next.get();
-            assigning = true;
+            hasNodeStates = true;
         } else {
-            assigning = false;
+            hasNodeStates = false;
             nodeStates = PartialPictures.withoutViews(state);
-            derived.generalBug().filter(_ -> leading).ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
+            containedStates.generalBug().filter(_ -> leading).ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
         }
         wake();
     }
@@ -225,13 +228,13 @@ public final class Publisher implements Store.Listener {
     private void wake() {
         lock.lock();
         try {
-            moved.signalAll();
+            revisionChanged.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private void hand(Message message) {
+    private void post(Message message) {
         try {
             loop.post(message);
         } catch (InterruptedException e) {

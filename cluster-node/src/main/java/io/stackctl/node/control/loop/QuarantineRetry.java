@@ -22,7 +22,7 @@ public record QuarantineRetry<T>(Request<T> request, String stack) implements Re
     }
 
     @Override
-    public T again(Answered result) {
-        return request.again(result);
+    public T replyToRetry(Answered result) {
+        return request.replyToRetry(result);
     }
 }

@@ -25,7 +25,7 @@ public interface Request<T> {
     Planned<T> plan(ClusterState state, Context context);
 
     /** Returns the response to a retry of a request that was already applied. */
-    T again(Answered result);
+    T replyToRetry(Answered result);
 
     /** Inputs to planning other than the state. */
     record Context(Instant now, Ids ids) {}

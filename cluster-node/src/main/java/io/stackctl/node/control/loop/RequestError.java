@@ -6,11 +6,11 @@ import java.util.List;
 /**
  * The error that a client receives for a request: a category, and the text of a planner's refusals or of another failure.
  *
- * @param sentence the message for the user: what is wrong and how to fix it
+ * @param message the message for the user: what is wrong and how to fix it
  * @param details additional lines, such as a reason for each node
  * @param violations the settings that the details describe, if the deploy role's policy refused them
  */
-public record RequestError(Kind kind, String sentence, List<String> details, List<Violation> violations) {
+public record RequestError(Kind kind, String message, List<String> details, List<Violation> violations) {
     /** The error category, for programs to act on. */
     public enum Kind {
         INVALID,
@@ -33,11 +33,11 @@ public record RequestError(Kind kind, String sentence, List<String> details, Lis
         violations = List.copyOf(violations);
     }
 
-    public RequestError(Kind kind, String sentence, List<String> details) {
-        this(kind, sentence, details, List.of());
+    public RequestError(Kind kind, String message, List<String> details) {
+        this(kind, message, details, List.of());
     }
 
-    /** The sentence and the refused settings. Their values are omitted, because a compose file can interpolate a secret into any of them. */
+    /** The message and the refused settings. Their values are omitted, because a compose file can interpolate a secret into any of them. */
     public String auditText() {
         var settings = violations.stream()
                 .map(violation -> violation.section() + "." + violation.name()
@@ -45,10 +45,10 @@ public record RequestError(Kind kind, String sentence, List<String> details, Lis
                         + violation.needs().kind().text() + ")")
                 .distinct()
                 .toList();
-        return settings.isEmpty() ? sentence : sentence + ": " + String.join(", ", settings);
+        return settings.isEmpty() ? message : message + ": " + String.join(", ", settings);
     }
 
-    public static RequestError of(Kind kind, String sentence) {
-        return new RequestError(kind, sentence, List.of());
+    public static RequestError of(Kind kind, String message) {
+        return new RequestError(kind, message, List.of());
     }
 }

@@ -33,8 +33,8 @@ final class RequestPlanner {
     }
 
     /** Responds to the retry of a request that was applied before. */
-    <T> void repeat(Message.Submission<T> submission, Answered result) {
-        respond(submission, () -> submission.request().again(result));
+    <T> void respondToRetry(Message.Submission<T> submission, Answered result) {
+        respond(submission, () -> submission.request().replyToRetry(result));
     }
 
     <T> void plan(Message.Submission<T> submission, LoopIteration iteration, Request.Context context) {
@@ -42,7 +42,7 @@ final class RequestPlanner {
             refuse(submission, RequestError.of(RequestError.Kind.CONFLICT, SAFE_MODE));
             return;
         }
-        Bug.in(() -> add(submission, iteration, context))
+        Bug.catching(() -> add(submission, iteration, context))
                 .ifPresent(bug -> fail(submission, "nothing was changed", bug));
     }
 
@@ -54,7 +54,7 @@ final class RequestPlanner {
                 PolicyRefusals.ofRequest(submission.principal(), iteration.draft(), changes)
                         .or(() -> budget.refusal(iteration.draft(), changes))
                         .or(() -> ImageCatalog.refusal(iteration.draft(), changes)
-                                .map(why -> RequestError.of(RequestError.Kind.INVALID, why)))
+                                .map(cause -> RequestError.of(RequestError.Kind.INVALID, cause)))
                         .ifPresentOrElse(
                                 refusal -> refuse(submission, refusal),
                                 () -> accept(submission, iteration, changes, reply));
@@ -71,9 +71,9 @@ final class RequestPlanner {
         var caller = submission.principal().name();
         iteration.add(reason, SpecPolicy.withScope(submission.principal().grant(), iteration.draft(), changes), caller);
         iteration.recordResult(id);
-        iteration.whenDone((revision, why) -> {
+        iteration.whenDone((revision, cause) -> {
             if (revision == null) {
-                submission.outcome().complete(new Outcome.Unknown<>(why));
+                submission.outcome().complete(new Outcome.Unknown<>(cause));
             } else {
                 if (!caller.isEmpty() && !changes.isEmpty()) {
                     AuditLog.changed(caller, reason, revision.value());
@@ -96,13 +96,13 @@ final class RequestPlanner {
     }
 
     private <T> void respond(Message.Submission<T> submission, Supplier<T> reply) {
-        Bug.in(() -> submission.outcome().complete(new Outcome.Done<>(reply.get())))
+        Bug.catching(() -> submission.outcome().complete(new Outcome.Done<>(reply.get())))
                 .ifPresent(bug -> fail(submission, "the change was applied, but the response could not be built", bug));
     }
 
     private void fail(Message.Submission<?> submission, String effect, Bug bug) {
         quarantines.record(Activity.REQUEST, reason(submission), bug);
-        refuse(submission, RequestError.of(RequestError.Kind.INTERNAL, effect + ": " + bug.forClient()));
+        refuse(submission, RequestError.of(RequestError.Kind.INTERNAL, effect + ": " + bug.clientMessage()));
     }
 
     private static String reason(Message.Submission<?> submission) {

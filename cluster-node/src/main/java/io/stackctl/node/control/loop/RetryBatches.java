@@ -15,24 +15,24 @@ import java.util.TreeMap;
  * anything else. Repeated halving isolates the message that the Raft log rejects, and all other messages are processed.
  */
 final class RetryBatches {
-    private final Deque<List<Message>> parts = new ArrayDeque<>();
+    private final Deque<List<Message>> batches = new ArrayDeque<>();
 
     boolean isEmpty() {
-        return parts.isEmpty();
+        return batches.isEmpty();
     }
 
     List<Message> next() {
-        return parts.removeFirst();
+        return batches.removeFirst();
     }
 
     /** Queues a message that must wait for the earlier ones. */
     void addLast(Message message) {
-        parts.addLast(List.of(message));
+        batches.addLast(List.of(message));
     }
 
     /** Requeues the messages unsplit, to be retried without the other changes of their turn. */
-    void again(List<Message> messages) {
-        parts.addFirst(messages);
+    void requeue(List<Message> messages) {
+        batches.addFirst(messages);
     }
 
     /**
@@ -40,36 +40,36 @@ final class RetryBatches {
      *
      * @return the message, if the batch cannot be split further; otherwise empty
      */
-    Optional<Message> halve(List<Message> messages) {
+    Optional<Message> split(List<Message> messages) {
         if (messages.size() > 1) {
             int half = messages.size() / 2;
-            parts.addFirst(messages.subList(half, messages.size()));
-            parts.addFirst(messages.subList(0, half));
+            batches.addFirst(messages.subList(half, messages.size()));
+            batches.addFirst(messages.subList(0, half));
             return Optional.empty();
         }
         if (messages.getFirst() instanceof Message.Reported reported
                 && reported.statuses().size() > 1) {
-            halve(reported);
+            split(reported);
             return Optional.empty();
         }
         return Optional.of(messages.getFirst());
     }
 
     /** Splits a status report. The node is acknowledged when the second half is committed. */
-    private void halve(Message.Reported reported) {
+    private void split(Message.Reported reported) {
         var first = new TreeMap<TaskKey, Status>();
         var second = new TreeMap<TaskKey, Status>();
-        SortedMap<TaskKey, Status> all = reported.statuses();
-        all.forEach((key, status) -> (first.size() < all.size() / 2 ? first : second).put(key, status));
-        parts.addFirst(List.of(new Message.Reported(reported.node(), second, reported.taken())));
-        parts.addFirst(List.of(new Message.Reported(reported.node(), first, () -> {})));
+        SortedMap<TaskKey, Status> statuses = reported.statuses();
+        statuses.forEach((key, status) -> (first.size() < statuses.size() / 2 ? first : second).put(key, status));
+        batches.addFirst(List.of(new Message.Reported(reported.node(), second, reported.onProcessed())));
+        batches.addFirst(List.of(new Message.Reported(reported.node(), first, () -> {})));
     }
 
     /** Removes and returns all remaining messages, at the end of a term. */
     List<Message> drain() {
-        var left = new ArrayList<Message>();
-        parts.forEach(left::addAll);
-        parts.clear();
-        return left;
+        var remaining = new ArrayList<Message>();
+        batches.forEach(remaining::addAll);
+        batches.clear();
+        return remaining;
     }
 }

@@ -24,11 +24,11 @@ final class RevisionCallers {
     private static Stack record(ClusterState before, Stack stack, String caller) {
         var revisions = new ArrayList<>(stack.revisions());
         var current = revisions.removeLast();
-        var known = before.stacks().get(stack.id()).stream()
+        var existing = before.stacks().get(stack.id()).stream()
                 .flatMap(old -> old.revisions().stream())
                 .filter(old -> old.number() == current.number())
                 .findFirst();
-        revisions.add(current.withCaller(known.map(StackRevision::caller).orElse(caller)));
+        revisions.add(current.withCaller(existing.map(StackRevision::caller).orElse(caller)));
         return stack.withRevisions(revisions);
     }
 }

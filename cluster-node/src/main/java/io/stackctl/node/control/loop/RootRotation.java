@@ -42,7 +42,7 @@ public final class RootRotation {
     }
 
     /** Returns the nodes that the rotation is still waiting for. */
-    public static List<Node> waiting(ClusterState state) {
+    public static List<Node> pendingNodes(ClusterState state) {
         var rotation = state.trust().flatMap(Trust::rotation);
         if (rotation.isEmpty()) {
             return List.of();
@@ -58,7 +58,7 @@ public final class RootRotation {
         var trust = state.trust();
         if (trust.isEmpty()
                 || trust.get().rotation().isEmpty()
-                || !waiting(state).isEmpty()) {
+                || !pendingNodes(state).isEmpty()) {
             return List.of();
         }
         var rotation = trust.get().rotation().get();

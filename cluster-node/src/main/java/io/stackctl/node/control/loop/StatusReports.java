@@ -31,23 +31,23 @@ public final class StatusReports {
         statuses.forEach((key, reported) -> state.tasks()
                 .get(key)
                 .filter(task -> task.node().equals(Optional.of(node)))
-                .flatMap(task -> task.hearing(taken(reported, now).withAnonymousVolumes(volumes(state, reported))))
+                .flatMap(task -> task.hearing(sanitize(reported, now).withAnonymousVolumes(volumes(state, reported))))
                 .ifPresent(task -> changes.add(new Change.PutTask(task))));
         return changes;
     }
 
-    private static Status taken(Status reported, Instant now) {
+    private static Status sanitize(Status reported, Instant now) {
         return new Status(
                 reported.phase(),
                 now,
-                cut(reported.message()),
-                reported.error().map(StatusReports::cut),
+                truncate(reported.message()),
+                reported.error().map(StatusReports::truncate),
                 reported.exitCode(),
                 reported.container().filter(id -> id.length() <= Limits.CONTAINER_ID_LENGTH),
                 Optional.empty(),
                 reported.hostPorts().stream().limit(Limits.HOST_PORTS).toList(),
                 reported.halted(),
-                reported.warnings().stream().map(StatusReports::cut).toList());
+                reported.warnings().stream().map(StatusReports::truncate).toList());
     }
 
     private static SortedMap<String, String> volumes(ClusterState state, Status reported) {
@@ -56,13 +56,13 @@ public final class StatusReports {
             reported.anonymousVolumes().entrySet().stream()
                     .filter(volume ->
                             volume.getKey().length() + volume.getValue().length() <= Limits.MESSAGE_LENGTH)
-                    .limit(AnonymousVolumes.IMAGE_PATHS)
+                    .limit(AnonymousVolumes.MAX_IMAGE_PATHS)
                     .forEach(volume -> volumes.put(volume.getKey(), volume.getValue()));
         }
         return volumes;
     }
 
-    private static String cut(String text) {
-        return Strings.atMost(text, Limits.MESSAGE_LENGTH);
+    private static String truncate(String text) {
+        return Strings.truncate(text, Limits.MESSAGE_LENGTH);
     }
 }

@@ -54,7 +54,7 @@ public final class Notifier implements AutoCloseable {
         this.state = state;
         this.loop = loop;
         this.limits = limits;
-        this.sender = new WebhookSender(System.getenv(), limits.post());
+        this.sender = new WebhookSender(System.getenv(), limits.postTimeout());
     }
 
     public void start() {
@@ -65,11 +65,11 @@ public final class Notifier implements AutoCloseable {
     }
 
     private void run() {
-        var pause = limits.poll();
-        while (paused(pause)) {
+        var pause = limits.pollInterval();
+        while (sleep(pause)) {
             pause = Bug.attempt(this::poll, bug -> {
                 report(bug);
-                return limits.poll();
+                return limits.pollInterval();
             });
         }
     }
@@ -79,12 +79,13 @@ public final class Notifier implements AutoCloseable {
         var now = loop.leaderTime();
         var current = state.get();
         if (now.isEmpty() || current.webhooks().isEmpty()) {
-            return limits.poll();
+            return limits.pollInterval();
         }
         long startedAt = System.nanoTime();
         var problems = Problems.of(current, now.get());
         long pause = Math.min(
-                (System.nanoTime() - startedAt) * PAUSE_PER_WORK, limits.poll().toNanos() * 10);
+                (System.nanoTime() - startedAt) * PAUSE_PER_WORK,
+                limits.pollInterval().toNanos() * 10);
         var at = Instant.now();
         for (var webhook : current.webhooks()) {
             if (!NotificationQueue.updated(webhook, problems, at, () -> "").equals(webhook)) {
@@ -99,16 +100,16 @@ public final class Notifier implements AutoCloseable {
                         webhook.name(),
                         name -> Thread.ofVirtual()
                                 .name("webhook")
-                                .start(() -> Bug.in(() -> deliver(name)).ifPresent(this::report)));
+                                .start(() -> Bug.catching(() -> deliver(name)).ifPresent(this::report)));
             }
         }
-        return Duration.ofNanos(Math.max(pause, limits.poll().toNanos()));
+        return Duration.ofNanos(Math.max(pause, limits.pollInterval().toNanos()));
     }
 
     /** Delivers a webhook's notifications in order, until its queue is empty or this manager no longer leads. */
     private void deliver(String name) {
         try {
-            for (var next = first(name); next.isPresent() && loop.leading(); next = first(name)) {
+            for (var next = firstQueued(name); next.isPresent() && loop.isLeader(); next = firstQueued(name)) {
                 if (!attempt(name, next.get())) {
                     return;
                 }
@@ -133,23 +134,23 @@ public final class Notifier implements AutoCloseable {
         failure.ifPresent(failed -> LOG.warn(
                 "cannot post to webhook {}: {}; {}",
                 name,
-                failed.why(),
+                failed.reason(),
                 failures == 0
                         ? "the notification is dropped"
-                        : "retrying in " + limits.retry(failures).toSeconds() + " s"));
+                        : "retrying in " + limits.retryDelay(failures).toSeconds() + " s"));
         // The result is kept through an election, so that this manager does not post again if it is reelected.
         var id = newId();
         while (isFirst(name, notification)
                 && !commit(
                         id, name, (stored, _) -> NotificationQueue.attempted(stored, notification.id(), failure, at))) {
-            if (!paused(limits.poll())) {
+            if (!sleep(limits.pollInterval())) {
                 return false;
             }
         }
-        long due =
-                System.nanoTime() + (failures == 0 ? 0 : limits.retry(failures).toNanos());
+        long due = System.nanoTime()
+                + (failures == 0 ? 0 : limits.retryDelay(failures).toNanos());
         do {
-            if (!paused(limits.poll())) {
+            if (!sleep(limits.pollInterval())) {
                 return false;
             }
             // A webhook that replaces this one under the same name must not wait for its retry.
@@ -157,7 +158,7 @@ public final class Notifier implements AutoCloseable {
         return true;
     }
 
-    private Optional<Webhook.Notification> first(String name) {
+    private Optional<Webhook.Notification> firstQueued(String name) {
         return state.get()
                 .webhooks()
                 .get(name)
@@ -165,12 +166,12 @@ public final class Notifier implements AutoCloseable {
     }
 
     private boolean isFirst(String name, Webhook.Notification notification) {
-        return first(name).equals(Optional.of(notification));
+        return firstQueued(name).equals(Optional.of(notification));
     }
 
     private boolean commit(RequestId id, String name, BiFunction<Webhook, Ids, Webhook> change) {
         try {
-            return Replies.await(loop.submit(new WebhookRequests.Advance(id, name, change)));
+            return Replies.await(loop.submit(new WebhookRequests.UpdateQueue(id, name, change)));
         } catch (StatusException notCommitted) {
             LOG.debug("the notifications of webhook {} are postponed: {}", name, notCommitted.getMessage());
         } catch (InterruptedException _) {
@@ -184,7 +185,7 @@ public final class Notifier implements AutoCloseable {
     }
 
     /** Returns false if this manager is stopping. */
-    private boolean paused(Duration time) {
+    private boolean sleep(Duration time) {
         try {
             return !closed.await(time.toNanos(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException _) {
@@ -203,10 +204,10 @@ public final class Notifier implements AutoCloseable {
     public void close() {
         closed.countDown();
         thread.interrupt();
-        long end = System.nanoTime() + NotifyLimits.CLOSE_WAIT.toNanos();
+        long deadline = System.nanoTime() + NotifyLimits.CLOSE_TIMEOUT.toNanos();
         try {
             for (var delivery : deliveries.values()) {
-                var _ = delivery.join(Duration.ofNanos(end - System.nanoTime()));
+                var _ = delivery.join(Duration.ofNanos(deadline - System.nanoTime()));
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -6,22 +6,22 @@ import java.time.Duration;
 /**
  * The limits and intervals of notifications.
  *
- * @param poll how often the leader looks for problems; also the pause between two requests to one webhook, which Slack requires
- * @param post the time limit of one request
- * @param firstRetry the pause after the first failure; it doubles up to {@link #LONGEST_RETRY}
+ * @param pollInterval how often the leader looks for problems; also the pause between two requests to one webhook, which Slack requires
+ * @param postTimeout the time limit of one request
+ * @param firstRetryDelay the pause after the first failure; it doubles up to {@link #MAX_RETRY_DELAY}
  */
-record NotifyLimits(Duration poll, Duration post, Duration firstRetry) {
+record NotifyLimits(Duration pollInterval, Duration postTimeout, Duration firstRetryDelay) {
     static final NotifyLimits DEFAULT =
             new NotifyLimits(Duration.ofSeconds(1), Duration.ofSeconds(10), Duration.ofSeconds(5));
 
-    static final int WEBHOOKS = 10;
-    static final Duration LONGEST_RETRY = Duration.ofMinutes(5);
+    static final int MAX_WEBHOOKS = 10;
+    static final Duration MAX_RETRY_DELAY = Duration.ofMinutes(5);
 
     /** How long a stopping manager waits for requests in flight, whose notifications the next leader would repeat. */
-    static final Duration CLOSE_WAIT = Duration.ofSeconds(1);
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     /** The pause after that many failed attempts. */
-    Duration retry(int failures) {
-        return new Backoff(firstRetry, LONGEST_RETRY).after(failures);
+    Duration retryDelay(int failures) {
+        return new Backoff(firstRetryDelay, MAX_RETRY_DELAY).after(failures);
     }
 }

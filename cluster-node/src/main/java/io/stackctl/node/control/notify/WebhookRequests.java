@@ -34,21 +34,21 @@ final class WebhookRequests {
                         "webhook " + webhook.name() + " already exists; to replace it, first run: stackctl notify rm "
                                 + webhook.name());
             }
-            if (state.webhooks().size() >= NotifyLimits.WEBHOOKS) {
+            if (state.webhooks().size() >= NotifyLimits.MAX_WEBHOOKS) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "the limit of " + NotifyLimits.WEBHOOKS
+                        "the limit of " + NotifyLimits.MAX_WEBHOOKS
                                 + " webhooks has been reached; remove some with: stackctl notify rm");
             }
             return new Planned.Accepted<>(List.of(new Change.PutWebhook(webhook)), _ -> true);
         }
 
-        private static Planned<Boolean> refused(RequestError.Kind kind, String sentence) {
-            return new Planned.Refused<>(RequestError.of(kind, sentence));
+        private static Planned<Boolean> refused(RequestError.Kind kind, String message) {
+            return new Planned.Refused<>(RequestError.of(kind, message));
         }
 
         @Override
-        public Boolean again(Answered result) {
+        public Boolean replyToRetry(Answered result) {
             return true;
         }
     }
@@ -74,13 +74,14 @@ final class WebhookRequests {
         }
 
         @Override
-        public List<String> again(Answered result) {
+        public List<String> replyToRetry(Answered result) {
             return List.of();
         }
     }
 
     /** The leader's own change to a webhook's queue. Does nothing if the webhook has been removed. */
-    record Advance(RequestId id, String name, BiFunction<Webhook, Ids, Webhook> change) implements Request<Boolean> {
+    record UpdateQueue(RequestId id, String name, BiFunction<Webhook, Ids, Webhook> change)
+            implements Request<Boolean> {
         @Override
         public String reason() {
             return "notifications of webhook " + name;
@@ -95,7 +96,7 @@ final class WebhookRequests {
         }
 
         @Override
-        public Boolean again(Answered result) {
+        public Boolean replyToRetry(Answered result) {
             return true;
         }
     }

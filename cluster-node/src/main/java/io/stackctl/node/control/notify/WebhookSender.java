@@ -32,7 +32,7 @@ final class WebhookSender {
         var url = new String(vault(state).open(label(webhook.name()), webhook.sealedUrl()), StandardCharsets.UTF_8);
         var cluster = state.settings().id().map(ClusterId::value).orElse("");
         return web.post(URI.create(url), NotificationBodies.of(webhook, cluster, notification))
-                .map(failed -> new NotificationQueue.Failure(failed.why(), failed.temporary()));
+                .map(failed -> new NotificationQueue.Failure(failed.reason(), failed.temporary()));
     }
 
     private static ContentVault vault(ClusterState state) {

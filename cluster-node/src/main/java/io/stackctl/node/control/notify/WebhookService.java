@@ -29,7 +29,7 @@ import java.util.Optional;
 public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
     private final Publisher publisher;
     private final ControlLoop loop;
-    private final WebhookSender sender = new WebhookSender(System.getenv(), NotifyLimits.DEFAULT.post());
+    private final WebhookSender sender = new WebhookSender(System.getenv(), NotifyLimits.DEFAULT.postTimeout());
 
     public WebhookService(Publisher publisher, ControlLoop loop) {
         this.publisher = publisher;
@@ -102,7 +102,7 @@ public final class WebhookService extends WebhooksGrpc.WebhooksImplBase {
             if (failure.isPresent()) {
                 throw Status.FAILED_PRECONDITION
                         .withDescription("the leader cannot post to webhook " + name + ": "
-                                + failure.get().why())
+                                + failure.get().reason())
                         .asException();
             }
             return TestWebhookReply.getDefaultInstance();

@@ -50,10 +50,10 @@ final class FederationRequests {
                         "trust rule " + rule.name()
                                 + " already exists; to replace it, first run: stackctl swarm trust rm " + rule.name());
             }
-            if (rules.size() >= OidcLimits.RULES) {
+            if (rules.size() >= OidcLimits.MAX_RULES) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "the limit of " + OidcLimits.RULES
+                        "the limit of " + OidcLimits.MAX_RULES
                                 + " trust rules has been reached; remove some with: stackctl swarm trust rm");
             }
             return put(trust.with(
@@ -61,7 +61,7 @@ final class FederationRequests {
         }
 
         @Override
-        public Boolean again(Answered result) {
+        public Boolean replyToRetry(Answered result) {
             return true;
         }
     }
@@ -99,7 +99,7 @@ final class FederationRequests {
         }
 
         @Override
-        public List<String> again(Answered result) {
+        public List<String> replyToRetry(Answered result) {
             return List.of();
         }
     }
@@ -132,11 +132,11 @@ final class FederationRequests {
                         "Permission denied: the token was already used; log in once per token, and keep the certificate for the rest of the job");
             }
             var current = federation.exchangesAt(context.now());
-            var full = limitReached(state.trust().orElseThrow(), current, context);
-            if (full.isPresent()) {
+            var reachedLimit = limitReached(state.trust().orElseThrow(), current, context);
+            if (reachedLimit.isPresent()) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "the limit of " + full.get()
+                        "the limit of " + reachedLimit.get()
                                 + " has been reached; try again later, or give the rule a shorter --valid");
             }
             var admitted = new ClientCertificateRequests.Admit(id, client).plan(state, context);
@@ -157,19 +157,20 @@ final class FederationRequests {
                     .filter(used -> valid.contains(used.client()))
                     .toList();
             if (live.stream().filter(used -> used.rule().equals(rule.name())).count()
-                    >= OidcLimits.CERTIFICATES_PER_RULE) {
-                return Optional.of(OidcLimits.CERTIFICATES_PER_RULE + " valid certificates for rule " + rule.name());
+                    >= OidcLimits.MAX_CERTIFICATES_PER_RULE) {
+                return Optional.of(
+                        OidcLimits.MAX_CERTIFICATES_PER_RULE + " valid certificates for rule " + rule.name());
             }
-            if (live.size() >= OidcLimits.CERTIFICATES) {
-                return Optional.of(OidcLimits.CERTIFICATES + " valid certificates for CI jobs");
+            if (live.size() >= OidcLimits.MAX_CERTIFICATES) {
+                return Optional.of(OidcLimits.MAX_CERTIFICATES + " valid certificates for CI jobs");
             }
-            return current.size() >= OidcLimits.EXCHANGES
-                    ? Optional.of(OidcLimits.EXCHANGES + " used tokens that have not expired")
+            return current.size() >= OidcLimits.MAX_USED_TOKENS
+                    ? Optional.of(OidcLimits.MAX_USED_TOKENS + " used tokens that have not expired")
                     : Optional.empty();
         }
 
         @Override
-        public Boolean again(Answered result) {
+        public Boolean replyToRetry(Answered result) {
             return true;
         }
     }
@@ -182,7 +183,7 @@ final class FederationRequests {
         return new Request.Planned.Accepted<>(List.of(new Change.PutTrust(trust)), _ -> true);
     }
 
-    private static Request.Planned<Boolean> refused(RequestError.Kind kind, String sentence) {
-        return new Request.Planned.Refused<>(RequestError.of(kind, sentence));
+    private static Request.Planned<Boolean> refused(RequestError.Kind kind, String message) {
+        return new Request.Planned.Refused<>(RequestError.of(kind, message));
     }
 }

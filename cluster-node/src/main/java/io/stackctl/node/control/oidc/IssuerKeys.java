@@ -22,7 +22,7 @@ final class IssuerKeys {
     private final ConcurrentMap<String, JWKSource<SecurityContext>> sources = new ConcurrentHashMap<>();
 
     /** {@code trusted} lists the issuers of all rules, and must include {@code issuer}. The keys of other issuers are dropped. */
-    JWKSource<SecurityContext> of(String issuer, Collection<String> trusted) {
+    JWKSource<SecurityContext> forIssuer(String issuer, Collection<String> trusted) {
         sources.keySet().retainAll(trusted);
         return sources.computeIfAbsent(issuer, IssuerKeys::source);
     }
@@ -35,12 +35,12 @@ final class IssuerKeys {
                             discovery -> keys(issuer, discovery))
                     .refreshAheadCache(false)
                     .cache(
-                            OidcLimits.KEY_CACHE.toMillis(),
-                            OidcLimits.FETCH
-                                    .plus(OidcLimits.RETRY)
+                            OidcLimits.KEY_CACHE_TTL.toMillis(),
+                            OidcLimits.FETCH_TIMEOUT
+                                    .plus(OidcLimits.RETRY_TIMEOUT)
                                     .multipliedBy(2)
                                     .toMillis())
-                    .rateLimited(OidcLimits.REFETCH.toMillis())
+                    .rateLimited(OidcLimits.REFETCH_INTERVAL.toMillis())
                     .build();
         } catch (MalformedURLException impossible) {
             throw new IllegalStateException("a stored rule has an invalid issuer", impossible);
@@ -48,7 +48,8 @@ final class IssuerKeys {
     }
 
     private static Resource keys(String issuer, URL discovery) throws IOException {
-        var web = new WebClient(System.getenv(), OidcLimits.FETCH, OidcLimits.RETRY, OidcLimits.DOCUMENT_BYTES);
+        var web = new WebClient(
+                System.getenv(), OidcLimits.FETCH_TIMEOUT, OidcLimits.RETRY_TIMEOUT, OidcLimits.MAX_DOCUMENT_BYTES);
         try {
             var document = JSONObjectUtils.parse(web.get(URI.create(discovery.toString()), Optional.empty()));
             var keys = JSONObjectUtils.getString(document, "jwks_uri");

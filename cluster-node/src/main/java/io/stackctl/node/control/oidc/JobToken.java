@@ -24,7 +24,7 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
             new ClaimNames("project_id", "ref_path", "pipeline_source", "ci_config_ref_uri", "job_id");
 
     /** For these events, the ref claim names a branch although the job may run unmerged code, possibly from a fork. */
-    private static final List<String> UNMERGED =
+    private static final List<String> UNMERGED_EVENTS =
             List.of("pull_request_target", "merge_request_event", "external_pull_request_event");
 
     /** Unique among all issuers. */
@@ -81,7 +81,7 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
         if (!rule.events().isEmpty()) {
             return rule.events().contains(event);
         }
-        return !(UNMERGED.contains(event)
+        return !(UNMERGED_EVENTS.contains(event)
                 && rule.ref().isPresent()
                 && rule.grant().role() != Grant.Role.VIEW);
     }
@@ -101,7 +101,7 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
                 var root = URI.create(rule.issuer()).getPath();
                 yield claim("project_path")
                         .map(project -> "/" + project + "//" + file)
-                        .filter(wanted -> location.startsWith(wanted) || location.startsWith(root + wanted))
+                        .filter(expected -> location.startsWith(expected) || location.startsWith(root + expected))
                         .isPresent();
             }
         };
@@ -118,15 +118,15 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
         var names = claim(GITHUB.repository).isPresent() ? GITHUB : GITLAB;
         return "repository ID %s, ref %s, environment %s, event %s, workflow %s"
                 .formatted(
-                        shown(names.repository),
-                        shown(names.ref),
-                        shown("environment"),
-                        shown(names.event),
-                        shown(names.workflow));
+                        printableClaim(names.repository),
+                        printableClaim(names.ref),
+                        printableClaim("environment"),
+                        printableClaim(names.event),
+                        printableClaim(names.workflow));
     }
 
     /** Whoever owns a repository chooses these values, and they reach the manager's log. */
-    private String shown(String name) {
+    private String printableClaim(String name) {
         return claim(name).map(value -> value.replaceAll("\\p{Cntrl}", "?")).orElse("none");
     }
 

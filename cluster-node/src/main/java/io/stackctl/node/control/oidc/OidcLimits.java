@@ -4,35 +4,35 @@ import java.time.Duration;
 
 /** Limits of trust rules and the token exchange. */
 final class OidcLimits {
-    static final int RULES = 200;
+    static final int MAX_RULES = 200;
     /** Valid certificates of one rule, so that one busy repository cannot lock out the others. */
-    static final int CERTIFICATES_PER_RULE = 100;
+    static final int MAX_CERTIFICATES_PER_RULE = 100;
     /** Valid certificates of all rules. The rest of the cluster's limit stays free for admins. */
-    static final int CERTIFICATES = 800;
+    static final int MAX_CERTIFICATES = 800;
     /** Used tokens that have not expired. Each is stored in the cluster state. */
-    static final int EXCHANGES = 2_000;
+    static final int MAX_USED_TOKENS = 2_000;
     /** Exchanges in progress on one manager. Anyone can start one. */
-    static final int CONCURRENT = 64;
+    static final int MAX_CONCURRENT_EXCHANGES = 64;
 
-    static final int TOKEN_LENGTH = 16 * 1024;
+    static final int MAX_TOKEN_LENGTH = 16 * 1024;
     /** Tokens older than this are rejected whatever their expiry, which bounds how long a used token is stored. */
-    static final Duration TOKEN_AGE = Duration.ofHours(6);
+    static final Duration MAX_TOKEN_AGE = Duration.ofHours(6);
     /** Tolerated difference between the clocks of the issuer and the manager. */
-    static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+    static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     /** For connecting to an issuer, and for each read. */
-    static final Duration FETCH = Duration.ofSeconds(4);
+    static final Duration FETCH_TIMEOUT = Duration.ofSeconds(4);
 
-    /** How long a failed fetch of one document is retried. Two documents must fit in {@link #FORWARD}. */
-    static final Duration RETRY = Duration.ofSeconds(5);
+    /** How long a failed fetch of one document is retried. Two documents must fit in {@link #FORWARD_TIMEOUT}. */
+    static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
 
-    static final int DOCUMENT_BYTES = 256 * 1024;
+    static final int MAX_DOCUMENT_BYTES = 256 * 1024;
     /** How long a key that the issuer has withdrawn may still be accepted. */
-    static final Duration KEY_CACHE = Duration.ofMinutes(5);
+    static final Duration KEY_CACHE_TTL = Duration.ofMinutes(5);
     /** Tokens with unknown keys cause at most two fetches in this time. */
-    static final Duration REFETCH = Duration.ofSeconds(10);
+    static final Duration REFETCH_INTERVAL = Duration.ofSeconds(10);
     /** How long a follower waits for the leader's response. */
-    static final Duration FORWARD = Duration.ofSeconds(30);
+    static final Duration FORWARD_TIMEOUT = Duration.ofSeconds(30);
 
     private OidcLimits() {}
 }

@@ -48,7 +48,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
     private final Certificates certificates;
     private final InstantSource clock;
 
-    private final Semaphore running = new Semaphore(OidcLimits.CONCURRENT);
+    private final Semaphore permits = new Semaphore(OidcLimits.MAX_CONCURRENT_EXCHANGES);
     private Optional<TokenVerifier> verifier = Optional.empty();
 
     public TokenExchangeService(
@@ -67,15 +67,15 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
     @Override
     public void exchangeToken(ExchangeTokenRequest request, StreamObserver<IssueClientCertificateReply> observer) {
         Replies.respond(observer, () -> {
-            if (!running.tryAcquire()) {
+            if (!permits.tryAcquire()) {
                 throw Status.UNAVAILABLE
                         .withDescription("too many token exchanges are in progress; try again")
                         .asException();
             }
             try {
-                return loop.leading() ? exchange(request) : forward(request);
+                return loop.isLeader() ? exchange(request) : forward(request);
             } finally {
-                running.release();
+                permits.release();
             }
         });
     }
@@ -89,7 +89,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
         var channel = leader.await().orElseThrow(Replies::noLeader);
         try {
             return TokenExchangeGrpc.newBlockingStub(channel)
-                    .withDeadlineAfter(OidcLimits.FORWARD.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(OidcLimits.FORWARD_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .exchangeToken(request.toBuilder().setForwarded(true).build());
         } catch (StatusRuntimeException failure) {
             throw failure.getStatus().asException();
@@ -100,7 +100,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
             throws StatusException, InterruptedException {
         var state = publisher.state();
         var trust = Certificates.trust(state);
-        var token = verified(request.getToken(), trust);
+        var token = verify(request.getToken(), trust);
         TrustRule rule;
         try {
             rule = token.rule(trust.federation().rules(), request.getRule());
@@ -113,7 +113,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
         // not choose it.
         var id = "oidc-"
                 + digest(token.id() + "\n" + rule.name() + "\n" + HexFormat.of().formatHex(signingRequest));
-        var issued = certificates.client(
+        var issued = certificates.issueClient(
                 trust, new ClientId(DerivedId.of(state, id)), token.certificateName(rule), signingRequest, rule.life());
         var client = issued.client().withGrant(rule.grant());
         var used = new Federation.Exchange(
@@ -123,12 +123,12 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
                 Collections.max(List.of(token.usableUntil(), client.expires())));
         var exchange = new FederationRequests.Exchange(new RequestId(id), rule, token.usableUntil(), used, client);
         // The audit log omits requests without a name.
-        var named = Principal.named(Context.current(), "oidc:" + client.name());
-        var previous = named.attach();
+        var context = Principal.withName(Context.current(), "oidc:" + client.name());
+        var previous = context.attach();
         try {
             Replies.await(loop.submit(exchange));
         } finally {
-            named.detach(previous);
+            context.detach(previous);
         }
         return IssueClientCertificateReply.newBuilder()
                 .setCertificates(issued.chain())
@@ -138,7 +138,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
                 .build();
     }
 
-    private JobToken verified(String token, Trust trust) throws StatusException {
+    private JobToken verify(String token, Trust trust) throws StatusException {
         var issuers = trust.federation().rules().stream().map(TrustRule::issuer).toList();
         var audiences = Stream.of(trust.root(), trust.issuingRoot())
                 .map(JoinToken::digestInHex)
@@ -170,9 +170,9 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
         return verifier.orElseThrow();
     }
 
-    private static StatusException denied(TokenException why) {
+    private static StatusException denied(TokenException failure) {
         return Status.PERMISSION_DENIED
-                .withDescription("Permission denied: " + why.getMessage())
+                .withDescription("Permission denied: " + failure.getMessage())
                 .asException();
     }
 

@@ -29,30 +29,33 @@ final class TokenVerifier {
      */
     JobToken verify(String text, Collection<String> issuers, List<String> audiences, Instant now)
             throws TokenException, IssuerException {
-        var claims = signed(text, issuers);
+        var claims = verifySignature(text, issuers);
         if (Stream.of("jti", "iat", "exp").anyMatch(claim -> claims.getClaim(claim) == null)) {
             throw new TokenException("the token lacks one of the claims jti, iat and exp");
         }
         if (Collections.disjoint(claims.getAudience(), audiences)) {
             throw new TokenException("the token has the wrong audience; request it for " + audiences.getFirst());
         }
-        var issued = claims.getIssueTime().toInstant();
-        var starts = claims.getNotBeforeTime() == null
-                ? issued
-                : Collections.max(List.of(issued, claims.getNotBeforeTime().toInstant()));
-        if (now.plus(OidcLimits.CLOCK_SKEW).isBefore(starts)) {
-            throw new TokenException("the token is not valid before " + starts + "; the manager's clock reads " + now);
+        var issuedAt = claims.getIssueTime().toInstant();
+        var notBefore = claims.getNotBeforeTime() == null
+                ? issuedAt
+                : Collections.max(List.of(issuedAt, claims.getNotBeforeTime().toInstant()));
+        if (now.plus(OidcLimits.MAX_CLOCK_SKEW).isBefore(notBefore)) {
+            throw new TokenException(
+                    "the token is not valid before " + notBefore + "; the manager's clock reads " + now);
         }
-        var ends = Collections.min(List.of(claims.getExpirationTime().toInstant(), issued.plus(OidcLimits.TOKEN_AGE)));
-        if (!now.isBefore(ends.plus(OidcLimits.CLOCK_SKEW))) {
-            throw new TokenException("the token expired at " + ends + "; log in earlier in the job");
+        var expiresAt = Collections.min(
+                List.of(claims.getExpirationTime().toInstant(), issuedAt.plus(OidcLimits.MAX_TOKEN_AGE)));
+        if (!now.isBefore(expiresAt.plus(OidcLimits.MAX_CLOCK_SKEW))) {
+            throw new TokenException("the token expired at " + expiresAt + "; log in earlier in the job");
         }
-        return new JobToken(claims, ends.plus(OidcLimits.CLOCK_SKEW));
+        return new JobToken(claims, expiresAt.plus(OidcLimits.MAX_CLOCK_SKEW));
     }
 
-    private JWTClaimsSet signed(String text, Collection<String> issuers) throws TokenException, IssuerException {
-        if (text.length() > OidcLimits.TOKEN_LENGTH) {
-            throw new TokenException("the token is longer than " + OidcLimits.TOKEN_LENGTH + " characters");
+    private JWTClaimsSet verifySignature(String text, Collection<String> issuers)
+            throws TokenException, IssuerException {
+        if (text.length() > OidcLimits.MAX_TOKEN_LENGTH) {
+            throw new TokenException("the token is longer than " + OidcLimits.MAX_TOKEN_LENGTH + " characters");
         }
         try {
             var token = parse(text);
@@ -63,7 +66,8 @@ final class TokenVerifier {
             }
             var processor = new DefaultJWTProcessor<SecurityContext>();
             // Both providers sign with RS256. The token must not choose the algorithm.
-            processor.setJWSKeySelector(new JWSVerificationKeySelector<>(JWSAlgorithm.RS256, keys.of(issuer, issuers)));
+            processor.setJWSKeySelector(
+                    new JWSVerificationKeySelector<>(JWSAlgorithm.RS256, keys.forIssuer(issuer, issuers)));
             // The caller checks the claims, with the manager's clock and messages that name a remedy.
             processor.setJWTClaimsSetVerifier((_, _) -> {});
             return processor.process(token, null);

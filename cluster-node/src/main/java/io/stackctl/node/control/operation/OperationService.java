@@ -49,11 +49,11 @@ public final class OperationService extends OperationsGrpc.OperationsImplBase {
         Replies.respond(observer, () -> {
             var request = new RebalanceServices(
                     new RequestId(message.getRequestId()), message.getNamesList(), message.getDryRun());
-            var done = Replies.await(loop.submit(request));
+            var result = Replies.await(loop.submit(request));
             var reply = RebalanceReply.newBuilder()
-                    .setRevision(done.revision().value())
-                    .addAllStaying(done.staying());
-            done.moves()
+                    .setRevision(result.revision().value())
+                    .addAllStaying(result.skipped());
+            result.moves()
                     .forEach(move -> reply.addMoves(TaskMoveMessage.newBuilder()
                             .setTaskId(move.task())
                             .setName(move.name())
@@ -66,18 +66,18 @@ public final class OperationService extends OperationsGrpc.OperationsImplBase {
     /**
      * Builds the response.
      *
-     * @param now the state after the operation
+     * @param state the state after the operation
      */
-    private static OperateReply reply(OperateServices.Done done, List<String> names, ClusterState now) {
-        var reply = OperateReply.newBuilder().setRevision(done.revision().value());
+    private static OperateReply reply(OperateServices.Result result, List<String> names, ClusterState state) {
+        var reply = OperateReply.newBuilder().setRevision(result.revision().value());
         for (var name : names) {
-            var named = NamedServices.of(now, name);
+            var named = NamedServices.of(state, name);
             for (var service : named.services()) {
                 var message = OperatedServiceMessage.newBuilder()
                         .setId(service.id().value())
                         .setName(service.name())
                         .setVersion(service.version().value())
-                        .setChanged(done.changed()
+                        .setChanged(result.changed()
                                 .map(changed -> changed.contains(service.id()))
                                 .orElse(true));
                 named.stack()

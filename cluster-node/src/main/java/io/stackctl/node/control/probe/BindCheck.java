@@ -53,36 +53,37 @@ public final class BindCheck {
         }
     }
 
-    private record Wanted(String service, List<String> sources, List<Node> nodes) {}
+    private record RequiredBinds(String service, List<String> sources, List<Node> nodes) {}
 
     public Findings check(List<ServiceSpec> services, ClusterState state) throws InterruptedException {
-        var wanted = services.stream()
-                .flatMap(service -> wanted(service, state).stream())
+        var required = services.stream()
+                .flatMap(service -> requiredBinds(service, state).stream())
                 .toList();
-        if (wanted.isEmpty()) {
+        if (required.isEmpty()) {
             return Findings.NONE;
         }
-        var missing = missing(wanted);
+        var missing = queryMissing(required);
         var impossible = new ArrayList<String>();
         var partial = new ArrayList<String>();
-        for (var one : wanted) {
-            var lacking = one.nodes.stream()
-                    .filter(node -> one.sources.stream().anyMatch(missing.getOrDefault(node.id(), Set.of())::contains))
+        for (var binds : required) {
+            var lacking = binds.nodes.stream()
+                    .filter(node ->
+                            binds.sources.stream().anyMatch(missing.getOrDefault(node.id(), Set.of())::contains))
                     .toList();
-            if (lacking.size() == one.nodes.size()) {
-                impossible.add(describe(one, lacking, missing));
+            if (lacking.size() == binds.nodes.size()) {
+                impossible.add(describe(binds, lacking, missing));
             } else if (!lacking.isEmpty()) {
-                partial.add(describe(one, lacking, missing)
+                partial.add(describe(binds, lacking, missing)
                         + "; tasks fail there unless a placement constraint excludes them");
             }
         }
         return new Findings(
-                impossible.stream().limit(SurveyLimits.LINES).toList(),
-                partial.stream().limit(SurveyLimits.LINES).toList());
+                impossible.stream().limit(SurveyLimits.MAX_LINES).toList(),
+                partial.stream().limit(SurveyLimits.MAX_LINES).toList());
     }
 
     /** Without an eligible node, the planner refuses the service for that reason. */
-    private static Optional<Wanted> wanted(ServiceSpec service, ClusterState state) {
+    private static Optional<RequiredBinds> requiredBinds(ServiceSpec service, ClusterState state) {
         var sources = sources(service);
         if (sources.isEmpty() || service.mode().equals(new Mode.Replicated(0)) || isProven(service, sources, state)) {
             return Optional.empty();
@@ -92,7 +93,7 @@ public final class BindCheck {
                 .filter(Node::takesNewTasks)
                 .filter(Constraints.allowed(service.placement()))
                 .toList();
-        return nodes.isEmpty() ? Optional.empty() : Optional.of(new Wanted(service.name(), sources, nodes));
+        return nodes.isEmpty() ? Optional.empty() : Optional.of(new RequiredBinds(service.name(), sources, nodes));
     }
 
     /** Omits sources that the node creates, expands for each task, or replaces with its own socket. */
@@ -111,7 +112,7 @@ public final class BindCheck {
 
     /** A running task with the same sources and constraints makes the query, and its delay, unnecessary. */
     private static boolean isProven(ServiceSpec service, List<String> sources, ClusterState state) {
-        return Lookup.named(state, service.name()).stream()
+        return Lookup.serviceByName(state, service.name()).stream()
                 .flatMap(live -> state.tasks().of(live.id()).values())
                 .filter(task -> task.alive() && task.phase() == Phase.RUNNING)
                 .map(task -> state.spec(task.spec()))
@@ -121,42 +122,42 @@ public final class BindCheck {
                         && sources(running).containsAll(sources));
     }
 
-    private Map<NodeId, Set<String>> missing(List<Wanted> wanted) throws InterruptedException {
+    private Map<NodeId, Set<String>> queryMissing(List<RequiredBinds> required) throws InterruptedException {
         var paths = new TreeMap<NodeId, SortedSet<String>>();
-        for (var one : wanted) {
-            one.nodes.forEach(node ->
-                    paths.computeIfAbsent(node.id(), _ -> new TreeSet<>()).addAll(one.sources));
+        for (var binds : required) {
+            binds.nodes.forEach(node ->
+                    paths.computeIfAbsent(node.id(), _ -> new TreeSet<>()).addAll(binds.sources));
         }
         var queries = new TreeMap<NodeId, HostQuery>();
         paths.forEach((node, sources) -> queries.put(
                 node,
                 HostQuery.newBuilder()
                         .addAllPaths(sources.stream()
-                                .filter(source -> source.length() <= SurveyLimits.PATH_LENGTH)
-                                .limit(SurveyLimits.PATHS)
+                                .filter(source -> source.length() <= SurveyLimits.MAX_PATH_LENGTH)
+                                .limit(SurveyLimits.MAX_BIND_PATHS)
                                 .toList())
                         .build()));
         var missing = new TreeMap<NodeId, Set<String>>();
-        survey.query(queries, SurveyLimits.NEW_BINDS)
+        survey.query(queries, SurveyLimits.BIND_CHECK_TIMEOUT)
                 .forEach((node, report) -> missing.put(node, Set.copyOf(report.getMissingPathsList())));
         return missing;
     }
 
-    private static String describe(Wanted wanted, List<Node> lacking, Map<NodeId, Set<String>> missing) {
+    private static String describe(RequiredBinds required, List<Node> lacking, Map<NodeId, Set<String>> missing) {
         var parts = new ArrayList<String>();
-        for (var source : new TreeSet<>(wanted.sources)) {
+        for (var source : new TreeSet<>(required.sources)) {
             var nodes = lacking.stream()
                     .filter(node -> missing.getOrDefault(node.id(), Set.of()).contains(source))
                     .map(node -> node.description().hostname())
                     .sorted()
                     .toList();
-            if (!nodes.isEmpty() && parts.size() < SurveyLimits.NAMES) {
-                int more = nodes.size() - SurveyLimits.NAMES;
+            if (!nodes.isEmpty() && parts.size() < SurveyLimits.MAX_NAMES) {
+                int more = nodes.size() - SurveyLimits.MAX_NAMES;
                 parts.add("bind source " + source + " does not exist on "
-                        + nodes.stream().limit(SurveyLimits.NAMES).collect(Collectors.joining(", "))
+                        + nodes.stream().limit(SurveyLimits.MAX_NAMES).collect(Collectors.joining(", "))
                         + (more > 0 ? " and " + more + " more nodes" : ""));
             }
         }
-        return "service " + wanted.service + ": " + String.join("; ", parts);
+        return "service " + required.service + ": " + String.join("; ", parts);
     }
 }

@@ -41,8 +41,8 @@ public final class ConnectivityCheck {
 
     private final Sessions sessions;
     private final Ids ids;
-    private final ReentrantLock running = new ReentrantLock();
-    private final ConcurrentMap<String, CompletableFuture<ProbeReport>> awaited = new ConcurrentHashMap<>();
+    private final ReentrantLock checkLock = new ReentrantLock();
+    private final ConcurrentMap<String, CompletableFuture<ProbeReport>> pendingReports = new ConcurrentHashMap<>();
 
     public ConnectivityCheck(Sessions sessions, Ids ids) {
         this.sessions = sessions;
@@ -54,8 +54,8 @@ public final class ConnectivityCheck {
      *
      * @param from the sender, as identified by its certificate
      */
-    public void take(ProbeReport report, NodeId from) {
-        var waiting = awaited.remove(key(report.getId(), from));
+    public void accept(ProbeReport report, NodeId from) {
+        var waiting = pendingReports.remove(key(report.getId(), from));
         if (waiting != null && report.getNodeId().equals(from.value())) {
             waiting.complete(report);
         }
@@ -68,18 +68,18 @@ public final class ConnectivityCheck {
     /**
      * Runs a connectivity check, which takes several seconds.
      *
-     * @param only test only the paths from and to this node; empty to test among all nodes
+     * @param onlyNode test only the paths from and to this node; empty to test among all nodes
      */
-    public ProbeNodesReply run(ClusterState state, Optional<NodeId> only) throws InterruptedException {
-        running.lockInterruptibly();
+    public ProbeNodesReply run(ClusterState state, Optional<NodeId> onlyNode) throws InterruptedException {
+        checkLock.lockInterruptibly();
         try {
-            return new Survey(ids.next(), pairs(members(state), only))
+            return new Survey(ids.next(), pairs(members(state), onlyNode))
                     .run()
                     .setPort(state.settings().dataPathPort())
                     .setWireguardPort(state.settings().wireguardPort())
                     .build();
         } finally {
-            running.unlock();
+            checkLock.unlock();
         }
     }
 
@@ -98,18 +98,19 @@ public final class ConnectivityCheck {
     private record Pair(Node from, Node to) {}
 
     /** Each node tests as many of the following nodes as the limits allow, wrapping around at the end of the list. */
-    private static List<Pair> pairs(List<Node> members, Optional<NodeId> only) {
+    private static List<Pair> pairs(List<Node> members, Optional<NodeId> onlyNode) {
         int count = members.size();
         var pairs = new ArrayList<Pair>();
-        int each = Math.min(
-                Math.min(count - 1, SurveyLimits.TARGETS), Math.max(1, SurveyLimits.TOTAL_PATHS / Math.max(1, count)));
+        int targetsPerNode = Math.min(
+                Math.min(count - 1, SurveyLimits.MAX_TARGETS),
+                Math.max(1, SurveyLimits.MAX_NETWORK_PATHS / Math.max(1, count)));
         for (int index = 0; index < count; index++) {
-            for (int step = 1; step <= each && only.isEmpty(); step++) {
+            for (int step = 1; step <= targetsPerNode && onlyNode.isEmpty(); step++) {
                 pairs.add(new Pair(members.get(index), members.get((index + step) % count)));
             }
         }
         members.stream()
-                .filter(node -> only.equals(Optional.of(node.id())))
+                .filter(node -> onlyNode.equals(Optional.of(node.id())))
                 .forEach(node -> members.stream()
                         .filter(other -> !other.equals(node))
                         .limit(SurveyLimits.PROBE_PARTNERS)
@@ -139,18 +140,18 @@ public final class ConnectivityCheck {
                     node -> node.transit().isPresent()
                             ? Optional.of(request(node).setListen(members).build())
                             : Optional.empty(),
-                    SurveyLimits.RESPONDER_STEP);
+                    SurveyLimits.RESPONDER_TIMEOUT);
             var pathReports = query(
                     node -> Optional.of(
                             request(node).setPaths(targets(node, responders)).build()),
-                    SurveyLimits.PATHS_STEP);
-            var ends = query(
+                    SurveyLimits.PATH_PROBE_TIMEOUT);
+            var endReports = query(
                     node -> responders.containsKey(node.id())
                             ? Optional.of(request(node)
                                     .setEnd(ProbeEnd.getDefaultInstance())
                                     .build())
                             : Optional.empty(),
-                    SurveyLimits.RESPONDER_STEP);
+                    SurveyLimits.RESPONDER_TIMEOUT);
             var reply = ProbeNodesReply.newBuilder();
             nodes.values()
                     .forEach(node -> reply.addNodes(ProbedNodeMessage.newBuilder()
@@ -160,7 +161,8 @@ public final class ConnectivityCheck {
             pathReports
                     .values()
                     .forEach(report -> report.getPathsList()
-                            .forEach(path -> reply.addPaths(path.toBuilder().setArrives(arrives(path, ends)))));
+                            .forEach(path ->
+                                    reply.addPaths(path.toBuilder().setArrives(packetsArrive(path, endReports)))));
             return reply;
         }
 
@@ -175,13 +177,14 @@ public final class ConnectivityCheck {
                             .orElse("its daemon did not respond to the connectivity check");
         }
 
-        private boolean arrives(NodePathMessage path, Map<NodeId, ProbeReport> ends) {
+        private boolean packetsArrive(NodePathMessage path, Map<NodeId, ProbeReport> endReports) {
             var from =
                     Optional.ofNullable(nodes.get(new NodeId(path.getFrom()))).flatMap(Node::transit);
-            var there = Optional.ofNullable(ends.get(new NodeId(path.getTo())));
+            var targetReport = Optional.ofNullable(endReports.get(new NodeId(path.getTo())));
             return path.getDatagrams()
                     || (from.isPresent()
-                            && there.map(end -> end.getSendersList()
+                            && targetReport
+                                    .map(report -> report.getSendersList()
                                             .contains(from.get().bits()))
                                     .orElse(false));
         }
@@ -212,33 +215,33 @@ public final class ConnectivityCheck {
         }
 
         /** Queries all nodes in parallel and returns the responses that arrived in time. */
-        private Map<NodeId, ProbeReport> query(Function<Node, Optional<ProbeRequest>> query, Duration limit)
+        private Map<NodeId, ProbeReport> query(Function<Node, Optional<ProbeRequest>> query, Duration timeout)
                 throws InterruptedException {
             var pending = new TreeMap<NodeId, CompletableFuture<ProbeReport>>();
             for (var node : nodes.values()) {
                 var request = query.apply(node);
                 if (request.isPresent()) {
                     var result = new CompletableFuture<ProbeReport>();
-                    awaited.put(key(id, node.id()), result);
+                    pendingReports.put(key(id, node.id()), result);
                     if (sessions.send(node.id(), request.get())) {
                         pending.put(node.id(), result);
                     }
                 }
             }
             var results = new TreeMap<NodeId, ProbeReport>();
-            long end = System.nanoTime() + limit.toNanos();
-            for (var one : pending.entrySet()) {
+            long deadline = System.nanoTime() + timeout.toNanos();
+            for (var entry : pending.entrySet()) {
                 try {
                     results.put(
-                            one.getKey(),
-                            one.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS));
+                            entry.getKey(),
+                            entry.getValue().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS));
                 } catch (TimeoutException silent) {
                     // The node is omitted here and reported as not responding.
                 } catch (ExecutionException impossible) {
                     throw new IllegalStateException("a response future never completes exceptionally", impossible);
                 }
             }
-            nodes.keySet().forEach(node -> awaited.remove(key(id, node)));
+            nodes.keySet().forEach(node -> pendingReports.remove(key(id, node)));
             return results;
         }
     }

@@ -15,19 +15,20 @@ import java.util.function.Supplier;
 /** The gRPC service for checking connectivity between nodes, and the firewalls and ports of their hosts. */
 public final class ConnectivityService extends NodeProbesGrpc.NodeProbesImplBase {
     private final Supplier<ClusterState> state;
-    private final ConnectivityCheck survey;
+    private final ConnectivityCheck connectivityCheck;
     private final HostSurvey hosts;
 
-    public ConnectivityService(Supplier<ClusterState> state, ConnectivityCheck survey, HostSurvey hosts) {
+    public ConnectivityService(Supplier<ClusterState> state, ConnectivityCheck connectivityCheck, HostSurvey hosts) {
         this.state = state;
-        this.survey = survey;
+        this.connectivityCheck = connectivityCheck;
         this.hosts = hosts;
     }
 
     @Override
     public void probeNodes(ProbeNodesRequest request, StreamObserver<ProbeNodesReply> observer) {
-        var only = request.getNode().isEmpty() ? Optional.<NodeId>empty() : Optional.of(new NodeId(request.getNode()));
-        Replies.respond(observer, () -> survey.run(state.get(), only));
+        var onlyNode =
+                request.getNode().isEmpty() ? Optional.<NodeId>empty() : Optional.of(new NodeId(request.getNode()));
+        Replies.respond(observer, () -> connectivityCheck.run(state.get(), onlyNode));
     }
 
     @Override

@@ -17,7 +17,8 @@ final class HostFindings {
     static ProbeHostsReply of(ClusterState state, HostSurvey survey) throws InterruptedException {
         var query = hostQuery(state);
         var reports = survey.query(
-                state.nodes().values().collect(Collectors.toMap(Node::id, _ -> query)), SurveyLimits.HOSTS);
+                state.nodes().values().collect(Collectors.toMap(Node::id, _ -> query)),
+                SurveyLimits.HOST_CHECK_TIMEOUT);
         var reply = ProbeHostsReply.newBuilder();
         reports.forEach((node, report) -> {
             var host = ProbedHostMessage.newBuilder()
@@ -47,7 +48,7 @@ final class HostFindings {
                 .filter(service -> !service.removing())
                 .flatMap(service -> service.ports().stream())
                 .filter(port -> port.mode() == PortSpec.PublishMode.INGRESS)
-                .limit(SurveyLimits.PORTS)
+                .limit(SurveyLimits.MAX_PORTS)
                 .map(PortCodec::toMessage)
                 .toList();
         return HostQuery.newBuilder()

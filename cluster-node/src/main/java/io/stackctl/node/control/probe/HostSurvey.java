@@ -27,8 +27,9 @@ public final class HostSurvey {
     private record Key(long query, NodeId node) {}
 
     private final Sessions sessions;
-    private final AtomicLong numbers = new AtomicLong();
-    private final ConcurrentMap<Key, CompletableFuture<Optional<HostReport>>> awaited = new ConcurrentHashMap<>();
+    private final AtomicLong queryIds = new AtomicLong();
+    private final ConcurrentMap<Key, CompletableFuture<Optional<HostReport>>> pendingReports =
+            new ConcurrentHashMap<>();
 
     public HostSurvey(Sessions sessions) {
         this.sessions = sessions;
@@ -39,28 +40,28 @@ public final class HostSurvey {
      *
      * @param from the sender, as identified by its certificate
      */
-    public void take(HostReport report, NodeId from) {
-        var waiting = awaited.get(new Key(report.getId(), from));
+    public void accept(HostReport report, NodeId from) {
+        var waiting = pendingReports.get(new Key(report.getId(), from));
         if (waiting != null) {
             waiting.complete(Optional.of(report));
         }
     }
 
     /** Queries all nodes in parallel and returns the responses that arrived in time. */
-    SortedMap<NodeId, HostReport> query(Map<NodeId, HostQuery> queries, Duration limit) throws InterruptedException {
-        long id = numbers.incrementAndGet();
+    SortedMap<NodeId, HostReport> query(Map<NodeId, HostQuery> queries, Duration timeout) throws InterruptedException {
+        long id = queryIds.incrementAndGet();
         var pending = new TreeMap<NodeId, CompletableFuture<Optional<HostReport>>>();
         queries.forEach((node, query) ->
                 pending.put(node, send(node, query.toBuilder().setId(id).build())));
         try {
             CompletableFuture.allOf(pending.values().toArray(CompletableFuture<?>[]::new))
-                    .get(limit.toNanos(), TimeUnit.NANOSECONDS);
+                    .get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException silent) {
             // Nodes that did not respond are omitted.
         } catch (ExecutionException impossible) {
             throw new IllegalStateException("a response future never completes exceptionally", impossible);
         } finally {
-            pending.keySet().forEach(node -> awaited.remove(new Key(id, node)));
+            pending.keySet().forEach(node -> pendingReports.remove(new Key(id, node)));
         }
         var reports = new TreeMap<NodeId, HostReport>();
         pending.forEach(
@@ -74,7 +75,7 @@ public final class HostSurvey {
      */
     private CompletableFuture<Optional<HostReport>> send(NodeId node, HostQuery query) {
         var response = new CompletableFuture<Optional<HostReport>>();
-        awaited.put(new Key(query.getId(), node), response);
+        pendingReports.put(new Key(query.getId(), node), response);
         Thread.startVirtualThread(() -> {
             try {
                 if (!sessions.send(node, query)) {

@@ -18,18 +18,18 @@ record NewPort(ServiceSpec service, PortSpec port) {
      * holds the ports of its own spec, even if the service has changed since.
      */
     static List<NewPort> of(List<ServiceSpec> services, ClusterState state) {
-        var wanted = services.stream()
+        var requested = services.stream()
                 .flatMap(service -> service.ports().stream()
                         .filter(port -> port.published().isPresent())
                         .map(port -> new NewPort(service, port)))
                 .toList();
-        var unpublished = wanted.isEmpty()
-                ? wanted
-                : without(wanted, state.services().values().flatMap(service -> service.ports().stream()));
-        return unpublished.isEmpty() ? unpublished : without(unpublished, ofTasks(state));
+        var unpublished = requested.isEmpty()
+                ? requested
+                : without(requested, state.services().values().flatMap(service -> service.ports().stream()));
+        return unpublished.isEmpty() ? unpublished : without(unpublished, taskPorts(state));
     }
 
-    private static Stream<PortSpec> ofTasks(ClusterState state) {
+    private static Stream<PortSpec> taskPorts(ClusterState state) {
         return state.tasks()
                 .values()
                 .filter(Task::alive)
@@ -38,20 +38,22 @@ record NewPort(ServiceSpec service, PortSpec port) {
                 .flatMap(spec -> state.spec(spec).ports().stream());
     }
 
-    private static List<NewPort> without(List<NewPort> wanted, Stream<PortSpec> held) {
+    private static List<NewPort> without(List<NewPort> requested, Stream<PortSpec> held) {
         var byNumber = held.collect(Collectors.groupingBy(PortSpec::published));
-        return wanted.stream()
-                .filter(one -> byNumber.getOrDefault(one.port.published(), List.of()).stream()
-                        .noneMatch(one::overlaps))
+        return requested.stream()
+                .filter(candidate -> byNumber.getOrDefault(candidate.port.published(), List.of()).stream()
+                        .noneMatch(candidate::overlaps))
                 .toList();
     }
 
     private boolean overlaps(PortSpec held) {
         return port.protocol() == held.protocol()
-                && (isOnAll(port) || isOnAll(held) || port.hostAddress().equals(held.hostAddress()));
+                && (bindsAllAddresses(port)
+                        || bindsAllAddresses(held)
+                        || port.hostAddress().equals(held.hostAddress()));
     }
 
-    private static boolean isOnAll(PortSpec port) {
+    private static boolean bindsAllAddresses(PortSpec port) {
         return port.hostAddress().map(List.of("0.0.0.0", "::")::contains).orElse(true);
     }
 

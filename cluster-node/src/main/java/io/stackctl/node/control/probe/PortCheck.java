@@ -39,11 +39,11 @@ public final class PortCheck {
     }
 
     /** The check of bind sources, which queries the same nodes. */
-    public BindCheck binds() {
+    public BindCheck bindCheck() {
         return new BindCheck(survey);
     }
 
-    private record Taken(NewPort port, Node node, String holder) {
+    private record PortInUse(NewPort port, Node node, String holder) {
         String text() {
             return "service %s: on node %s %s"
                     .formatted(port.service().name(), node.description().hostname(), holder);
@@ -61,81 +61,84 @@ public final class PortCheck {
         if (ports.isEmpty()) {
             return List.of();
         }
-        var taken = query(state.get().nodes().values().toList(), ports);
-        if (taken.isEmpty()) {
+        var inUse = query(state.get().nodes().values().toList(), ports);
+        if (inUse.isEmpty()) {
             return List.of();
         }
         // Check again. A node tests a port by binding it briefly, which another daemon on the same host may have seen.
         // Also, an earlier attempt of this request may have been applied in the meantime.
-        var again = query(
-                taken.stream().map(Taken::node).distinct().toList(),
-                taken.stream().map(Taken::port).distinct().toList());
+        var confirmed = query(
+                inUse.stream().map(PortInUse::node).distinct().toList(),
+                inUse.stream().map(PortInUse::port).distinct().toList());
         var stillNew = newPorts(request, services);
-        return describeConflicts(
-                again.stream().filter(one -> stillNew.contains(one.port)).toList());
-    }
-
-    private List<NewPort> newPorts(RequestId request, List<ServiceSpec> services) {
-        var now = state.get();
-        return now.requests().contains(request) ? List.of() : NewPort.of(services, now);
-    }
-
-    private static List<String> describeConflicts(List<Taken> taken) throws StatusException {
-        var conflicts = taken.stream()
-                .filter(one -> one.port.mayRunOn(one.node))
-                .map(Taken::text)
-                .toList();
-        if (!conflicts.isEmpty()) {
-            throw Replies.refused(
-                    RequestError.of(RequestError.Kind.CONFLICT, String.join("\n", first(conflicts)) + "\n" + REMEDY));
-        }
-        return first(taken.stream()
-                .map(one -> one.text() + "; on that node, the program keeps the port")
+        return describeConflicts(confirmed.stream()
+                .filter(entry -> stillNew.contains(entry.port))
                 .toList());
     }
 
-    private static List<String> first(List<String> lines) {
-        int more = lines.size() - SurveyLimits.LINES;
+    private List<NewPort> newPorts(RequestId request, List<ServiceSpec> services) {
+        var current = state.get();
+        return current.requests().contains(request) ? List.of() : NewPort.of(services, current);
+    }
+
+    private static List<String> describeConflicts(List<PortInUse> inUse) throws StatusException {
+        var conflicts = inUse.stream()
+                .filter(entry -> entry.port.mayRunOn(entry.node))
+                .map(PortInUse::text)
+                .toList();
+        if (!conflicts.isEmpty()) {
+            throw Replies.refused(RequestError.of(
+                    RequestError.Kind.CONFLICT, String.join("\n", truncate(conflicts)) + "\n" + REMEDY));
+        }
+        return truncate(inUse.stream()
+                .map(entry -> entry.text() + "; on that node, the program keeps the port")
+                .toList());
+    }
+
+    private static List<String> truncate(List<String> lines) {
+        int more = lines.size() - SurveyLimits.MAX_LINES;
         return more <= 0
                 ? lines
                 : Stream.concat(
-                                lines.stream().limit(SurveyLimits.LINES),
+                                lines.stream().limit(SurveyLimits.MAX_LINES),
                                 Stream.of("and " + more + " more ports in use"))
                         .toList();
     }
 
-    private List<Taken> query(List<Node> nodes, List<NewPort> ports) throws InterruptedException {
+    private List<PortInUse> query(List<Node> nodes, List<NewPort> ports) throws InterruptedException {
         var queries = new TreeMap<NodeId, HostQuery>();
         for (var node : nodes) {
-            var there = wantedOn(node, ports).stream()
-                    .map(one -> PortCodec.toMessage(one.port()))
+            var nodePorts = portsToCheck(node, ports).stream()
+                    .map(entry -> PortCodec.toMessage(entry.port()))
                     .toList();
-            if (!there.isEmpty()) {
-                queries.put(node.id(), HostQuery.newBuilder().addAllPorts(there).build());
+            if (!nodePorts.isEmpty()) {
+                queries.put(
+                        node.id(), HostQuery.newBuilder().addAllPorts(nodePorts).build());
             }
         }
-        var reports = survey.query(queries, SurveyLimits.NEW_PORTS);
-        var taken = new ArrayList<Taken>();
+        var reports = survey.query(queries, SurveyLimits.PORT_CHECK_TIMEOUT);
+        var inUse = new ArrayList<PortInUse>();
         for (var node : nodes) {
             var report = reports.get(node.id());
             if (report != null && report.getTakenCount() > 0) {
-                var there = wantedOn(node, ports);
+                var nodePorts = portsToCheck(node, ports);
                 report.getTakenList().stream()
-                        .filter(one -> one.getIndex() >= 0 && one.getIndex() < there.size())
-                        .forEach(one -> taken.add(new Taken(there.get(one.getIndex()), node, one.getHolder())));
+                        .filter(entry -> entry.getIndex() >= 0 && entry.getIndex() < nodePorts.size())
+                        .forEach(entry ->
+                                inUse.add(new PortInUse(nodePorts.get(entry.getIndex()), node, entry.getHolder())));
             }
         }
-        return taken;
+        return inUse;
     }
 
     /** Lists the ports that would block the change first, because a node reports only a limited number. */
-    private static List<NewPort> wantedOn(Node node, List<NewPort> ports) {
+    private static List<NewPort> portsToCheck(Node node, List<NewPort> ports) {
         return Stream.concat(
-                        ports.stream().filter(one -> one.mayRunOn(node)),
+                        ports.stream().filter(entry -> entry.mayRunOn(node)),
                         ports.stream()
-                                .filter(one ->
-                                        one.port().mode() == PortSpec.PublishMode.INGRESS && !one.mayRunOn(node)))
-                .limit(SurveyLimits.PORTS)
+                                .filter(entry ->
+                                        entry.port().mode() == PortSpec.PublishMode.INGRESS && !entry.mayRunOn(node)))
+                .limit(SurveyLimits.MAX_PORTS)
                 .toList();
     }
 }

@@ -5,43 +5,43 @@ import java.time.Duration;
 /** Limits for connectivity checks and host checks. */
 final class SurveyLimits {
     /** How long a node may take to start or stop its probe responder. */
-    static final Duration RESPONDER_STEP = Duration.ofSeconds(3);
+    static final Duration RESPONDER_TIMEOUT = Duration.ofSeconds(3);
 
     /** How long a node may take to test its network paths, including all timeouts. */
-    static final Duration PATHS_STEP = Duration.ofSeconds(12);
+    static final Duration PATH_PROBE_TIMEOUT = Duration.ofSeconds(12);
 
     /** Total network paths tested by all nodes. In a larger cluster, each node tests fewer. */
-    static final int TOTAL_PATHS = 512;
+    static final int MAX_NETWORK_PATHS = 512;
 
     /** Maximum network paths tested by one node. */
-    static final int TARGETS = 32;
+    static final int MAX_TARGETS = 32;
 
     /** Number of other nodes that a single node is tested against, in both directions. */
     static final int PROBE_PARTNERS = 3;
 
     /** How long a change waits for nodes to report whether its new ports are free. */
-    static final Duration NEW_PORTS = Duration.ofSeconds(2);
+    static final Duration PORT_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
     /** How long an operator's host check waits for the nodes' reports. */
-    static final Duration HOSTS = Duration.ofSeconds(5);
+    static final Duration HOST_CHECK_TIMEOUT = Duration.ofSeconds(5);
 
     /** Maximum ports in one query. */
-    static final int PORTS = 2_048;
+    static final int MAX_PORTS = 2_048;
 
     /** Maximum lines about ports in use in one response. */
-    static final int LINES = 10;
+    static final int MAX_LINES = 10;
 
     /** How long a deploy waits for nodes to report whether they have its bind sources. */
-    static final Duration NEW_BINDS = Duration.ofSeconds(2);
+    static final Duration BIND_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
     /** Maximum paths in one query. */
-    static final int PATHS = 256;
+    static final int MAX_BIND_PATHS = 256;
 
     /** The longest path in a query. Linux accepts none that is longer. */
-    static final int PATH_LENGTH = 4_096;
+    static final int MAX_PATH_LENGTH = 4_096;
 
     /** Maximum paths in one line of a response, and nodes for each path. */
-    static final int NAMES = 3;
+    static final int MAX_NAMES = 3;
 
     private SurveyLimits() {}
 }

@@ -40,48 +40,49 @@ public final class Certificates {
     private static final Logger LOG = LoggerFactory.getLogger(Certificates.class);
 
     private final Supplier<ClusterState> state;
-    private final Function<NodeId, Optional<Integer>> votesAs;
+    private final Function<NodeId, Optional<Integer>> voterIncarnation;
     private final InstantSource clock;
-    private final Supplier<Optional<NodeCredentials>> own;
+    private final Supplier<Optional<NodeCredentials>> credentials;
 
     /**
      * Creates the issuer.
      *
-     * @param votesAs the incarnation in which a node votes; empty if it is not a voter
-     * @param own the credentials that this manager presents to external CAs; empty while it has no certificate
+     * @param voterIncarnation the incarnation in which a node votes; empty if it is not a voter
+     * @param credentials the credentials that this manager presents to external CAs; empty while it has no certificate
      */
     public Certificates(
             Supplier<ClusterState> state,
-            Function<NodeId, Optional<Integer>> votesAs,
+            Function<NodeId, Optional<Integer>> voterIncarnation,
             InstantSource clock,
-            Supplier<Optional<NodeCredentials>> own) {
+            Supplier<Optional<NodeCredentials>> credentials) {
         this.state = state;
-        this.votesAs = votesAs;
+        this.voterIncarnation = voterIncarnation;
         this.clock = clock;
-        this.own = own;
+        this.credentials = credentials;
     }
 
     /** Prepares a root certificate rotation. */
-    public RootRotationStart next(Trust trust) {
-        return new RootRotationStart(trust, own.get(), clock.instant());
+    public RootRotationStart prepareRotation(Trust trust) {
+        return new RootRotationStart(trust, credentials.get(), clock.instant());
     }
 
     public IssuedCertificate issue(NodeId id, byte[] signingRequest) throws StatusException {
-        var now = state.get();
-        var trust = trust(now);
-        var cluster = now.settings().id().orElseThrow();
-        var node = now.nodes()
+        var current = state.get();
+        var trust = trust(current);
+        var cluster = current.settings().id().orElseThrow();
+        var node = current.nodes()
                 .get(id)
                 .orElseThrow(() -> Status.PERMISSION_DENIED
                         .withDescription("Permission denied: node " + id + " was removed from swarm")
                         .asException());
         // A node deletes its Raft log if its certificate names a worker or a different incarnation. A voter must keep
         // its log.
-        var subject = votesAs.apply(id)
+        var subject = voterIncarnation
+                .apply(id)
                 .map(voter -> new Subject(id, Node.Role.MANAGER, voter, cluster))
                 .orElseGet(() -> new Subject(id, node.role(), node.incarnation(), cluster));
         try {
-            var chain = issued(
+            var chain = sign(
                     trust, issuer -> issuer.issue(signingRequest, subject, trust.certificateLife(), clock.instant()));
             return IssuedCertificate.newBuilder()
                     .setCertificates(chain)
@@ -89,7 +90,7 @@ public final class Certificates {
                     .setNodeId(id.value())
                     .setClusterId(cluster.value())
                     .setRole(NodeCodec.toMessage(subject.role()))
-                    .addAllManagers(ManagerAddresses.of(now))
+                    .addAllManagers(ManagerAddresses.of(current))
                     .build();
         } catch (TrustException refused) {
             throw Status.INVALID_ARGUMENT.withDescription(refused.getMessage()).asException();
@@ -100,18 +101,22 @@ public final class Certificates {
      * Issues a client certificate. It grants no access until it is added to the cluster state.
      *
      * @param trust provides the signing CA
-     * @param life the lifetime from now; a certificate from an external CA may expire earlier
+     * @param lifetime the lifetime from now; a certificate from an external CA may expire earlier
      */
-    public IssuedClientCertificate client(Trust trust, ClientId id, String name, byte[] signingRequest, Duration life)
-            throws StatusException {
+    public IssuedClientCertificate issueClient(
+            Trust trust, ClientId id, String name, byte[] signingRequest, Duration lifetime) throws StatusException {
         var cluster = state.get().settings().id().orElseThrow();
         var now = clock.instant();
         try {
-            var chain = issued(trust, issuer -> issuer.issue(signingRequest, new Operator(id, cluster), life, now));
-            var ends = NodeCertificate.expires(chain);
-            var end = now.plus(life).truncatedTo(ChronoUnit.SECONDS);
+            var chain = sign(trust, issuer -> issuer.issue(signingRequest, new Operator(id, cluster), lifetime, now));
+            var certificateExpiry = NodeCertificate.expires(chain);
+            var requestedExpiry = now.plus(lifetime).truncatedTo(ChronoUnit.SECONDS);
             var client = new Trust.Client(
-                    id, name, now, ends.isBefore(end) ? ends : end, JoinToken.digestInHex(trust.issuingRoot()));
+                    id,
+                    name,
+                    now,
+                    certificateExpiry.isBefore(requestedExpiry) ? certificateExpiry : requestedExpiry,
+                    JoinToken.digestInHex(trust.issuingRoot()));
             return new IssuedClientCertificate(client, chain, trust.believed(), cluster);
         } catch (TrustException refused) {
             throw Status.INVALID_ARGUMENT.withDescription(refused.getMessage()).asException();
@@ -126,34 +131,35 @@ public final class Certificates {
     }
 
     /** Issues a server certificate for the remote Docker Engine API. Returns it with its chain, as PEM. */
-    public String server(DockerApiServerSubject server, byte[] signingRequest) throws StatusException, TrustException {
+    public String issueServer(DockerApiServerSubject server, byte[] signingRequest)
+            throws StatusException, TrustException {
         var trust = trust(state.get());
-        return issued(trust, issuer -> issuer.issue(signingRequest, server, trust.certificateLife(), clock.instant()));
+        return sign(trust, issuer -> issuer.issue(signingRequest, server, trust.certificateLife(), clock.instant()));
     }
 
-    private interface Issuing {
-        String by(Issuer issuer) throws TrustException;
+    private interface Signing {
+        String signWith(Issuer issuer) throws TrustException;
     }
 
     /**
      * Uses the external CA if one is configured. Uses the root key, if the cluster has it, when there is no external CA
      * or the external CA fails.
      */
-    private String issued(Trust trust, Issuing issuing) throws TrustException, StatusException {
-        var outside = ExternalAuthority.of(trust, own.get());
-        var inside = Authority.of(trust);
-        if (outside.isEmpty()) {
-            return issuing.by(inside.orElseThrow(Certificates::noSigningKey));
+    private String sign(Trust trust, Signing signing) throws TrustException, StatusException {
+        var externalCa = ExternalAuthority.of(trust, credentials.get());
+        var clusterCa = Authority.of(trust);
+        if (externalCa.isEmpty()) {
+            return signing.signWith(clusterCa.orElseThrow(Certificates::noSigningKey));
         }
         try {
-            return issuing.by(outside.get());
+            return signing.signWith(externalCa.get());
         } catch (TrustException refused) {
-            if (inside.isEmpty()) {
+            if (clusterCa.isEmpty()) {
                 // The external CA may recover soon, so let the caller retry.
                 throw Status.UNAVAILABLE.withDescription(refused.getMessage()).asException();
             }
             LOG.warn("{}; signing with the cluster's own CA instead", refused.getMessage());
-            return issuing.by(inside.get());
+            return signing.signWith(clusterCa.get());
         }
     }
 

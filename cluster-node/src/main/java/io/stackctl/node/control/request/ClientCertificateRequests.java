@@ -37,24 +37,24 @@ public final class ClientCertificateRequests {
             if (trust.isEmpty()) {
                 return refused(RequestError.Kind.CONFLICT, "this cluster has no certificates yet");
             }
-            if (!outlives(client, trust.get())) {
+            if (!survivesRotation(client, trust.get())) {
                 return refused(
                         RequestError.Kind.CONFLICT,
                         "the swarm's root certificate is being rotated; request the certificate again");
             }
-            var refusal = refusal(client.grant(), state).or(() -> tooMany(trust.get(), context));
+            var refusal = refusal(client.grant(), state).or(() -> limitRefusal(trust.get(), context));
             return refusal.isPresent()
                     ? new Planned.Refused<>(refusal.get())
                     : new Planned.Accepted<>(
-                            List.of(new Change.PutTrust(with(trust.get(), client, context))), _ -> true);
+                            List.of(new Change.PutTrust(withClient(trust.get(), client, context))), _ -> true);
         }
 
-        private static Planned<Boolean> refused(RequestError.Kind kind, String sentence) {
-            return new Planned.Refused<>(RequestError.of(kind, sentence));
+        private static Planned<Boolean> refused(RequestError.Kind kind, String message) {
+            return new Planned.Refused<>(RequestError.of(kind, message));
         }
 
         @Override
-        public Boolean again(Answered result) {
+        public Boolean replyToRetry(Answered result) {
             return true;
         }
     }
@@ -89,28 +89,28 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }
 
     /** Whether a certificate stays valid after the current root rotation completes. */
-    public static boolean outlives(Trust.Client client, Trust trust) {
+    public static boolean survivesRotation(Trust.Client client, Trust trust) {
         return client.root().equals(JoinToken.digestInHex(trust.issuingRoot()));
     }
 
     /** Returns a refusal if the certificate limit has been reached. */
-    static Optional<RequestError> tooMany(Trust trust, Request.Context context) {
-        return holding(trust, context).size() < ClientLimits.CERTIFICATES
+    static Optional<RequestError> limitRefusal(Trust trust, Request.Context context) {
+        return unexpired(trust, context).size() < ClientLimits.MAX_CERTIFICATES
                 ? Optional.empty()
                 : Optional.of(RequestError.of(
                         RequestError.Kind.CONFLICT,
-                        "the limit of " + ClientLimits.CERTIFICATES
+                        "the limit of " + ClientLimits.MAX_CERTIFICATES
                                 + " client certificates has been reached; revoke some with: stackctl swarm client rm"));
     }
 
-    static Trust with(Trust trust, Trust.Client client, Request.Context context) {
-        return trust.withClients(Stream.concat(holding(trust, context).stream(), Stream.of(client))
+    static Trust withClient(Trust trust, Trust.Client client, Request.Context context) {
+        return trust.withClients(Stream.concat(unexpired(trust, context).stream(), Stream.of(client))
                 .toList());
     }
 
@@ -130,7 +130,7 @@ public final class ClientCertificateRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }
@@ -143,40 +143,41 @@ public final class ClientCertificateRequests {
             Function<Trust.Client, Stream<Trust.Client>> replacement) {
         var results = new ArrayList<ContentRequests.Removal>();
         var trust = state.trust();
-        var there = trust.map(Trust::clients).orElse(List.of());
+        var clients = trust.map(Trust::clients).orElse(List.of());
         var selected = new TreeSet<ClientId>();
         for (var nameOrId : namesOrIds) {
-            var named = named(there, nameOrId);
-            named.forEach(client -> selected.add(client.id()));
+            var matches = find(clients, nameOrId);
+            matches.forEach(client -> selected.add(client.id()));
             results.add(new ContentRequests.Removal(
                     nameOrId,
-                    named.isEmpty() ? Optional.of("no such client certificate: " + nameOrId) : Optional.empty()));
+                    matches.isEmpty() ? Optional.of("no such client certificate: " + nameOrId) : Optional.empty()));
         }
-        var kept = trust.map(now -> holding(now, context)).orElse(List.of()).stream()
+        var updated = trust.map(current -> unexpired(current, context)).orElse(List.of()).stream()
                 .flatMap(client -> selected.contains(client.id()) ? replacement.apply(client) : Stream.of(client))
                 .toList();
         List<Change> changes = trust.isEmpty() || selected.isEmpty()
                 ? List.of()
-                : List.of(new Change.PutTrust(trust.get().withClients(kept)));
+                : List.of(new Change.PutTrust(trust.get().withClients(updated)));
         return new Request.Planned.Accepted<>(changes, _ -> List.copyOf(results));
     }
 
-    private static List<Trust.Client> named(List<Trust.Client> there, String nameOrId) {
-        var byId = there.stream()
+    private static List<Trust.Client> find(List<Trust.Client> clients, String nameOrId) {
+        var byId = clients.stream()
                 .filter(client -> client.id().value().equals(nameOrId))
                 .toList();
         if (!byId.isEmpty()) {
             return byId;
         }
-        var byName =
-                there.stream().filter(client -> client.name().equals(nameOrId)).toList();
-        var byBeginning = there.stream()
+        var byName = clients.stream()
+                .filter(client -> client.name().equals(nameOrId))
+                .toList();
+        var byPrefix = clients.stream()
                 .filter(client -> client.id().value().startsWith(nameOrId))
                 .toList();
-        return byName.isEmpty() && byBeginning.size() == 1 ? byBeginning : byName;
+        return byName.isEmpty() && byPrefix.size() == 1 ? byPrefix : byName;
     }
 
-    private static List<Trust.Client> holding(Trust trust, Request.Context context) {
+    private static List<Trust.Client> unexpired(Trust trust, Request.Context context) {
         return trust.clients().stream()
                 .filter(client -> context.now().isBefore(client.expires()))
                 .toList();

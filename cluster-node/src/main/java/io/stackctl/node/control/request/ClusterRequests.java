@@ -21,21 +21,21 @@ import java.util.Optional;
 /** Requests that change cluster-wide settings. */
 public final class ClusterRequests {
     /** With a shorter timeout, a busy node would be marked down. */
-    private static final Duration DOWN_AFTER_LEAST = Duration.ofSeconds(1);
+    private static final Duration MIN_NODE_DOWN_AFTER = Duration.ofSeconds(1);
 
     private ClusterRequests() {}
 
     /** Returns why the values are invalid, using Docker's message where there is one. */
     public static Optional<String> problem(
-            Optional<Integer> taskHistory, Optional<Duration> nodeDownAfter, Optional<Duration> certificateLife) {
+            Optional<Integer> taskHistory, Optional<Duration> nodeDownAfter, Optional<Duration> certificateLifetime) {
         if (taskHistory.map(tasks -> tasks < 0).orElse(false)) {
             return Optional.of("the task history limit cannot be negative");
         }
-        if (nodeDownAfter.map(time -> time.compareTo(DOWN_AFTER_LEAST) < 0).orElse(false)) {
+        if (nodeDownAfter.map(time -> time.compareTo(MIN_NODE_DOWN_AFTER) < 0).orElse(false)) {
             return Optional.of("the dispatcher heartbeat must be at least 1s");
         }
-        if (certificateLife
-                .map(life -> life.compareTo(Trust.CERTIFICATE_LIFE_LEAST) < 0)
+        if (certificateLifetime
+                .map(lifetime -> lifetime.compareTo(Trust.CERTIFICATE_LIFE_LEAST) < 0)
                 .orElse(false)) {
             return Optional.of("minimum certificate expiry time is: 1h0m0s");
         }
@@ -47,10 +47,10 @@ public final class ClusterRequests {
             RequestId id,
             Optional<Integer> taskHistory,
             Optional<Duration> nodeDownAfter,
-            Optional<Duration> certificateLife,
+            Optional<Duration> certificateLifetime,
             Optional<Boolean> autolock,
-            Optional<List<String>> externals,
-            UnlockKey fresh,
+            Optional<List<String>> externalCas,
+            UnlockKey newUnlockKey,
             Optional<Integer> dataPathPort,
             Optional<Subnet> dataPathRange,
             Optional<Integer> wireguardPort,
@@ -65,7 +65,7 @@ public final class ClusterRequests {
 
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
-            var problem = problem(taskHistory, nodeDownAfter, certificateLife)
+            var problem = problem(taskHistory, nodeDownAfter, certificateLifetime)
                     .or(() -> dataPathRange
                             .filter(range -> !range.equals(state.settings().dataPathRange()))
                             .flatMap(range -> DataPathCheck.of(state, range)))
@@ -104,18 +104,18 @@ public final class ClusterRequests {
             if (!settings.equals(state.settings())) {
                 changes.add(new Change.PutSettings(settings));
             }
-            var trust = state.trust().map(before -> changed(state, before));
+            var trust = state.trust().map(before -> updatedTrust(state, before));
             if (trust.isPresent() && !trust.equals(state.trust())) {
                 changes.add(new Change.PutTrust(trust.get()));
             }
             return new Planned.Accepted<>(changes, revision -> revision);
         }
 
-        private Trust changed(ClusterState state, Trust before) {
-            var trust = certificateLife.map(before::withCertificateLife).orElse(before);
-            if (externals.isPresent()) {
+        private Trust updatedTrust(ClusterState state, Trust before) {
+            var trust = certificateLifetime.map(before::withCertificateLife).orElse(before);
+            if (externalCas.isPresent()) {
                 var root = trust.issuingRoot();
-                trust = trust.withExternals(externals.get().stream()
+                trust = trust.withExternals(externalCas.get().stream()
                         .map(url -> new Trust.External(url, root))
                         .toList());
             }
@@ -123,11 +123,11 @@ public final class ClusterRequests {
             if (autolock.isEmpty() || autolock.get() == locked) {
                 return trust;
             }
-            return trust.withUnlockKey(locked ? Optional.empty() : Optional.of(sealed(state, fresh)));
+            return trust.withUnlockKey(locked ? Optional.empty() : Optional.of(sealed(state, newUnlockKey)));
         }
 
         @Override
-        public Revision again(Answered result) {
+        public Revision replyToRetry(Answered result) {
             return result.revision();
         }
     }
@@ -137,7 +137,7 @@ public final class ClusterRequests {
     }
 
     /** Replaces the key that managers lock their data with. */
-    public record RotateUnlockKey(RequestId id, UnlockKey fresh) implements Request<Boolean> {
+    public record RotateUnlockKey(RequestId id, UnlockKey newUnlockKey) implements Request<Boolean> {
         @Override
         public String reason() {
             return "new unlock key";
@@ -149,12 +149,12 @@ public final class ClusterRequests {
                 return new Planned.Refused<>(
                         RequestError.of(RequestError.Kind.CONFLICT, "cannot rotate because autolock is not turned on"));
             }
-            var trust = state.trust().get().withUnlockKey(Optional.of(sealed(state, fresh)));
+            var trust = state.trust().get().withUnlockKey(Optional.of(sealed(state, newUnlockKey)));
             return new Planned.Accepted<>(List.of(new Change.PutTrust(trust)), _ -> true);
         }
 
         @Override
-        public Boolean again(Answered result) {
+        public Boolean replyToRetry(Answered result) {
             return true;
         }
     }
@@ -166,7 +166,11 @@ public final class ClusterRequests {
      * @param client the caller's certificate under the new root, which grants access from the start of the rotation
      */
     public record RotateRoot(
-            RequestId id, Trust before, Trust begun, Optional<Duration> certificateLife, Optional<Trust.Client> client)
+            RequestId id,
+            Trust before,
+            Trust prepared,
+            Optional<Duration> certificateLifetime,
+            Optional<Trust.Client> client)
             implements Request<Revision> {
         @Override
         public String reason() {
@@ -175,31 +179,31 @@ public final class ClusterRequests {
 
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
-            var problem = problem(Optional.empty(), Optional.empty(), certificateLife);
+            var problem = problem(Optional.empty(), Optional.empty(), certificateLifetime);
             if (problem.isPresent()) {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
-            var now = state.trust().orElse(before);
-            if (!now.root().equals(before.root()) || !now.externals().equals(before.externals())) {
+            var current = state.trust().orElse(before);
+            if (!current.root().equals(before.root()) || !current.externals().equals(before.externals())) {
                 return new Planned.Refused<>(RequestError.of(
                         RequestError.Kind.CONFLICT,
                         "the swarm's root certificate was changed concurrently; check it and try again"));
             }
-            var tooMany = client.flatMap(_ -> ClientCertificateRequests.tooMany(now, context));
+            var tooMany = client.flatMap(_ -> ClientCertificateRequests.limitRefusal(current, context));
             if (tooMany.isPresent()) {
                 return new Planned.Refused<>(tooMany.get());
             }
-            var rotating = now.with(begun.rotation()).withExternals(begun.externals());
-            var next = client.map(own -> ClientCertificateRequests.with(rotating, own, context))
+            var rotating = current.with(prepared.rotation()).withExternals(prepared.externals());
+            var next = client.map(caller -> ClientCertificateRequests.withClient(rotating, caller, context))
                     .orElse(rotating);
             return new Planned.Accepted<>(
                     List.of(new Change.PutTrust(
-                            certificateLife.map(next::withCertificateLife).orElse(next))),
+                            certificateLifetime.map(next::withCertificateLife).orElse(next))),
                     revision -> revision);
         }
 
         @Override
-        public Revision again(Answered result) {
+        public Revision replyToRetry(Answered result) {
             return result.revision();
         }
     }
@@ -221,7 +225,7 @@ public final class ClusterRequests {
         }
 
         @Override
-        public Boolean again(Answered result) {
+        public Boolean replyToRetry(Answered result) {
             return true;
         }
     }

@@ -24,7 +24,7 @@ import java.util.regex.Pattern;
 /** Requests that create and remove standalone secrets and configs. Rules and messages follow Docker. */
 public final class ContentRequests {
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9]+(?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?");
-    private static final int NAME_LENGTH = 64;
+    private static final int MAX_NAME_LENGTH = 64;
 
     private ContentRequests() {}
 
@@ -61,19 +61,20 @@ public final class ContentRequests {
                     secret ? vault.seal(name, bytes) : content,
                     new PlanContext(context.now(), context.ids(), "", "", Optional.empty()));
             return switch (outcome) {
-                case ContentPlans.Outcome.Refused(var why) -> new Planned.Refused<>(PlanRefusals.refusal(List.of(why)));
+                case ContentPlans.Outcome.Refused(var refusal) ->
+                    new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal)));
                 case ContentPlans.Outcome.Accepted(var created, var _, var changes) ->
                     new Planned.Accepted<>(changes, _ -> Optional.of(created));
             };
         }
 
         @Override
-        public Optional<String> again(Answered result) {
+        public Optional<String> replyToRetry(Answered result) {
             return Optional.empty();
         }
 
         private Optional<RequestError> problem() {
-            if (name.length() > NAME_LENGTH || !NAME.matcher(name).matches()) {
+            if (name.length() > MAX_NAME_LENGTH || !NAME.matcher(name).matches()) {
                 return Optional.of(RequestError.of(
                         RequestError.Kind.INVALID,
                         "invalid name, only 64 [a-zA-Z0-9-_.] characters allowed, and the start and end character must"
@@ -118,12 +119,12 @@ public final class ContentRequests {
             var draft = state;
             for (var nameOrId : namesOrIds) {
                 switch (ContentPlans.remove(draft, kind, nameOrId, stepwise)) {
-                    case ContentPlans.Outcome.Refused(var why) ->
-                        removals.add(new Removal(nameOrId, Optional.of(why.sentence())));
-                    case ContentPlans.Outcome.Accepted(var _, var _, var more) -> {
+                    case ContentPlans.Outcome.Refused(var refusal) ->
+                        removals.add(new Removal(nameOrId, Optional.of(refusal.sentence())));
+                    case ContentPlans.Outcome.Accepted(var _, var _, var planned) -> {
                         removals.add(new Removal(nameOrId, Optional.empty()));
-                        changes.addAll(more);
-                        draft = draft.with(more);
+                        changes.addAll(planned);
+                        draft = draft.with(planned);
                     }
                 }
             }
@@ -131,7 +132,7 @@ public final class ContentRequests {
         }
 
         @Override
-        public List<Removal> again(Answered result) {
+        public List<Removal> replyToRetry(Answered result) {
             return removed(namesOrIds);
         }
     }

@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
  * data, so one secret's value cannot be moved to another name.
  */
 public final class ContentVault {
-    private static final int NONCE = 12;
+    private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
 
     private final SecureRandom random = new SecureRandom();
@@ -33,8 +33,8 @@ public final class ContentVault {
      * @param contentKey the cluster's 32-byte key, from which a separate key is derived for each purpose
      */
     public ContentVault(Bytes contentKey) {
-        this.sealingKey = derived(contentKey, "seal secrets");
-        this.versionKey = derived(contentKey, "version secrets");
+        this.sealingKey = deriveKey(contentKey, "seal secrets");
+        this.versionKey = deriveKey(contentKey, "version secrets");
     }
 
     /** Generates the content key for a new cluster. */
@@ -61,13 +61,13 @@ public final class ContentVault {
     }
 
     public Bytes seal(String name, byte[] content) {
-        var nonce = new byte[NONCE];
+        var nonce = new byte[NONCE_BYTES];
         random.nextBytes(nonce);
         try {
             var sealed = cipher(Cipher.ENCRYPT_MODE, name, nonce).doFinal(content);
-            var whole = Arrays.copyOf(nonce, NONCE + sealed.length);
-            System.arraycopy(sealed, 0, whole, NONCE, sealed.length);
-            return Bytes.of(whole);
+            var envelope = Arrays.copyOf(nonce, NONCE_BYTES + sealed.length);
+            System.arraycopy(sealed, 0, envelope, NONCE_BYTES, sealed.length);
+            return Bytes.of(envelope);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("AES-GCM encryption failed", e);
         }
@@ -75,10 +75,10 @@ public final class ContentVault {
 
     /** Decrypts a secret. Ciphertext that was modified, or belongs to another name or cluster, indicates a bug. */
     public byte[] open(String name, Bytes sealed) {
-        var whole = sealed.toArray();
+        var envelope = sealed.toArray();
         try {
-            return cipher(Cipher.DECRYPT_MODE, name, Arrays.copyOf(whole, NONCE))
-                    .doFinal(whole, NONCE, whole.length - NONCE);
+            return cipher(Cipher.DECRYPT_MODE, name, Arrays.copyOf(envelope, NONCE_BYTES))
+                    .doFinal(envelope, NONCE_BYTES, envelope.length - NONCE_BYTES);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot decrypt secret " + name + " with the cluster's key", e);
         }
@@ -91,8 +91,8 @@ public final class ContentVault {
         return cipher;
     }
 
-    private static byte[] derived(Bytes key, String use) {
-        return hmac(key.toArray()).doFinal(use.getBytes(StandardCharsets.UTF_8));
+    private static byte[] deriveKey(Bytes key, String purpose) {
+        return hmac(key.toArray()).doFinal(purpose.getBytes(StandardCharsets.UTF_8));
     }
 
     private static Mac hmac(byte[] key) {

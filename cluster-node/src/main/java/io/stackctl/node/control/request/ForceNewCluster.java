@@ -26,28 +26,28 @@ public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<
 
     @Override
     public Planned<List<Node>> plan(ClusterState state, Context context) {
-        var gone = others(state, survivor);
-        return new Planned.Accepted<>(without(state, gone, context.now()), _ -> gone);
+        var removed = otherManagers(state, survivor);
+        return new Planned.Accepted<>(removalChanges(state, removed, context.now()), _ -> removed);
     }
 
     /** Returns the changes that remove managers without their cooperation. */
-    static List<Change> without(ClusterState state, List<Node> gone, Instant now) {
+    static List<Change> removalChanges(ClusterState state, List<Node> removed, Instant now) {
         var changes = new ArrayList<Change>();
         var settings = state.settings();
-        for (var node : gone) {
+        for (var node : removed) {
             changes.add(new Change.RemoveNode(node.id()));
             // Block permanently: they can issue their own certificates with the CA key, and an unknown node would be
             // accepted as new.
             settings = settings.withRemovedNode(node.id(), Instant.MAX, now);
         }
-        if (!gone.isEmpty()) {
+        if (!removed.isEmpty()) {
             changes.add(new Change.PutSettings(settings));
         }
         return changes;
     }
 
     /** Returns all managers except the survivor. */
-    static List<Node> others(ClusterState state, NodeId survivor) {
+    static List<Node> otherManagers(ClusterState state, NodeId survivor) {
         return state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER && !node.id().equals(survivor))
@@ -56,7 +56,7 @@ public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<
 
     /** A retry returns no managers, because the state no longer records which were removed. */
     @Override
-    public List<Node> again(Answered result) {
+    public List<Node> replyToRetry(Answered result) {
         return List.of();
     }
 }

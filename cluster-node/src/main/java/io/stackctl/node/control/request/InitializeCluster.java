@@ -137,7 +137,7 @@ public record InitializeCluster(
     }
 
     @Override
-    public Boolean again(Answered result) {
+    public Boolean replyToRetry(Answered result) {
         return true;
     }
 }

@@ -41,10 +41,10 @@ public record JoinNode(
             return new Planned.Refused<>(
                     RequestError.of(RequestError.Kind.ALREADY_EXISTS, "node " + node + " has already joined"));
         }
-        if (state.nodes().size() >= NodeLimits.NODES) {
+        if (state.nodes().size() >= NodeLimits.MAX_NODES) {
             return new Planned.Refused<>(RequestError.of(
                     RequestError.Kind.CONFLICT,
-                    "the cluster has reached its limit of " + NodeLimits.NODES
+                    "the cluster has reached its limit of " + NodeLimits.MAX_NODES
                             + " nodes: remove unused nodes with \"stackctl node rm\", or join another cluster"));
         }
         var description = new Node.Description(
@@ -68,7 +68,7 @@ public record JoinNode(
     }
 
     @Override
-    public Boolean again(Answered result) {
+    public Boolean replyToRetry(Answered result) {
         return true;
     }
 }

@@ -13,26 +13,27 @@ import java.util.SortedMap;
 /**
  * Replaces the labels of a secret or config, and returns its ID.
  *
- * @param content the full ID of the secret or config
+ * @param contentId the full ID of the secret or config
  */
-public record LabelContent(RequestId id, ObjectKind kind, String content, SortedMap<String, String> labels)
+public record LabelContent(RequestId id, ObjectKind kind, String contentId, SortedMap<String, String> labels)
         implements Request<String> {
     @Override
     public String reason() {
-        return "label " + kind.text() + " " + content;
+        return "label " + kind.text() + " " + contentId;
     }
 
     @Override
     public Planned<String> plan(ClusterState state, Context context) {
-        return switch (ContentLabels.plan(state, kind, content, labels)) {
-            case ContentPlans.Outcome.Refused(var why) -> new Planned.Refused<>(PlanRefusals.refusal(List.of(why)));
+        return switch (ContentLabels.plan(state, kind, contentId, labels)) {
+            case ContentPlans.Outcome.Refused(var refusal) ->
+                new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal)));
             case ContentPlans.Outcome.Accepted(var found, var _, var changes) ->
                 new Planned.Accepted<>(changes, _ -> found);
         };
     }
 
     @Override
-    public String again(Answered result) {
-        return content;
+    public String replyToRetry(Answered result) {
+        return contentId;
     }
 }

@@ -25,12 +25,12 @@ final class LoginChanges {
      * A pre-deploy job or a {@code run} that the request creates inherits the credentials of the service that it was
      * derived from.
      *
-     * @param given the credentials sent with the request, by service name and registry
+     * @param credentials the credentials sent with the request, by service name and registry
      */
-    static List<Change> with(
-            ClusterState before, List<Change> planned, SortedMap<String, SortedMap<String, SealedLogin>> given) {
-        var changes = LoginPlans.with(before, planned, given);
-        if (given.isEmpty() && before.logins().isEmpty()) {
+    static List<Change> addTo(
+            ClusterState before, List<Change> planned, SortedMap<String, SortedMap<String, SealedLogin>> credentials) {
+        var changes = LoginPlans.with(before, planned, credentials);
+        if (credentials.isEmpty() && before.logins().isEmpty()) {
             return changes;
         }
         var after = before.with(changes);
@@ -53,10 +53,10 @@ final class LoginChanges {
                         .flatMap(state.logins()::get)
                         .flatMap(logins ->
                                 Optional.ofNullable(logins.registries().get(registry)))
-                        .map(known -> {
+                        .map(sealed -> {
                             var vault = LoginVault.of(state);
                             var login =
-                                    vault.seal(derived.name(), registry, vault.open(state, source, registry, known));
+                                    vault.seal(derived.name(), registry, vault.open(state, source, registry, sealed));
                             return new ServiceLogins(derived.id(), new TreeMap<>(Map.of(registry, login)));
                         }));
     }

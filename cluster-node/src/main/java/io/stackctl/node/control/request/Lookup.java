@@ -18,7 +18,7 @@ public final class Lookup {
     private Lookup() {}
 
     public static Optional<Service> service(ClusterState state, String nameOrId) {
-        return one(
+        return findOne(
                 () -> state.services().values().filter(service -> !service.removing()),
                 service -> service.id().value(),
                 Service::name,
@@ -26,7 +26,7 @@ public final class Lookup {
     }
 
     public static Optional<Network> network(ClusterState state, String nameOrId) {
-        return one(
+        return findOne(
                 () -> state.networks().values().filter(network -> !network.removing()),
                 network -> network.id().value(),
                 Network::name,
@@ -34,7 +34,7 @@ public final class Lookup {
     }
 
     /** Finds a service by its full name only. */
-    public static Optional<Service> named(ClusterState state, String name) {
+    public static Optional<Service> serviceByName(ClusterState state, String name) {
         return state.services()
                 .values()
                 .filter(service -> !service.removing() && service.name().equals(name))
@@ -43,7 +43,7 @@ public final class Lookup {
 
     /** If several secrets have the name, returns the newest. The others are kept for services that still use them. */
     public static Optional<StoredSecret> secret(ClusterState state, String nameOrId) {
-        return one(
+        return findOne(
                 () -> state.secrets()
                         .values()
                         .sorted(Comparator.comparing(StoredSecret::createdAt).reversed()),
@@ -54,7 +54,7 @@ public final class Lookup {
 
     /** If several configs have the name, returns the newest. */
     public static Optional<StoredConfig> config(ClusterState state, String nameOrId) {
-        return one(
+        return findOne(
                 () -> state.configs()
                         .values()
                         .sorted(Comparator.comparing(StoredConfig::createdAt).reversed()),
@@ -67,11 +67,11 @@ public final class Lookup {
         return NodesNamed.of(state.nodes().values().toList(), nameOrId);
     }
 
-    private static <T> Optional<T> one(
+    private static <T> Optional<T> findOne(
             Supplier<Stream<T>> all, Function<T, String> id, Function<T, String> name, String nameOrId) {
         var found = Matches.of(nameOrId, all, id, name);
-        boolean sure = found.size() == 1
+        boolean unambiguous = found.size() == 1
                 || found.stream().anyMatch(item -> name.apply(item).equals(nameOrId));
-        return sure ? Optional.of(found.getFirst()) : Optional.empty();
+        return unambiguous ? Optional.of(found.getFirst()) : Optional.empty();
     }
 }

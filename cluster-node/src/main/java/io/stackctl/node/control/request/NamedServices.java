@@ -22,7 +22,7 @@ public record NamedServices(String name, Optional<Stack> stack, List<Service> se
     /** Returns a refusal if the name is unknown or ambiguous. */
     static Optional<RequestError> problem(ClusterState state, String name) {
         var stack = StackPhase.find(state, name, false);
-        var named = Lookup.named(state, name);
+        var named = Lookup.serviceByName(state, name);
         if (stack.isPresent() && named.isPresent() && !named.get().stack().equals(stack.map(Stack::id))) {
             return Optional.of(RequestError.of(
                     RequestError.Kind.INVALID,

@@ -33,21 +33,22 @@ public final class NetworkRequests {
             if (!DnsName.valid(spec.name())) {
                 return invalid("name must be valid as a DNS name component");
             }
-            var world = new PlanContext(context.now(), context.ids(), "", "", Optional.empty());
-            return switch (NetworkPlans.create(state, spec, world)) {
-                case NetworkPlans.Outcome.Refused(var why) -> new Planned.Refused<>(PlanRefusals.refusal(List.of(why)));
+            var planContext = new PlanContext(context.now(), context.ids(), "", "", Optional.empty());
+            return switch (NetworkPlans.create(state, spec, planContext)) {
+                case NetworkPlans.Outcome.Refused(var refusal) ->
+                    new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal)));
                 case NetworkPlans.Outcome.Accepted(var network, var changes) ->
                     new Planned.Accepted<>(
                             changes, _ -> Optional.of(network.id().value()));
             };
         }
 
-        private static Planned<Optional<String>> invalid(String why) {
-            return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, why));
+        private static Planned<Optional<String>> invalid(String message) {
+            return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, message));
         }
 
         @Override
-        public Optional<String> again(Answered result) {
+        public Optional<String> replyToRetry(Answered result) {
             return Optional.empty();
         }
     }
@@ -71,17 +72,17 @@ public final class NetworkRequests {
             var removals = new ArrayList<ContentRequests.Removal>();
             var draft = state;
             for (var nameOrId : namesOrIds) {
-                var now = draft;
-                var outcome = Lookup.network(now, nameOrId)
-                        .map(live -> NetworkPlans.remove(now, live, stepwise))
-                        .orElseGet(() -> new NetworkPlans.Outcome.Refused(NetworkPlans.unknown(now, nameOrId)));
+                var current = draft;
+                var outcome = Lookup.network(current, nameOrId)
+                        .map(live -> NetworkPlans.remove(current, live, stepwise))
+                        .orElseGet(() -> new NetworkPlans.Outcome.Refused(NetworkPlans.unknown(current, nameOrId)));
                 switch (outcome) {
-                    case NetworkPlans.Outcome.Refused(var why) ->
-                        removals.add(new ContentRequests.Removal(nameOrId, Optional.of(why.sentence())));
-                    case NetworkPlans.Outcome.Accepted(var _, var more) -> {
+                    case NetworkPlans.Outcome.Refused(var refusal) ->
+                        removals.add(new ContentRequests.Removal(nameOrId, Optional.of(refusal.sentence())));
+                    case NetworkPlans.Outcome.Accepted(var _, var planned) -> {
                         removals.add(new ContentRequests.Removal(nameOrId, Optional.empty()));
-                        changes.addAll(more);
-                        draft = draft.with(more);
+                        changes.addAll(planned);
+                        draft = draft.with(planned);
                     }
                 }
             }
@@ -89,7 +90,7 @@ public final class NetworkRequests {
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }

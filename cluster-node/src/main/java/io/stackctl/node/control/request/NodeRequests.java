@@ -33,16 +33,16 @@ public final class NodeRequests {
      * @param id the node's full ID
      * @param changed whether the update changed anything
      */
-    public record Changed(String id, boolean changed) {}
+    public record UpdateResult(String id, boolean changed) {}
 
-    private static <T> Request.Planned<T> refused(RequestError.Kind kind, String sentence) {
-        return new Request.Planned.Refused<>(RequestError.of(kind, sentence));
+    private static <T> Request.Planned<T> refused(RequestError.Kind kind, String message) {
+        return new Request.Planned.Refused<>(RequestError.of(kind, message));
     }
 
     /** Returns the refusal for a name that matches no node or several nodes. */
-    private static <T> Request.Planned<T> notOne(NodesNamed found) {
+    private static <T> Request.Planned<T> lookupRefusal(NodesNamed found) {
         return found.ambiguity()
-                .<Request.Planned<T>>map(sentence -> refused(RequestError.Kind.INVALID, sentence))
+                .<Request.Planned<T>>map(message -> refused(RequestError.Kind.INVALID, message))
                 .orElseGet(() -> refused(RequestError.Kind.NOT_FOUND, "node " + found.name() + " not found"));
     }
 
@@ -61,7 +61,7 @@ public final class NodeRequests {
             List<String> removeLabels,
             boolean force,
             SortedSet<NodeId> reachable)
-            implements Request<Changed> {
+            implements Request<UpdateResult> {
         public Update {
             addLabels = io.stackctl.spec.Immutable.sorted(addLabels);
             removeLabels = List.copyOf(removeLabels);
@@ -74,24 +74,24 @@ public final class NodeRequests {
         }
 
         @Override
-        public Planned<Changed> plan(ClusterState state, Context context) {
+        public Planned<UpdateResult> plan(ClusterState state, Context context) {
             var found = Lookup.nodes(state, node);
             if (found.only().isEmpty()) {
-                return notOne(found);
+                return lookupRefusal(found);
             }
             var before = found.only().get();
             if (role.equals(Optional.of(Node.Role.WORKER)) && isLastManager(state, before)) {
                 return refused(RequestError.Kind.CONFLICT, "attempting to demote the last manager of the swarm");
             }
             if (role.equals(Optional.of(Node.Role.MANAGER)) && before.role() != Node.Role.MANAGER) {
-                var unfit = LogFormatSelector.tooOld(state, before)
+                var problem = LogFormatSelector.tooOld(state, before)
                         .or(() -> ContentBudget.tooSmall(state, before.description()));
-                if (unfit.isPresent()) {
-                    return refused(RequestError.Kind.CONFLICT, unfit.get());
+                if (problem.isPresent()) {
+                    return refused(RequestError.Kind.CONFLICT, problem.get());
                 }
             }
             boolean demotes = role.equals(Optional.of(Node.Role.WORKER)) && before.role() == Node.Role.MANAGER;
-            if (demotes && !force && !canDecideWithout(state, before, reachable)) {
+            if (demotes && !force && !hasQuorumWithout(state, before, reachable)) {
                 return refused(
                         RequestError.Kind.CONFLICT,
                         "can't remove member from the raft: this would result in a loss of quorum");
@@ -109,12 +109,13 @@ public final class NodeRequests {
                     .with(labels, now);
             boolean changed = !after.with(before.status(), before.updatedAt()).equals(before);
             List<Change> changes = changed ? List.of(new Change.PutNode(after)) : List.of();
-            return new Planned.Accepted<>(changes, _ -> new Changed(before.id().value(), changed));
+            return new Planned.Accepted<>(
+                    changes, _ -> new UpdateResult(before.id().value(), changed));
         }
 
         @Override
-        public Changed again(Answered result) {
-            return new Changed(node, true);
+        public UpdateResult replyToRetry(Answered result) {
+            return new UpdateResult(node, true);
         }
     }
 
@@ -122,13 +123,14 @@ public final class NodeRequests {
      * Whether the remaining managers would have a quorum. Without one, nothing could be committed, not even a change
      * that undoes the demotion.
      */
-    public static boolean canDecideWithout(ClusterState state, Node demoted, SortedSet<NodeId> reachable) {
-        var left = state.nodes()
+    public static boolean hasQuorumWithout(ClusterState state, Node demoted, SortedSet<NodeId> reachable) {
+        var remaining = state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER && !node.id().equals(demoted.id()))
                 .toList();
-        long there = left.stream().filter(node -> reachable.contains(node.id())).count();
-        return there > left.size() / 2;
+        long reachableCount =
+                remaining.stream().filter(node -> reachable.contains(node.id())).count();
+        return reachableCount > remaining.size() / 2;
     }
 
     private static boolean isLastManager(ClusterState state, Node node) {
@@ -151,23 +153,23 @@ public final class NodeRequests {
         public Planned<String> plan(ClusterState state, Context context) {
             var found = Lookup.nodes(state, node);
             if (found.only().isEmpty()) {
-                return notOne(found);
+                return lookupRefusal(found);
             }
-            var gone = found.only().get();
-            if (gone.role() == Node.Role.MANAGER) {
+            var target = found.only().get();
+            if (target.role() == Node.Role.MANAGER) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "node " + gone.id() + " is a cluster manager and is a member of the raft cluster. It must be"
+                        "node " + target.id() + " is a cluster manager and is a member of the raft cluster. It must be"
                                 + " demoted to worker before removal");
             }
-            if (gone.status().state() == Node.State.READY && !force) {
-                return refused(RequestError.Kind.CONFLICT, "node " + gone.id() + " is not down and can't be removed");
+            if (target.status().state() == Node.State.READY && !force) {
+                return refused(RequestError.Kind.CONFLICT, "node " + target.id() + " is not down and can't be removed");
             }
             var settings = state.settings()
-                    .withRemovedNode(gone.id(), context.now().plus(shutOut(state, gone)), context.now());
+                    .withRemovedNode(target.id(), context.now().plus(blockDuration(state, target)), context.now());
             return new Planned.Accepted<>(
-                    List.of(new Change.RemoveNode(gone.id()), new Change.PutSettings(settings)),
-                    _ -> gone.id().value());
+                    List.of(new Change.RemoveNode(target.id()), new Change.PutSettings(settings)),
+                    _ -> target.id().value());
         }
 
         /**
@@ -175,17 +177,17 @@ public final class NodeRequests {
          * while its certificate is valid, and that certificate may predate a reduction of the certificate lifetime. A
          * former manager may have the CA key on disk and can issue itself a certificate at any time.
          */
-        private static Duration shutOut(ClusterState state, Node gone) {
-            if (gone.incarnation() > 1) {
-                return DisasterLimits.MANAGER_SHUT_OUT;
+        private static Duration blockDuration(ClusterState state, Node target) {
+            if (target.incarnation() > 1) {
+                return DisasterLimits.MANAGER_BLOCK_DURATION;
             }
-            var life = state.trust().map(Trust::certificateLife).orElse(Trust.CERTIFICATE_LIFE);
-            var longest = life.compareTo(Trust.CERTIFICATE_LIFE) > 0 ? life : Trust.CERTIFICATE_LIFE;
-            return longest.plus(TrustLimits.CLOCK_SKEW_REFUSED);
+            var lifetime = state.trust().map(Trust::certificateLife).orElse(Trust.CERTIFICATE_LIFE);
+            var maxLifetime = lifetime.compareTo(Trust.CERTIFICATE_LIFE) > 0 ? lifetime : Trust.CERTIFICATE_LIFE;
+            return maxLifetime.plus(TrustLimits.MAX_CLOCK_SKEW);
         }
 
         @Override
-        public String again(Answered result) {
+        public String replyToRetry(Answered result) {
             return node;
         }
     }

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 
 /** Applies one operation to all named services, or to none if any name is invalid. */
 public record OperateServices(RequestId id, ServiceOperations.Operation operation, List<String> names)
-        implements Request<OperateServices.Done> {
+        implements Request<OperateServices.Result> {
     public OperateServices {
         names = List.copyOf(names);
     }
@@ -29,7 +29,7 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
      *
      * @param changed the services that were changed; empty for a retry of a completed request
      */
-    public record Done(Revision revision, Optional<SortedSet<ServiceId>> changed) {}
+    public record Result(Revision revision, Optional<SortedSet<ServiceId>> changed) {}
 
     @Override
     public String reason() {
@@ -37,7 +37,7 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
     }
 
     @Override
-    public Planned<Done> plan(ClusterState state, Context context) {
+    public Planned<Result> plan(ClusterState state, Context context) {
         var services = new ArrayList<Service>();
         for (var name : names) {
             var problem = NamedServices.problem(state, name);
@@ -45,16 +45,17 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
                 return new Planned.Refused<>(problem.get());
             }
             var found = NamedServices.of(state, name);
-            var named = found.services();
-            var refusal = ServiceOperations.refusal(state, named, found.stack().isPresent(), operation);
+            var selected = found.services();
+            var refusal =
+                    ServiceOperations.refusal(state, selected, found.stack().isPresent(), operation);
             if (refusal.isPresent()) {
                 return new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal.get())));
             }
-            var idle = ServiceOperations.idle(name, named, operation);
+            var idle = ServiceOperations.idle(name, selected, operation);
             if (idle.isPresent()) {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, idle.get()));
             }
-            named.stream().filter(service -> !services.contains(service)).forEach(services::add);
+            selected.stream().filter(service -> !services.contains(service)).forEach(services::add);
         }
         var changes = ServiceOperations.changes(state, services, operation, context.now());
         var changed = new TreeSet<ServiceId>();
@@ -63,11 +64,11 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
                 changed.add(service.id());
             }
         }
-        return new Planned.Accepted<>(changes, revision -> new Done(revision, Optional.of(changed)));
+        return new Planned.Accepted<>(changes, revision -> new Result(revision, Optional.of(changed)));
     }
 
     @Override
-    public Done again(Answered result) {
-        return new Done(result.revision(), Optional.empty());
+    public Result replyToRetry(Answered result) {
+        return new Result(result.revision(), Optional.empty());
     }
 }

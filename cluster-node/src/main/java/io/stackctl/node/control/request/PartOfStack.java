@@ -36,18 +36,18 @@ public record PartOfStack<T>(Request<T> request, String stack, boolean removes) 
         return switch (request.plan(state, context)) {
             case Planned.Refused<T> refused -> refused;
             case Planned.Accepted<T>(var changes, var reply) -> {
-                var world = new PlanContext(context.now(), context.ids(), "", "", Optional.empty());
+                var planContext = new PlanContext(context.now(), context.ids(), "", "", Optional.empty());
                 yield new Planned.Accepted<>(
                         removes
-                                ? StepwiseDeploy.removed(state, changes, stack, world)
-                                : StepwiseDeploy.joined(state, changes, stack, world),
+                                ? StepwiseDeploy.removed(state, changes, stack, planContext)
+                                : StepwiseDeploy.joined(state, changes, stack, planContext),
                         reply);
             }
         };
     }
 
     @Override
-    public T again(Answered result) {
-        return request.again(result);
+    public T replyToRetry(Answered result) {
+        return request.replyToRetry(result);
     }
 }

@@ -44,16 +44,16 @@ public final class PlanRefusals {
                 .filter(Unplaceable.class::isInstance)
                 .map(Unplaceable.class::cast)
                 .toList();
-        var sentences = reasons.stream()
+        var messages = reasons.stream()
                 .filter(reason -> !(reason instanceof Unplaceable))
                 .map(Refusal::sentence);
-        var sentence = Stream.concat(
-                        sentences, unplaceable.isEmpty() ? Stream.of() : Stream.of(UnplaceableText.of(unplaceable)))
+        var message = Stream.concat(
+                        messages, unplaceable.isEmpty() ? Stream.of() : Stream.of(UnplaceableText.of(unplaceable)))
                 .collect(Collectors.joining("\n"));
         if (unplaceable.size() == reasons.size()) {
-            return new RequestError(RequestError.Kind.CANNOT_BE_PLACED, sentence, details(unplaceable));
+            return new RequestError(RequestError.Kind.CANNOT_BE_PLACED, message, details(unplaceable));
         }
-        return RequestError.of(kind(reasons.getFirst()), sentence);
+        return RequestError.of(kind(reasons.getFirst()), message);
     }
 
     private static List<String> details(List<Unplaceable> reasons) {

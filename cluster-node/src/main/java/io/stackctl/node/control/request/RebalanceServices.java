@@ -19,7 +19,7 @@ import java.util.List;
  * @param dryRun only report the moves
  */
 public record RebalanceServices(RequestId id, List<String> names, boolean dryRun)
-        implements Request<RebalanceServices.Done> {
+        implements Request<RebalanceServices.Result> {
     public RebalanceServices {
         names = List.copyOf(names);
     }
@@ -27,12 +27,12 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
     /**
      * The result of a rebalance.
      *
-     * @param staying the services whose tasks are not moved, each with the reason
+     * @param skipped the services whose tasks are not moved, each with the reason
      */
-    public record Done(Revision revision, List<Move> moves, List<String> staying) {
-        public Done {
+    public record Result(Revision revision, List<Move> moves, List<String> skipped) {
+        public Result {
             moves = List.copyOf(moves);
-            staying = List.copyOf(staying);
+            skipped = List.copyOf(skipped);
         }
     }
 
@@ -45,7 +45,7 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
     }
 
     @Override
-    public Planned<Done> plan(ClusterState state, Context context) {
+    public Planned<Result> plan(ClusterState state, Context context) {
         var services = new ArrayList<Service>();
         for (var name : names) {
             var problem = NamedServices.problem(state, name);
@@ -74,11 +74,11 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
                     hostname(state, move.from()),
                     hostname(state, move.to())));
         }
-        var staying = services.stream()
+        var skipped = services.stream()
                 .flatMap(service ->
-                        Rebalance.staysBecause(state, service).map(why -> service.name() + ": " + why).stream())
+                        Rebalance.staysBecause(state, service).map(reason -> service.name() + ": " + reason).stream())
                 .toList();
-        return new Planned.Accepted<>(changes, revision -> new Done(revision, moves, staying));
+        return new Planned.Accepted<>(changes, revision -> new Result(revision, moves, skipped));
     }
 
     private static String hostname(ClusterState state, NodeId id) {
@@ -86,7 +86,7 @@ public record RebalanceServices(RequestId id, List<String> names, boolean dryRun
     }
 
     @Override
-    public Done again(Answered result) {
-        return new Done(result.revision(), List.of(), List.of());
+    public Result replyToRetry(Answered result) {
+        return new Result(result.revision(), List.of(), List.of());
     }
 }

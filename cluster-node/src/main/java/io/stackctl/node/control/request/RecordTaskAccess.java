@@ -10,24 +10,24 @@ import io.stackctl.node.control.loop.Request;
 import java.util.List;
 
 /** Records an access to a task's container, so that it appears in the events of all managers. */
-public record RecordTaskAccess(RequestId id, TaskKey task, String use, String user) implements Request<Revision> {
+public record RecordTaskAccess(RequestId id, TaskKey task, String operation, String user) implements Request<Revision> {
     /** The first log format that can store this change. */
     private static final int FORMAT = 3;
 
     @Override
     public String reason() {
-        return use + " in task " + task.task();
+        return operation + " in task " + task.task();
     }
 
     @Override
     public Planned<Revision> plan(ClusterState state, Context context) {
         List<Change> changes =
-                state.settings().format() < FORMAT ? List.of() : List.of(new Change.NoteUse(task, use, user));
+                state.settings().format() < FORMAT ? List.of() : List.of(new Change.NoteUse(task, operation, user));
         return new Planned.Accepted<>(changes, revision -> revision);
     }
 
     @Override
-    public Revision again(Answered result) {
+    public Revision replyToRetry(Answered result) {
         return result.revision();
     }
 }

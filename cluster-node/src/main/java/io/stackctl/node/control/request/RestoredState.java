@@ -38,14 +38,14 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
     /**
      * Converts a backup's state into a cluster with a single manager.
      *
-     * @param wanted the ID or name of the manager to restore
-     * @param usual the manager to restore if the user named none
+     * @param requested the ID or name of the manager to restore
+     * @param defaultManager the manager to restore if the user named none
      * @param address the advertised address, as HOST:PORT
      */
     public static RestoredState of(
-            ClusterState backup, Optional<String> wanted, NodeId usual, String address, Instant now)
+            ClusterState backup, Optional<String> requested, NodeId defaultManager, String address, Instant now)
             throws NotInBackup {
-        var found = NodesNamed.of(managers(backup), wanted.orElse(usual.value()));
+        var found = NodesNamed.of(managers(backup), requested.orElse(defaultManager.value()));
         var before = found.only()
                 .orElseThrow(() -> new NotInBackup(found.ambiguity()
                         .orElseGet(() -> "the backup has no manager " + found.name() + "; its managers are "
@@ -60,10 +60,11 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
                 new Node.NodeStatus(Node.State.UNKNOWN, "", address),
                 before.createdAt(),
                 now);
-        var dropped = ForceNewCluster.others(backup, self.id());
+        var dropped = ForceNewCluster.otherManagers(backup, self.id());
         var state = backup.with(List.of(new Change.PutNode(self)))
-                .with(ForceNewCluster.without(backup, dropped, now))
-                .restoredAs(new Revision(backup.revision().value() + DisasterLimits.RESTORE_REVISIONS), backup.at());
+                .with(ForceNewCluster.removalChanges(backup, dropped, now))
+                .restoredAs(
+                        new Revision(backup.revision().value() + DisasterLimits.RESTORE_REVISION_BUMP), backup.at());
         return new RestoredState(state, self, dropped);
     }
 
@@ -71,7 +72,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
      * Gives this host an ID of its own, so that it is not taken for the place of the old manager's volumes, and removes
      * the workers that are not kept.
      */
-    public RestoredState onNewHost(NodeId id, Predicate<Node> kept, Instant now) {
+    public RestoredState onNewHost(NodeId id, Predicate<Node> keep, Instant now) {
         var renamed = new Node(
                 id,
                 self.incarnation(),
@@ -82,17 +83,17 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
                 self.status(),
                 now,
                 now);
-        var after = state.with(ForceNewCluster.without(state, List.of(self), now));
-        var gone = new ArrayList<>(dropped);
-        gone.add(self);
-        for (var worker : after.nodes().values().filter(kept.negate()).toList()) {
-            gone.add(worker);
+        var after = state.with(ForceNewCluster.removalChanges(state, List.of(self), now));
+        var removed = new ArrayList<>(dropped);
+        removed.add(self);
+        for (var worker : after.nodes().values().filter(keep.negate()).toList()) {
+            removed.add(worker);
             after = after.with(List.of(
                     new Change.RemoveNode(worker.id()),
                     new Change.PutSettings(after.settings()
-                            .withRemovedNode(worker.id(), now.plus(DisasterLimits.MANAGER_SHUT_OUT), now))));
+                            .withRemovedNode(worker.id(), now.plus(DisasterLimits.MANAGER_BLOCK_DURATION), now))));
         }
-        return new RestoredState(after.with(new Change.PutNode(renamed)), renamed, gone);
+        return new RestoredState(after.with(new Change.PutNode(renamed)), renamed, removed);
     }
 
     private static List<Node> managers(ClusterState state) {

@@ -34,14 +34,14 @@ public final class ServiceRequests {
      *
      * @param service the service after the request; empty for a retry of a completed request
      */
-    public record Done(
+    public record Result(
             Revision revision,
             Optional<Service> service,
             List<PlanStep> steps,
             boolean changed,
             List<String> warnings) {
-        static Done before(Answered result) {
-            return new Done(result.revision(), Optional.empty(), List.of(), true, List.of());
+        static Result ofRetry(Answered result) {
+            return new Result(result.revision(), Optional.empty(), List.of(), true, List.of());
         }
     }
 
@@ -50,30 +50,30 @@ public final class ServiceRequests {
             ServiceSpec spec,
             boolean allowPending,
             SortedMap<String, SortedMap<String, SealedLogin>> logins)
-            implements Request<Done> {
+            implements Request<Result> {
         @Override
         public String reason() {
             return "create service " + spec.name();
         }
 
         @Override
-        public Planned<Done> plan(ClusterState state, Context context) {
+        public Planned<Result> plan(ClusterState state, Context context) {
             if (DnsName.tooLong(spec.name())) {
                 return invalid("name must be " + DnsName.LONGEST + " characters or fewer");
             }
             if (!DnsName.valid(spec.name())) {
                 return invalid("name must be valid as a DNS name component");
             }
-            return planned(ServicePlans.create(state, spec, allowPending, world(context)), state, logins);
+            return planned(ServicePlans.create(state, spec, allowPending, planContext(context)), state, logins);
         }
 
         @Override
-        public Done again(Answered result) {
-            return Done.before(result);
+        public Result replyToRetry(Answered result) {
+            return Result.ofRetry(result);
         }
     }
 
-    /** {@code recordUnchanged}: see {@link #recorded}. */
+    /** {@code recordUnchanged}: see {@link #withUnchangedRecorded}. */
     public record Update(
             RequestId id,
             ServiceId service,
@@ -83,14 +83,14 @@ public final class ServiceRequests {
             boolean recordUnchanged,
             boolean allowPending,
             SortedMap<String, SortedMap<String, SealedLogin>> logins)
-            implements Request<Done> {
+            implements Request<Result> {
         @Override
         public String reason() {
             return "update service " + spec.name();
         }
 
         @Override
-        public Planned<Done> plan(ClusterState state, Context context) {
+        public Planned<Result> plan(ClusterState state, Context context) {
             var live = Lookup.service(state, service.value());
             if (live.isEmpty()) {
                 return unknown(state, spec.name());
@@ -98,18 +98,18 @@ public final class ServiceRequests {
             if (!spec.name().equals(live.get().name())) {
                 return invalid("renaming services is not supported");
             }
-            var world = world(context);
+            var planContext = planContext(context);
             var outcome = start && live.get().stopped()
-                    ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, world)
-                    : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, world);
-            return planned(recordUnchanged ? recorded(live.get(), outcome) : outcome, state, logins);
+                    ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
+                    : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
+            return planned(recordUnchanged ? withUnchangedRecorded(live.get(), outcome) : outcome, state, logins);
         }
 
         /**
          * As in swarm mode, an update that changes nothing still makes the current spec the previous one, and clears the status of a
          * rollback. An unfinished rollout keeps its previous spec, because a failure returns to it.
          */
-        private static ServicePlans.Outcome recorded(Service live, ServicePlans.Outcome outcome) {
+        private static ServicePlans.Outcome withUnchangedRecorded(Service live, ServicePlans.Outcome outcome) {
             boolean finished =
                     live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack;
             var after = live.withPrevious(live.version()).with(Progress.SETTLED);
@@ -125,28 +125,28 @@ public final class ServiceRequests {
         }
 
         @Override
-        public Done again(Answered result) {
-            return Done.before(result);
+        public Result replyToRetry(Answered result) {
+            return Result.ofRetry(result);
         }
     }
 
-    public record Rollback(RequestId id, String nameOrId) implements Request<Done> {
+    public record Rollback(RequestId id, String nameOrId) implements Request<Result> {
         @Override
         public String reason() {
             return "roll back service " + nameOrId;
         }
 
         @Override
-        public Planned<Done> plan(ClusterState state, Context context) {
+        public Planned<Result> plan(ClusterState state, Context context) {
             return Lookup.service(state, nameOrId)
-                    .map(live ->
-                            planned(ServicePlans.rollback(state, live, world(context)), state, Immutable.emptyMap()))
+                    .map(live -> planned(
+                            ServicePlans.rollback(state, live, planContext(context)), state, Immutable.emptyMap()))
                     .orElseGet(() -> unknown(state, nameOrId));
         }
 
         @Override
-        public Done again(Answered result) {
-            return Done.before(result);
+        public Result replyToRetry(Answered result) {
+            return Result.ofRetry(result);
         }
     }
 
@@ -165,29 +165,29 @@ public final class ServiceRequests {
             for (var nameOrId : namesOrIds) {
                 var live = Lookup.service(draft, nameOrId);
                 if (live.isEmpty()) {
-                    var why = ServicePlans.unknown(state, nameOrId).sentence();
-                    removals.add(new ContentRequests.Removal(nameOrId, Optional.of(why)));
+                    var message = ServicePlans.unknown(state, nameOrId).sentence();
+                    removals.add(new ContentRequests.Removal(nameOrId, Optional.of(message)));
                 } else {
-                    var more = ServicePlans.remove(draft, live.get(), world(context));
+                    var planned = ServicePlans.remove(draft, live.get(), planContext(context));
                     removals.add(new ContentRequests.Removal(nameOrId, Optional.empty()));
-                    changes.addAll(more);
-                    draft = draft.with(more);
+                    changes.addAll(planned);
+                    draft = draft.with(planned);
                 }
             }
             return new Planned.Accepted<>(changes, _ -> List.copyOf(removals));
         }
 
         @Override
-        public List<ContentRequests.Removal> again(Answered result) {
+        public List<ContentRequests.Removal> replyToRetry(Answered result) {
             return ContentRequests.removed(namesOrIds);
         }
     }
 
-    private static PlanContext world(Request.Context context) {
+    private static PlanContext planContext(Request.Context context) {
         return new PlanContext(context.now(), context.ids(), "", "", Optional.empty());
     }
 
-    private static Request.Planned<Done> planned(
+    private static Request.Planned<Result> planned(
             ServicePlans.Outcome outcome,
             ClusterState before,
             SortedMap<String, SortedMap<String, SealedLogin>> logins) {
@@ -197,11 +197,11 @@ public final class ServiceRequests {
             case ServicePlans.Outcome.Accepted accepted -> {
                 var warnings = Stream.concat(
                                 ServicePlans.warning(before, accepted).stream(),
-                                ServicePlans.dataLoss(before, accepted).stream().map(DataLoss::sentence))
+                                ServicePlans.dataLoss(before, accepted).stream().map(DataLoss::message))
                         .toList();
                 yield new Request.Planned.Accepted<>(
-                        LoginChanges.with(before, accepted.changes(), logins),
-                        revision -> new Done(
+                        LoginChanges.addTo(before, accepted.changes(), logins),
+                        revision -> new Result(
                                 revision,
                                 Optional.of(accepted.service()),
                                 accepted.steps(),
@@ -211,11 +211,11 @@ public final class ServiceRequests {
         };
     }
 
-    private static Request.Planned<Done> unknown(ClusterState state, String nameOrId) {
+    private static Request.Planned<Result> unknown(ClusterState state, String nameOrId) {
         return new Request.Planned.Refused<>(PlanRefusals.refusal(List.of(ServicePlans.unknown(state, nameOrId))));
     }
 
-    private static Request.Planned<Done> invalid(String why) {
-        return new Request.Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, why));
+    private static Request.Planned<Result> invalid(String message) {
+        return new Request.Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, message));
     }
 }

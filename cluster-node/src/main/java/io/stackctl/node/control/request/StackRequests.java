@@ -60,18 +60,18 @@ public final class StackRequests {
             if (problem.isPresent()) {
                 return new Planned.Refused<>(RequestError.of(RequestError.Kind.INVALID, problem.get()));
             }
-            var world = new PlanContext(context.now(), context.ids(), author, message, gitRevision);
-            return planned(StackPlanner.deploy(state, stack, options, contents, world), state, logins);
+            var planContext = new PlanContext(context.now(), context.ids(), author, message, gitRevision);
+            return planned(StackPlanner.deploy(state, stack, options, contents, planContext), state, logins);
         }
 
         /** Returns the exact plan that the deploy would apply to that state. */
         public io.stackctl.plan.Planned preview(ClusterState state) {
-            var world = new PlanContext(state.at(), new RandomIds(), author, message, gitRevision);
-            return StackPlanner.plan(state, stack, options, contents, world);
+            var planContext = new PlanContext(state.at(), new RandomIds(), author, message, gitRevision);
+            return StackPlanner.plan(state, stack, options, contents, planContext);
         }
 
         @Override
-        public Deployed again(Answered result) {
+        public Deployed replyToRetry(Answered result) {
             return new Deployed(result.revision(), Optional.empty());
         }
     }
@@ -85,7 +85,7 @@ public final class StackRequests {
                 new Request.Planned.Refused<>(PlanRefusals.refusal(reasons));
             case io.stackctl.plan.Planned.Accepted(var plan) ->
                 new Request.Planned.Accepted<>(
-                        LoginChanges.with(before, plan.changes(), logins),
+                        LoginChanges.addTo(before, plan.changes(), logins),
                         revision -> new Deployed(revision, Optional.of(plan)));
         };
     }
@@ -110,12 +110,13 @@ public final class StackRequests {
 
         @Override
         public Planned<Deployed> plan(ClusterState state, Context context) {
-            var world = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
-            return planned(StackRollback.plan(state, stack, to, allowPending, world), state, Immutable.emptyMap());
+            var planContext = new PlanContext(context.now(), context.ids(), author, message, Optional.empty());
+            return planned(
+                    StackRollback.plan(state, stack, to, allowPending, planContext), state, Immutable.emptyMap());
         }
 
         @Override
-        public Deployed again(Answered result) {
+        public Deployed replyToRetry(Answered result) {
             return new Deployed(result.revision(), Optional.empty());
         }
     }
@@ -155,10 +156,10 @@ public final class StackRequests {
                         return new Planned.Refused<>(PlanRefusals.refusal(reasons));
                     }
                     case StackRemoval.Outcome.Nothing _ -> removals.add(new Removal(name, Optional.empty()));
-                    case StackRemoval.Outcome.Removing(var steps, var more) -> {
+                    case StackRemoval.Outcome.Removing(var steps, var removalChanges) -> {
                         removals.add(new Removal(name, Optional.of(steps)));
-                        changes.addAll(more);
-                        draft = draft.with(more);
+                        changes.addAll(removalChanges);
+                        draft = draft.with(removalChanges);
                     }
                 }
             }
@@ -166,7 +167,7 @@ public final class StackRequests {
         }
 
         @Override
-        public Removed again(Answered result) {
+        public Removed replyToRetry(Answered result) {
             return new Removed(result.revision(), List.of());
         }
     }

@@ -19,7 +19,7 @@ public final class UnlockKeys {
     public static Optional<UnlockKey> of(ClusterState state) {
         return state.trust()
                 .flatMap(trust -> trust.unlockKey())
-                .map(kept -> new UnlockKey(
-                        Bytes.of(new ContentVault(state.settings().contentKey().orElseThrow()).open(NAME, kept))));
+                .map(sealed -> new UnlockKey(
+                        Bytes.of(new ContentVault(state.settings().contentKey().orElseThrow()).open(NAME, sealed))));
     }
 }

@@ -15,8 +15,8 @@ public final class Outbox<M> {
     private final ServerCallStreamObserver<M> observer;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition ready = lock.newCondition();
-    private final Runnable cancelled;
-    private boolean over;
+    private final Runnable onCancel;
+    private boolean closed;
 
     /**
      * Must be constructed in the RPC method. That method must then return, because gRPC reports neither cancellation
@@ -26,31 +26,31 @@ public final class Outbox<M> {
         this(observer, () -> {});
     }
 
-    /** Like the constructor above. {@code cancelled} runs when the client disconnects. */
-    public Outbox(ServerCallStreamObserver<M> observer, Runnable cancelled) {
+    /** Like the constructor above. {@code onCancel} runs when the client disconnects. */
+    public Outbox(ServerCallStreamObserver<M> observer, Runnable onCancel) {
         this.observer = observer;
-        this.cancelled = cancelled;
+        this.onCancel = onCancel;
         observer.setOnReadyHandler(this::signal);
-        observer.setOnCancelHandler(this::end);
+        observer.setOnCancelHandler(this::handleCancel);
     }
 
     /**
      * Sends a message once the receiver is ready.
      *
-     * @return false if the stream has ended, or the receiver was not ready within {@code limit}
+     * @return false if the stream has ended, or the receiver was not ready within {@code timeout}
      */
-    public boolean send(M message, Duration limit) throws InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    public boolean send(M message, Duration timeout) throws InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         lock.lockInterruptibly();
         try {
-            while (!over && !observer.isReady()) {
-                long left = end - System.nanoTime();
-                if (left <= 0) {
+            while (!closed && !observer.isReady()) {
+                long remaining = deadline - System.nanoTime();
+                if (remaining <= 0) {
                     return false;
                 }
-                var _ = ready.awaitNanos(Math.min(left, TimeUnit.SECONDS.toNanos(10)));
+                var _ = ready.awaitNanos(Math.min(remaining, TimeUnit.SECONDS.toNanos(10)));
             }
-            if (over) {
+            if (closed) {
                 return false;
             }
             observer.onNext(message);
@@ -60,10 +60,10 @@ public final class Outbox<M> {
         }
     }
 
-    public boolean over() {
+    public boolean isClosed() {
         lock.lock();
         try {
-            return over;
+            return closed;
         } finally {
             lock.unlock();
         }
@@ -81,29 +81,29 @@ public final class Outbox<M> {
     private void close(@org.jspecify.annotations.Nullable Throwable cause) {
         lock.lock();
         try {
-            if (!over && !observer.isCancelled()) {
+            if (!closed && !observer.isCancelled()) {
                 if (cause == null) {
                     observer.onCompleted();
                 } else {
                     observer.onError(cause);
                 }
             }
-            over = true;
+            closed = true;
             ready.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
-    private void end() {
+    private void handleCancel() {
         lock.lock();
         try {
-            over = true;
+            closed = true;
             ready.signalAll();
         } finally {
             lock.unlock();
         }
-        cancelled.run();
+        onCancel.run();
     }
 
     private void signal() {

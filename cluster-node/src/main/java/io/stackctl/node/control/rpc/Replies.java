@@ -63,28 +63,28 @@ public final class Replies {
     /** Logs a bug that a call hit outside the control loop, and returns the error for its client. */
     public static StatusException internal(Bug bug) {
         LOG.error("internal error while {}: {}", Activity.REQUEST.description(), bug.cause(), bug.trace());
-        return Status.INTERNAL.withDescription(bug.forClient()).asException();
+        return Status.INTERNAL.withDescription(bug.clientMessage()).asException();
     }
 
     /** Returns the message that a user sees when the CLI's retries did not establish the outcome of a request. */
-    public static String unknown(String why) {
-        return "the outcome of this request is unknown (" + why
+    public static String unknownOutcome(String reason) {
+        return "the outcome of this request is unknown (" + reason
                 + "): check whether it was applied, and run it again if not";
     }
 
     /** Waits for the outcome from the control loop. */
     public static <T> T await(CompletableFuture<Outcome<T>> outcome) throws StatusException, InterruptedException {
         try {
-            return switch (outcome.get(LoopLimits.REQUEST_WAIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            return switch (outcome.get(LoopLimits.REQUEST_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 case Outcome.Done<T>(var reply) -> reply;
                 case Outcome.Refused<T>(var refusal) -> throw refused(refusal);
                 case Outcome.NotLeader<T>() -> throw noLeader();
-                case Outcome.Unknown<T>(var why) ->
-                    throw Status.ABORTED.withDescription(unknown(why)).asException();
+                case Outcome.Unknown<T>(var reason) ->
+                    throw Status.ABORTED.withDescription(unknownOutcome(reason)).asException();
             };
         } catch (TimeoutException e) {
             throw Status.ABORTED
-                    .withDescription(unknown("the cluster did not respond in time"))
+                    .withDescription(unknownOutcome("the cluster did not respond in time"))
                     .asException();
         } catch (ExecutionException e) {
             throw new IllegalStateException("an outcome future never completes exceptionally", e);
@@ -126,8 +126,8 @@ public final class Replies {
                 .asException();
     }
 
-    public static StatusException notFound(String sentence) {
-        return Status.NOT_FOUND.withDescription(sentence).asException();
+    public static StatusException notFound(String message) {
+        return Status.NOT_FOUND.withDescription(message).asException();
     }
 
     public static StatusException refused(RequestError refusal) {
@@ -142,7 +142,7 @@ public final class Replies {
                                     .toList())
                             .build());
         }
-        return status(refusal.kind()).withDescription(refusal.sentence()).asException(trailers);
+        return status(refusal.kind()).withDescription(refusal.message()).asException(trailers);
     }
 
     private static ProblemKind problemKind(RequestError.Kind kind) {

@@ -8,13 +8,13 @@ import java.util.concurrent.Semaphore;
 
 /** Runs a limited number of calls with a streamed response. */
 public final class StreamingCalls {
-    private final Semaphore streams;
-    private final String busy;
+    private final Semaphore permits;
+    private final String busyMessage;
 
-    /** {@code busy}: the reason that a call beyond the limit is given. */
-    public StreamingCalls(int limit, String busy) {
-        this.streams = new Semaphore(limit);
-        this.busy = busy;
+    /** {@code busyMessage}: the reason that a call beyond the limit is given. */
+    public StreamingCalls(int limit, String busyMessage) {
+        this.permits = new Semaphore(limit);
+        this.busyMessage = busyMessage;
     }
 
     /** Sends the messages of one response. */
@@ -24,18 +24,18 @@ public final class StreamingCalls {
 
     /** Runs the work on its own thread, because gRPC reports readiness and cancellation only after the method returns. */
     public void start(Outbox<?> client, Work work) {
-        if (!streams.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             client.fail(Status.RESOURCE_EXHAUSTED
-                    .withDescription(busy + "; try again later")
+                    .withDescription(busyMessage + "; try again later")
                     .asException());
             return;
         }
         // The fork keeps the caller but not the call's cancellation, after which the work still cleans up.
         Thread.ofVirtual().name("streaming-call").start(Context.current().fork().wrap(() -> {
             try {
-                Bug.in(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));
+                Bug.catching(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));
             } finally {
-                streams.release();
+                permits.release();
             }
         }));
     }

@@ -14,37 +14,37 @@ final class Acknowledgements {
     private Revision sent = Revision.ZERO;
 
     /** The latest revision that has no changes for the node since the last revision sent. */
-    private Revision same = Revision.ZERO;
+    private Revision unchangedThrough = Revision.ZERO;
 
     private Revision acknowledged = Revision.ZERO;
 
     /** The newest revision that counts as applied, and whether the control loop has yet to read it. */
-    private Revision reached = Revision.ZERO;
+    private Revision newestApplied = Revision.ZERO;
 
     private boolean unread;
 
     /** Keeps a revision for the control loop. Returns false if the loop is going to {@link #read} it anyway. */
     synchronized boolean offer(Revision revision) {
-        reached = Collections.max(List.of(reached, revision));
-        boolean announced = unread;
+        newestApplied = Collections.max(List.of(newestApplied, revision));
+        boolean alreadyQueued = unread;
         unread = true;
-        return !announced;
+        return !alreadyQueued;
     }
 
     synchronized Revision read() {
         unread = false;
-        return reached;
+        return newestApplied;
     }
 
     /** Records that a revision with changes is being sent to the node. */
     synchronized void sending(Revision revision) {
         sent = revision;
-        same = revision;
+        unchangedThrough = revision;
     }
 
     /** Records a revision with no changes for the node. Returns it if the node thereby counts as having applied it. */
     synchronized Optional<Revision> skipped(Revision revision) {
-        same = revision;
+        unchangedThrough = revision;
         return isUpToDate() ? Optional.of(revision) : Optional.empty();
     }
 
@@ -56,6 +56,6 @@ final class Acknowledgements {
     /** Records that the node has applied a revision. Returns the newest revision that thereby counts as applied. */
     synchronized Revision applied(Revision revision) {
         acknowledged = revision;
-        return revision.compareTo(sent) >= 0 && same.compareTo(revision) > 0 ? same : revision;
+        return revision.compareTo(sent) >= 0 && unchangedThrough.compareTo(revision) > 0 ? unchangedThrough : revision;
     }
 }

@@ -72,10 +72,10 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final ConcurrentMap<NodeId, AgentSession> sessions = new ConcurrentHashMap<>();
     private final ConcurrentMap<NodeId, NodeClockMessage> clocks = new ConcurrentHashMap<>();
     private final AssignmentSlots slots = AssignmentSlots.forThisHost();
-    private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong sessionNumbers = new AtomicLong();
     private final DuplicateNodes duplicates = new DuplicateNodes(System::nanoTime);
-    private final ConnectivityCheck survey = new ConnectivityCheck(this::probe, new RandomIds());
-    private final HostSurvey hosts = new HostSurvey(this::sendHostQuery);
+    private final ConnectivityCheck connectivityCheck = new ConnectivityCheck(this::probe, new RandomIds());
+    private final HostSurvey hostSurvey = new HostSurvey(this::sendHostQuery);
 
     public AgentService(
             Publisher publisher,
@@ -95,7 +95,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
     @Override
     public StreamObserver<AgentMessage> session(StreamObserver<ManagerMessage> responses) {
-        return new Incoming(new Outbox<>((ServerCallStreamObserver<ManagerMessage>) responses), Caller.current());
+        return new AgentStream(new Outbox<>((ServerCallStreamObserver<ManagerMessage>) responses), Caller.current());
     }
 
     @Override
@@ -114,10 +114,10 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         Replies.respond(results, () -> {
             var node = new NodeId(request.getNodeId());
             Caller.requireNode(caller, node);
-            if (!loop.leading()) {
-                throw Replies.notTheLeader(leader.elsewhere());
+            if (!loop.isLeader()) {
+                throw Replies.notTheLeader(leader.remoteAddress());
             }
-            return survey.run(publisher.state(), Optional.of(node));
+            return connectivityCheck.run(publisher.state(), Optional.of(node));
         });
     }
 
@@ -128,26 +128,26 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     }
 
     /** The connectivity check between nodes. */
-    public ConnectivityCheck survey() {
-        return survey;
+    public ConnectivityCheck connectivityCheck() {
+        return connectivityCheck;
     }
 
     private boolean probe(NodeId node, ProbeRequest request) throws InterruptedException {
-        var there = session(node);
-        return there.isPresent()
-                && there.get()
+        var target = session(node);
+        return target.isPresent()
+                && target.get()
                         .send(ManagerMessage.newBuilder().setProbe(request).build());
     }
 
     /** The host checks on nodes. */
-    public HostSurvey hosts() {
-        return hosts;
+    public HostSurvey hostSurvey() {
+        return hostSurvey;
     }
 
     private boolean sendHostQuery(NodeId node, HostQuery query) throws InterruptedException {
-        var there = session(node).filter(AgentSession::acceptsHostQueries);
-        return there.isPresent()
-                && there.get()
+        var target = session(node).filter(AgentSession::acceptsHostQueries);
+        return target.isPresent()
+                && target.get()
                         .send(ManagerMessage.newBuilder().setHostQuery(query).build());
     }
 
@@ -157,16 +157,16 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     }
 
     /** Receives one agent's messages in order. gRPC calls one method at a time. */
-    private final class Incoming implements StreamObserver<AgentMessage> {
+    private final class AgentStream implements StreamObserver<AgentMessage> {
         private final Outbox<ManagerMessage> outbox;
         private final Caller caller;
         private final Heartbeats heartbeats;
         private volatile Optional<AgentSession> session = Optional.empty();
-        private volatile Optional<Duration> goodbye = Optional.empty();
+        private volatile Optional<Duration> expectedDowntime = Optional.empty();
 
-        Incoming(Outbox<ManagerMessage> outbox, Caller caller) {
+        AgentStream(Outbox<ManagerMessage> outbox, Caller caller) {
             this.outbox = outbox;
-            this.heartbeats = new Heartbeats(peers::confirmLead, outbox);
+            this.heartbeats = new Heartbeats(peers::confirmLeadership, outbox);
             this.caller = caller;
         }
 
@@ -174,7 +174,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         public void onNext(AgentMessage message) {
             session.ifPresent(AgentSession::messageArrived);
             try {
-                take(message);
+                dispatch(message);
             } catch (StatusException e) {
                 outbox.fail(e);
             } catch (DecodeException e) {
@@ -190,21 +190,26 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             }
         }
 
-        private void take(AgentMessage message) throws StatusException, DecodeException, InterruptedException {
+        private void dispatch(AgentMessage message) throws StatusException, DecodeException, InterruptedException {
             switch (message.getKindCase()) {
-                case HELLO -> hello(message.getHello());
-                case REPORTS -> reports(open(), message.getReports());
-                case APPLIED -> open().applied(new Revision(message.getApplied().getRevision()));
-                case DESCRIBED -> described(open().node(), message.getDescribed());
+                case HELLO -> handleHello(message.getHello());
+                case REPORTS -> handleReports(requireSession(), message.getReports());
+                case APPLIED ->
+                    requireSession().applied(new Revision(message.getApplied().getRevision()));
+                case DESCRIBED -> handleDescription(requireSession().node(), message.getDescribed());
                 case CERTIFIED ->
                     loop.post(new Message.Certified(
-                            open().node(), message.getCertified().getRoot()));
-                case PROBED -> survey.take(message.getProbed(), open().node());
-                case HOST_REPORT -> hosts.take(message.getHostReport(), open().node());
+                            requireSession().node(), message.getCertified().getRoot()));
+                case PROBED ->
+                    connectivityCheck.accept(
+                            message.getProbed(), requireSession().node());
+                case HOST_REPORT ->
+                    hostSurvey.accept(message.getHostReport(), requireSession().node());
                 case GOODBYE ->
-                    goodbye =
+                    expectedDowntime =
                             Optional.of(Duration.ofSeconds(message.getGoodbye().getBackWithinSeconds()));
-                case HEARTBEAT -> heartbeat(open(), message.getHeartbeat().getNumber());
+                case HEARTBEAT ->
+                    handleHeartbeat(requireSession(), message.getHeartbeat().getNumber());
                 case KIND_NOT_SET ->
                     throw Status.INVALID_ARGUMENT
                             .withDescription("the agent sent a message type that this manager does not support")
@@ -216,26 +221,26 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
          * The session has already recorded the heartbeat, so the time from which the leader counts the node's lease is
          * never earlier than a confirmed heartbeat.
          */
-        private void heartbeat(AgentSession open, long number) {
-            if (number > 0 && sessions.get(open.node()) == open) {
-                heartbeats.take(number);
+        private void handleHeartbeat(AgentSession current, long number) {
+            if (number > 0 && sessions.get(current.node()) == current) {
+                heartbeats.receive(number);
             }
         }
 
-        private AgentSession open() throws StatusException {
+        private AgentSession requireSession() throws StatusException {
             return session.orElseThrow(() -> Status.FAILED_PRECONDITION
                     .withDescription("a session must start with Hello")
                     .asException());
         }
 
-        private void hello(Hello hello) throws StatusException, DecodeException, InterruptedException {
+        private void handleHello(Hello hello) throws StatusException, DecodeException, InterruptedException {
             var node = new NodeId(hello.getNodeId());
             Caller.requireNode(caller, node);
-            if (!loop.leading()) {
-                throw Replies.notTheLeader(leader.elsewhere());
+            if (!loop.isLeader()) {
+                throw Replies.notTheLeader(leader.remoteAddress());
             }
-            var known = publisher.state().nodes().get(node);
-            if (known.isEmpty()) {
+            var stored = publisher.state().nodes().get(node);
+            if (stored.isEmpty()) {
                 throw Removal.refusal(node, publisher.state());
             }
             var holder = session(node).flatMap(AgentSession::holder);
@@ -252,16 +257,16 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     hello.getTakesCommands(),
                     hello.getAcceptsHostQueries(),
                     description.formats());
-            var opened =
-                    new AgentSession(peer, numbers.incrementAndGet(), publisher, loop, slots, outbox, peers::votesAs);
+            var opened = new AgentSession(
+                    peer, sessionNumbers.incrementAndGet(), publisher, loop, slots, outbox, peers::voterIncarnation);
             session = Optional.of(opened);
             Optional.ofNullable(sessions.put(node, opened)).ifPresent(AgentSession::end);
-            var address = address(hello.getAddress(), known.get().status().address());
-            warnOfClock(node, hello.getSentAt());
-            loop.post(new Message.Joined(node, opened.number(), description, address));
+            var address = address(hello.getAddress(), stored.get().status().address());
+            checkClock(node, hello.getSentAt());
+            loop.post(new Message.SessionStarted(node, opened.number(), description, address));
             Thread.ofVirtual().name("session-" + node).start(() -> {
                 opened.run();
-                over();
+                endSession();
             });
         }
 
@@ -269,70 +274,72 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
          * The leader's own agent connects locally, so its source address is unknown. If it names no host, it keeps its
          * previous address.
          */
-        private String address(String message, String before) throws StatusException {
-            boolean seen = !Caller.host(caller).isEmpty()
-                    || PeerAddress.parse(message)
+        private String address(String advertised, String previous) throws StatusException {
+            boolean hostKnown = !Caller.host(caller).isEmpty()
+                    || PeerAddress.parse(advertised)
                             .map(address -> !address.host().isEmpty())
                             .orElse(false);
-            return message.isEmpty() || !seen ? before : CertificateService.address(message, Caller.host(caller));
+            return advertised.isEmpty() || !hostKnown
+                    ? previous
+                    : CertificateService.address(advertised, Caller.host(caller));
         }
 
         /** The description is stored in the cluster state as is, so an oversized description ends the session. */
         private static Node.Description description(NodeDescriptionMessage reported)
                 throws StatusException, DecodeException {
-            if (reported.getSerializedSize() > NodeLimits.DESCRIPTION_BYTES) {
+            if (reported.getSerializedSize() > NodeLimits.MAX_DESCRIPTION_BYTES) {
                 throw Status.INVALID_ARGUMENT
                         .withDescription("the node's description is " + reported.getSerializedSize()
-                                + " bytes, but the limit is " + NodeLimits.DESCRIPTION_BYTES
+                                + " bytes, but the limit is " + NodeLimits.MAX_DESCRIPTION_BYTES
                                 + " bytes: its Docker Engine may have too many labels, or labels that are too long")
                         .asException();
             }
             return NodeCodec.fromMessage(reported);
         }
 
-        private void described(NodeId node, Described reported)
+        private void handleDescription(NodeId node, Described reported)
                 throws StatusException, DecodeException, InterruptedException {
             loop.post(new Message.Described(node, description(reported.getDescription())));
             if (reported.hasConditions()) {
-                loop.post(new Message.Checked(node, ConditionReport.fromMessage(reported.getConditions())));
+                loop.post(new Message.ConditionsReported(node, ConditionReport.fromMessage(reported.getConditions())));
             }
         }
 
-        private void warnOfClock(NodeId node, long sentAt) {
+        private void checkClock(NodeId node, long sentAt) {
             if (sentAt > 0) {
-                var here = Instant.now();
+                var now = Instant.now();
                 clocks.put(
                         node,
                         NodeClockMessage.newBuilder()
                                 .setNodeId(node.value())
-                                .setManager(Nanos.of(here))
+                                .setManager(Nanos.of(now))
                                 .setNode(sentAt)
                                 .build());
-                new ClockSkew(here, Instant.EPOCH.plusNanos(sentAt), Duration.ZERO)
+                new ClockSkew(now, Instant.EPOCH.plusNanos(sentAt), Duration.ZERO)
                         .warning()
                         .ifPresent(_ -> LOG.warn(
                                 "clock skew: the time on node {} is {}, but the time on this manager is {}",
                                 node,
                                 Instant.EPOCH.plusNanos(sentAt).truncatedTo(ChronoUnit.SECONDS),
-                                here.truncatedTo(ChronoUnit.SECONDS)));
+                                now.truncatedTo(ChronoUnit.SECONDS)));
             }
         }
 
-        private void reports(AgentSession open, Reports reports) throws DecodeException, InterruptedException {
+        private void handleReports(AgentSession current, Reports reports) throws DecodeException, InterruptedException {
             var statuses = new TreeMap<TaskKey, io.stackctl.cluster.Status>();
             for (var report : reports.getReportsList()) {
                 var key = new TaskKey(new ServiceId(report.getServiceId()), new TaskId(report.getTaskId()));
                 statuses.put(key, StatusCodec.fromMessage(report.getStatus()));
             }
             long number = reports.getSequence();
-            loop.post(
-                    new Message.Reported(open.node(), statuses, () -> Thread.startVirtualThread(() -> accept(number))));
+            loop.post(new Message.Reported(
+                    current.node(), statuses, () -> Thread.startVirtualThread(() -> acknowledgeReports(number))));
         }
 
-        private void accept(long number) {
+        private void acknowledgeReports(long number) {
             try {
                 if (session.isPresent()) {
-                    session.get().accept(number);
+                    session.get().acknowledgeReports(number);
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
@@ -341,32 +348,32 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         @Override
         public void onError(Throwable cause) {
-            over();
+            endSession();
         }
 
         @Override
         public void onCompleted() {
-            over();
+            endSession();
         }
 
-        private void over() {
+        private void endSession() {
             session.ifPresent(ended -> {
                 // The end of the session tells the node that its goodbye was received, so notify the control loop
                 // first.
                 if (sessions.remove(ended.node(), ended)) {
-                    part(ended);
+                    reportSessionEnd(ended);
                 }
                 ended.end();
             });
             outbox.complete();
         }
 
-        private void part(AgentSession ended) {
+        private void reportSessionEnd(AgentSession ended) {
             try {
-                loop.post(new Message.SessionEnded(ended.node(), ended.number(), goodbye, ended.silence()));
+                loop.post(new Message.SessionEnded(ended.node(), ended.number(), expectedDowntime, ended.silence()));
                 // Probe even after a goodbye: the whole host may be shutting down.
-                boolean leaves = goodbye.map(Duration::isZero).orElse(false);
-                if (caller instanceof Caller.Member && !leaves) {
+                boolean leaving = expectedDowntime.map(Duration::isZero).orElse(false);
+                if (caller instanceof Caller.Member && !leaving) {
                     prober.probe(ended.node());
                 }
             } catch (InterruptedException e) {

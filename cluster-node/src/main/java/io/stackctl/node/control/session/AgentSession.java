@@ -41,7 +41,7 @@ import java.util.function.Function;
  */
 /** The manager's side of one node's session: a sending thread, and the acknowledgements that the node returns. */
 public final class AgentSession {
-    /** Nodes with an older log format give up on a manager after {@link Limits#MANAGER_SILENCE}, whatever the interval. */
+    /** Nodes with an older log format give up on a manager after {@link Limits#MIN_MANAGER_TIMEOUT}, whatever the interval. */
     private static final int SLOW_HEARTBEAT_FORMAT = 7;
 
     private static final Duration MESSAGE_PAUSE = Duration.ofMillis(100);
@@ -56,7 +56,7 @@ public final class AgentSession {
     private final Outbox<ManagerMessage> outbox;
     private final boolean remote;
     private final String source;
-    private final boolean takesCommands;
+    private final boolean acceptsCommands;
     private final boolean acceptsHostQueries;
     private final int formats;
     private final OptionalLong term;
@@ -66,13 +66,13 @@ public final class AgentSession {
 
     private final SessionPause pause = new SessionPause();
 
-    private long beatAt = System.nanoTime();
+    private long lastHeartbeatAt = System.nanoTime();
 
     private final Acknowledgements acknowledgements = new Acknowledgements();
-    private volatile boolean over;
+    private volatile boolean ended;
     private volatile boolean handlingMessage;
     private volatile long lastMessageAt = System.nanoTime();
-    private final HeartbeatInterval pace;
+    private final HeartbeatInterval heartbeatInterval;
 
     /** The number of messages that arrived after a pause, and so were not waiting in a backlog. */
     private final AtomicLong freshMessages = new AtomicLong();
@@ -82,8 +82,8 @@ public final class AgentSession {
      *
      * @param remote whether the node is on another host, where silence may be the only sign that it is gone
      * @param source the address that it connects from; empty for this manager's own agent
-     * @param takesPieces whether it accepts secrets and configs in chunks
-     * @param takesCommands whether it can run commands in containers
+     * @param acceptsChunks whether it accepts secrets and configs in chunks
+     * @param acceptsCommands whether it can run commands in containers
      * @param acceptsHostQueries whether it responds to host queries
      * @param formats the highest log format whose fields it knows; it rejects messages with newer fields
      */
@@ -91,8 +91,8 @@ public final class AgentSession {
             NodeId node,
             boolean remote,
             String source,
-            boolean takesPieces,
-            boolean takesCommands,
+            boolean acceptsChunks,
+            boolean acceptsCommands,
             boolean acceptsHostQueries,
             int formats) {}
 
@@ -108,31 +108,31 @@ public final class AgentSession {
             ControlLoop loop,
             AssignmentSlots slots,
             Outbox<ManagerMessage> outbox,
-            Function<NodeId, Optional<Integer>> votesAs) {
-        this.membershipFeed = new MembershipFeed(votesAs);
+            Function<NodeId, Optional<Integer>> voterIncarnation) {
+        this.membershipFeed = new MembershipFeed(voterIncarnation);
         this.remote = peer.remote();
         this.source = peer.source();
-        this.takesCommands = peer.takesCommands();
+        this.acceptsCommands = peer.acceptsCommands();
         this.acceptsHostQueries = peer.acceptsHostQueries();
         this.formats = peer.formats();
         this.node = peer.node();
         this.assignments = new AssignmentFeed(
-                peer.takesPieces(), peer.formats(), publisher.comparisons(), publisher.quarantines());
+                peer.acceptsChunks(), peer.formats(), publisher.comparisons(), publisher.quarantines());
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
         this.slots = slots;
         this.outbox = outbox;
-        this.term = loop.leadership();
-        this.pace = new HeartbeatInterval(wantedHeartbeat(publisher.nodeStates()));
+        this.term = loop.leaderTerm();
+        this.heartbeatInterval = new HeartbeatInterval(desiredHeartbeat(publisher.nodeStates()));
     }
 
     NodeId node() {
         return node;
     }
 
-    public boolean takesCommands() {
-        return takesCommands;
+    public boolean acceptsCommands() {
+        return acceptsCommands;
     }
 
     boolean acceptsHostQueries() {
@@ -151,7 +151,7 @@ public final class AgentSession {
     /** Sends until the session ends. */
     void run() {
         // The agent reconnects, and keeps its containers meanwhile.
-        Bug.in(this::serve).ifPresent(this::record);
+        Bug.catching(this::serve).ifPresent(this::record);
     }
 
     private void record(Bug bug) {
@@ -166,14 +166,14 @@ public final class AgentSession {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         } finally {
-            over = true;
+            ended = true;
             outbox.fail(
                     Status.UNAVAILABLE.withDescription("the session has ended").asException());
         }
     }
 
     void end() {
-        over = true;
+        ended = true;
     }
 
     /** Records that a message from the node is being handled. Its next messages wait meanwhile, so it is not silent. */
@@ -186,7 +186,9 @@ public final class AgentSession {
 
     /** Describes this session while it is open, for the check against a second host with the node's identity. */
     Optional<DuplicateNodes.Holder> holder() {
-        return open() ? Optional.of(new DuplicateNodes.Holder(number, source, freshMessages.get())) : Optional.empty();
+        return isOpen()
+                ? Optional.of(new DuplicateNodes.Holder(number, source, freshMessages.get()))
+                : Optional.empty();
     }
 
     /** Records that a message from the node has been handled. */
@@ -201,20 +203,20 @@ public final class AgentSession {
     }
 
     /** While nothing is assigned, as in safe mode, the manager cannot tell whether the node has leases. */
-    private Duration wantedHeartbeat(Pictures nodeStates) {
-        return formats >= SLOW_HEARTBEAT_FORMAT && publisher.assigning()
+    private Duration desiredHeartbeat(Pictures nodeStates) {
+        return formats >= SLOW_HEARTBEAT_FORMAT && publisher.hasNodeStates()
                 ? HeartbeatInterval.scaled(nodeStates, node)
-                : HeartbeatInterval.usual(nodeStates.state());
+                : HeartbeatInterval.standard(nodeStates.state());
     }
 
     /** How long the session may block before it checks whether it has ended. */
     private Duration checkInterval() {
-        var interval = pace.current();
-        return interval.compareTo(Limits.HEARTBEAT) < 0 ? interval : Limits.HEARTBEAT;
+        var interval = heartbeatInterval.current();
+        return interval.compareTo(Limits.HEARTBEAT_INTERVAL) < 0 ? interval : Limits.HEARTBEAT_INTERVAL;
     }
 
-    private boolean lost() {
-        return remote && silence().compareTo(pace.silenceLimit()) > 0;
+    private boolean isLost() {
+        return remote && silence().compareTo(heartbeatInterval.silenceLimit()) > 0;
     }
 
     /** Records that the node's DNS and load balancers have applied a revision. */
@@ -227,8 +229,8 @@ public final class AgentSession {
     /** Keeps sending heartbeats while the control loop's queue is full, or the node would reconnect and add to the load. */
     private void postToLoop(Message message) throws InterruptedException {
         while (!loop.offer(message, untilNextCheck())) {
-            if (!open()) {
-                // The loop would never hear of this session's acknowledgements again.
+            if (!isOpen()) {
+                // The loop would never receive this session's acknowledgements again.
                 end();
                 return;
             }
@@ -237,9 +239,9 @@ public final class AgentSession {
     }
 
     /** Tells the node that its reports up to that sequence number have been committed. */
-    void accept(long reports) throws InterruptedException {
+    void acknowledgeReports(long sequence) throws InterruptedException {
         send(ManagerMessage.newBuilder()
-                .setAccepted(ReportsAccepted.newBuilder().setSequence(reports))
+                .setAccepted(ReportsAccepted.newBuilder().setSequence(sequence))
                 .build());
     }
 
@@ -248,12 +250,12 @@ public final class AgentSession {
      * loses power during a large message stops reading, and must time out as quickly as any other lost node.
      */
     public boolean send(ManagerMessage message) throws InterruptedException {
-        long began = System.nanoTime();
-        while (!over && !lost() && System.nanoTime() - began < Limits.SEND_WAIT.toNanos()) {
+        long startedAt = System.nanoTime();
+        while (!ended && !isLost() && System.nanoTime() - startedAt < Limits.SEND_TIMEOUT.toNanos()) {
             if (outbox.send(message, checkInterval())) {
                 return true;
             }
-            if (outbox.over()) {
+            if (outbox.isClosed()) {
                 return false;
             }
         }
@@ -265,7 +267,7 @@ public final class AgentSession {
         return send(ManagerMessage.newBuilder()
                 .setWelcome(Welcome.newBuilder()
                         .setClusterId(cluster.map(id -> id.value()).orElse(""))
-                        .setHeartbeatMillis(pace.current().toMillis())
+                        .setHeartbeatMillis(heartbeatInterval.current().toMillis())
                         .setNow(Nanos.of(Instant.now())))
                 .build());
     }
@@ -275,25 +277,25 @@ public final class AgentSession {
      * manager.
      */
     private boolean isSameTerm() {
-        return term.isPresent() && term.equals(loop.leadership());
+        return term.isPresent() && term.equals(loop.leaderTerm());
     }
 
-    private boolean open() {
-        return !over && !outbox.over() && !publisher.closed() && isSameTerm() && !lost();
+    private boolean isOpen() {
+        return !ended && !outbox.isClosed() && !publisher.closed() && isSameTerm() && !isLost();
     }
 
     private void sendNodeStates() throws InterruptedException {
-        while (open()) {
-            if (!assignments.hasPieces()) {
+        while (isOpen()) {
+            if (!assignments.hasChunks()) {
                 pause.awaitEnd();
             }
-            var nodeStates = publisher.after(examined, assignments.hasPieces() ? Duration.ZERO : untilNextCheck());
+            var nodeStates = publisher.awaitAfter(examined, assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
             boolean newRevision = !examined.equals(Revision.ZERO)
                     && !nodeStates.state().revision().equals(examined);
             if (newRevision && publisher.shouldDelay(node)) {
-                nodeStates = publisher.after(nodeStates.state().revision(), PollIntervals.HEAD_START);
+                nodeStates = publisher.awaitAfter(nodeStates.state().revision(), PollIntervals.HEAD_START);
             }
-            if (!sendMembership(nodeStates) || !sendPiece(nodeStates.state())) {
+            if (!sendMembership(nodeStates) || !sendChunk(nodeStates.state())) {
                 return;
             }
             // Send heartbeats even when the state changes constantly but nothing concerns this node.
@@ -305,7 +307,7 @@ public final class AgentSession {
     }
 
     private Duration untilHeartbeat() {
-        return pace.current().minusNanos(System.nanoTime() - beatAt);
+        return heartbeatInterval.current().minusNanos(System.nanoTime() - lastHeartbeatAt);
     }
 
     private Duration untilNextCheck() {
@@ -317,16 +319,16 @@ public final class AgentSession {
         if (!untilHeartbeat().isPositive()) {
             var heartbeat = Heartbeat.newBuilder().setNow(formats < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
             outbox.send(ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Duration.ZERO);
-            beatAt = System.nanoTime();
+            lastHeartbeatAt = System.nanoTime();
         }
     }
 
-    /** Batches revisions, more so in a large cluster. The rest is short enough to keep sending heartbeats. */
-    private void rest(ClusterState state, Duration perNode, Duration least) {
+    /** Batches revisions, more so in a large cluster. The pause is short enough to keep sending heartbeats. */
+    private void startPause(ClusterState state, Duration perNode, Duration minimum) {
         pause.start(
                 perNode.multipliedBy(state.nodes().size()),
-                least,
-                pace.current().dividedBy(2));
+                minimum,
+                heartbeatInterval.current().dividedBy(2));
     }
 
     /** Returns false if the session has ended, which includes the removal of the node. */
@@ -336,27 +338,27 @@ public final class AgentSession {
         if (self.isEmpty()) {
             return false;
         }
-        var heartbeat = wantedHeartbeat(nodeStates);
+        var heartbeat = desiredHeartbeat(nodeStates);
         var update = membershipFeed.next(self.get(), state, publisher.managers(), heartbeat);
         if (update.isEmpty()) {
             return true;
         }
-        pace.announce(heartbeat);
+        heartbeatInterval.announce(heartbeat);
         return send(ManagerMessage.newBuilder()
                 .setMembership(FieldFormats.without(update.get(), formats))
                 .build());
     }
 
     /** Sends one chunk at a time, so that an urgent message never waits behind more than one chunk. */
-    private boolean sendPiece(ClusterState state) throws InterruptedException {
-        var piece = assignments.nextPiece(state);
-        return piece.isEmpty()
-                || send(ManagerMessage.newBuilder().setPiece(piece.get()).build());
+    private boolean sendChunk(ClusterState state) throws InterruptedException {
+        var chunk = assignments.nextChunk(state);
+        return chunk.isEmpty()
+                || send(ManagerMessage.newBuilder().setPiece(chunk.get()).build());
     }
 
     /** Returns false if the session has ended. */
     private boolean sendRevision(Pictures seen) throws InterruptedException {
-        if (!publisher.assigning() || mayBeReplaced(seen)) {
+        if (!publisher.hasNodeStates() || mayBeReplaced(seen)) {
             examined = seen.state().revision();
             return true;
         }
@@ -373,7 +375,7 @@ public final class AgentSession {
             // The longer the queue, the more revisions one update covers.
             latest = publisher.nodeStates();
             examined = latest.state().revision();
-            if (!publisher.assigning()) {
+            if (!publisher.hasNodeStates()) {
                 return true;
             }
             update = nextAssignments(latest);
@@ -391,7 +393,7 @@ public final class AgentSession {
             return true;
         }
         acknowledgements.sending(examined);
-        rest(latest.state(), PollIntervals.UPDATE_PACE, Duration.ZERO);
+        startPause(latest.state(), PollIntervals.UPDATE_DELAY_PER_NODE, Duration.ZERO);
         return send(ManagerMessage.newBuilder().setAssignments(update.get()).build());
     }
 
@@ -413,7 +415,7 @@ public final class AgentSession {
     private boolean awaitSlot(AssignmentSlots.Ticket ticket) throws InterruptedException {
         long since = System.nanoTime();
         while (!ticket.await(untilNextCheck())) {
-            if (!open()) {
+            if (!isOpen()) {
                 return false;
             }
             sendHeartbeatIfDue();
@@ -434,7 +436,7 @@ public final class AgentSession {
         if (acknowledgements.skipped(examined).isPresent() && acknowledgements.offer(examined)) {
             postToLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
-        rest(state, PollIntervals.CHECK_PACE, PollIntervals.IDLE);
+        startPause(state, PollIntervals.CHECK_DELAY_PER_NODE, PollIntervals.IDLE);
     }
 
     private Optional<Assignments> nextAssignments(Pictures nodeStates) {

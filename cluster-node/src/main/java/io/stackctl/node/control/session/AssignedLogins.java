@@ -31,13 +31,13 @@ public final class AssignedLogins {
     }
 
     /** Adds the complete set of credentials to the message, replacing those that the node has. */
-    static void add(Assignments.Builder message, SortedMap<ServiceId, ServiceLogins> all, ClusterState state) {
+    static void add(Assignments.Builder message, SortedMap<ServiceId, ServiceLogins> byService, ClusterState state) {
         message.setLoginsChanged(true);
-        if (all.isEmpty()) {
+        if (byService.isEmpty()) {
             return;
         }
         var vault = LoginVault.of(state);
-        for (var logins : all.values()) {
+        for (var logins : byService.values()) {
             var service = state.services()
                     .get(logins.service())
                     .orElseThrow(() -> new IllegalStateException("a service with tasks must be in the cluster state"));

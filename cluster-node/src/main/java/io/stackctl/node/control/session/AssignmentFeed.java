@@ -48,15 +48,15 @@ final class AssignmentFeed {
     /**
      * Creates the feed.
      *
-     * @param takesPieces whether the node accepts secrets and configs in chunks
+     * @param acceptsChunks whether the node accepts secrets and configs in chunks
      * @param formats the highest log format whose fields the node knows; it rejects messages with newer fields
      * @param comparisons the cache shared by all sessions
      */
-    AssignmentFeed(boolean takesPieces, int formats, Comparisons comparisons, Quarantines quarantines) {
+    AssignmentFeed(boolean acceptsChunks, int formats, Comparisons comparisons, Quarantines quarantines) {
         this.guard = new AssignmentGuard(quarantines);
         this.comparisons = comparisons;
         this.formats = formats;
-        this.contents = new ContentChunks(takesPieces);
+        this.contents = new ContentChunks(acceptsChunks);
     }
 
     /** Whether the last message, or the last check that needed none, covered all that the node needs. */
@@ -83,30 +83,30 @@ final class AssignmentFeed {
     private Optional<Assignments> withoutFailingParts(
             NodePicture nodeState, SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
         var encodable = guard.encodable(nodeState, lastSent, state);
-        var unopenable = guard.unopenable(missing(contentsOf(Optional.of(encodable))), encodable, state);
-        return next(encodable, guard.openable(logins, state), unopenable, state);
+        var undecryptable = guard.undecryptable(missing(contentsOf(Optional.of(encodable))), encodable, state);
+        return next(encodable, guard.decryptable(logins, state), undecryptable, state);
     }
 
     /** Counts nothing as sent unless the whole message was built. */
     private Optional<Assignments> next(
             NodePicture nodeState,
             SortedMap<ServiceId, ServiceLogins> logins,
-            SortedSet<AssignedFile.ContentKey> unopenable,
+            SortedSet<AssignedFile.ContentKey> undecryptable,
             ClusterState state) {
-        var delta = lastSent.map(before -> since(before, nodeState));
-        boolean loggedIn = logins.equals(sentLogins);
-        if (delta.isPresent() && delta.get().isEmpty() && loggedIn && unopenable.equals(withheld)) {
+        var delta = lastSent.map(before -> delta(before, nodeState));
+        boolean credentialsUnchanged = logins.equals(sentLogins);
+        if (delta.isPresent() && delta.get().isEmpty() && credentialsUnchanged && undecryptable.equals(withheld)) {
             return Optional.empty();
         }
         var message = delta.map(changes -> DesiredNodeStateCodec.toMessage(changes, knownTransit(), comparisons))
                 .orElseGet(() -> DesiredNodeStateCodec.toMessage(nodeState));
-        if (!loggedIn) {
+        if (!credentialsUnchanged) {
             AssignedLogins.add(message, logins, state);
         }
-        var named = contentsOf(Optional.of(nodeState));
-        var fresh = missing(named);
-        fresh.removeAll(unopenable);
-        contents.add(message, fresh, named, state);
+        var referenced = contentsOf(Optional.of(nodeState));
+        var unsent = missing(referenced);
+        unsent.removeAll(undecryptable);
+        contents.add(message, unsent, referenced, state);
         message.setPrecedence(state.precedence())
                 .setSequence(sequence + 1)
                 .setRevision(nodeState.revision().value());
@@ -114,15 +114,15 @@ final class AssignmentFeed {
         sequence++;
         lastSent = Optional.of(nodeState);
         sentLogins = logins;
-        withheld = unopenable;
+        withheld = undecryptable;
         return Optional.of(built);
     }
 
     /** Returns the referenced secrets and configs that have not been sent to the node. */
-    private SortedSet<AssignedFile.ContentKey> missing(SortedSet<AssignedFile.ContentKey> named) {
+    private SortedSet<AssignedFile.ContentKey> missing(SortedSet<AssignedFile.ContentKey> referenced) {
         var sent = contentsOf(lastSent);
         sent.removeAll(withheld);
-        var missing = new TreeSet<>(named);
+        var missing = new TreeSet<>(referenced);
         missing.removeAll(sent);
         return missing;
     }
@@ -131,10 +131,10 @@ final class AssignmentFeed {
         return lastSent.filter(_ -> formats >= PARTIAL_TRANSIT_FORMAT).flatMap(NodePicture::transit);
     }
 
-    private PictureDelta since(NodePicture before, NodePicture now) {
+    private PictureDelta delta(NodePicture before, NodePicture after) {
         return formats < DETAILED_FORMAT
-                ? PictureDelta.between(before, now)
-                : PictureDelta.inDetail(before, now, comparisons);
+                ? PictureDelta.between(before, after)
+                : PictureDelta.inDetail(before, after, comparisons);
     }
 
     /**
@@ -143,18 +143,18 @@ final class AssignmentFeed {
      */
     private static SortedSet<AssignedFile.ContentKey> contentsOf(Optional<NodePicture> nodeState) {
         var keys = new TreeSet<AssignedFile.ContentKey>();
-        nodeState.ifPresent(named ->
-                named.tasks().values().forEach(task -> task.files().forEach(file -> keys.add(file.content()))));
+        nodeState.ifPresent(state ->
+                state.tasks().values().forEach(task -> task.files().forEach(file -> keys.add(file.content()))));
         return keys;
     }
 
     /** Whether chunks of secrets or configs remain to be sent. */
-    boolean hasPieces() {
+    boolean hasChunks() {
         return !contents.isEmpty();
     }
 
     /** Returns the next chunk to send, or empty if there is none. */
-    Optional<ContentPiece> nextPiece(ClusterState state) {
+    Optional<ContentPiece> nextChunk(ClusterState state) {
         return contents.next(state);
     }
 }

@@ -75,25 +75,25 @@ final class AssignmentGuard {
     }
 
     private static Optional<Bug> encodingBug(NodePicture nodeState, TaskAssignment task) {
-        var alone = new NodePicture(
+        var isolated = new NodePicture(
                 nodeState.revision(),
                 nodeState.node(),
                 new TreeMap<>(Map.of(task.key(), task)),
                 new TreeMap<>(),
                 new TreeMap<>(),
                 List.of());
-        return Bug.in(() -> DesiredNodeStateCodec.toMessage(alone));
+        return Bug.catching(() -> DesiredNodeStateCodec.toMessage(isolated));
     }
 
     /** Returns the registry credentials that can be decrypted. */
-    SortedMap<ServiceId, ServiceLogins> openable(SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
+    SortedMap<ServiceId, ServiceLogins> decryptable(SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
         var passing = new TreeMap<ServiceId, ServiceLogins>();
-        logins.forEach((service, all) -> {
-            var registries = new TreeMap<>(all.registries());
-            all.registries().forEach((registry, login) -> {
-                var alone = new TreeMap<>(
+        logins.forEach((service, serviceLogins) -> {
+            var registries = new TreeMap<>(serviceLogins.registries());
+            serviceLogins.registries().forEach((registry, login) -> {
+                var isolated = new TreeMap<>(
                         Map.of(service, new ServiceLogins(service, new TreeMap<>(Map.of(registry, login)))));
-                Bug.in(() -> AssignedLogins.add(Assignments.newBuilder(), alone, state))
+                Bug.catching(() -> AssignedLogins.add(Assignments.newBuilder(), isolated, state))
                         .ifPresent(bug -> {
                             registries.remove(registry);
                             report(state, service, pullsFrom(state, service, registry), bug);
@@ -117,11 +117,11 @@ final class AssignmentGuard {
     /**
      * Returns the secrets and configs that cannot be decrypted. The agent does not start a task until it has them all.
      */
-    SortedSet<AssignedFile.ContentKey> unopenable(
+    SortedSet<AssignedFile.ContentKey> undecryptable(
             Collection<AssignedFile.ContentKey> keys, NodePicture nodeState, ClusterState state) {
         var failing = new TreeSet<AssignedFile.ContentKey>();
         for (var key : keys) {
-            Bug.in(() -> new Contents(state).of(key)).ifPresent(bug -> {
+            Bug.catching(() -> new Contents(state).read(key)).ifPresent(bug -> {
                 failing.add(key);
                 nodeState.tasks().values().stream()
                         .filter(assignment -> assignment.files().stream()

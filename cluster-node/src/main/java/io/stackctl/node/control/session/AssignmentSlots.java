@@ -20,7 +20,7 @@ public final class AssignmentSlots {
         this.free = slots;
     }
 
-    /** Leaves half of the processors to the rest of the manager. */
+    /** Leaves half of the CPUs to the rest of the manager. */
     public static AssignmentSlots forThisHost() {
         return new AssignmentSlots(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
     }
@@ -30,8 +30,8 @@ public final class AssignmentSlots {
         private final CountDownLatch granted = new CountDownLatch(1);
 
         /** Returns whether the ticket has a slot. */
-        boolean await(Duration limit) throws InterruptedException {
-            return granted.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        boolean await(Duration timeout) throws InterruptedException {
+            return granted.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
         }
 
         @Override

@@ -79,7 +79,7 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                             .asException());
             if (!request.getEnded().isEmpty()) {
                 return certificates.issue(
-                        returning(request, state, role),
+                        readmit(request, state, role),
                         request.getSigningRequest().toByteArray());
             }
             var node = new NodeId(DerivedId.of(state, request.getRequestId()));
@@ -89,10 +89,10 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                             node,
                             role,
                             availability(request),
-                            Strings.atMost(request.getHostname(), NodeLimits.HOSTNAME_LENGTH),
+                            Strings.truncate(request.getHostname(), NodeLimits.MAX_HOSTNAME_LENGTH),
                             address(request.getAddress(), Caller.host(Caller.current())),
                             request.getHeapBytes())),
-                    leader::elsewhere);
+                    leader::remoteAddress);
             return certificates.issue(node, request.getSigningRequest().toByteArray());
         });
     }
@@ -100,14 +100,15 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
     /**
      * Readmits a node whose certificate has expired. The node keeps its identity and role.
      *
-     * @param token the role that the join token grants
+     * @param tokenRole the role that the join token grants
      */
-    private static NodeId returning(IssueCertificateRequest request, ClusterState state, Node.Role token)
+    private static NodeId readmit(IssueCertificateRequest request, ClusterState state, Node.Role tokenRole)
             throws StatusException {
-        var back =
+        var readmission =
                 new Readmission(request.getEnded(), Bytes.of(request.getProof().toByteArray()));
         try {
-            var id = back.proven(
+            var id = readmission
+                    .verify(
                             request.getSigningRequest().toByteArray(),
                             Certificates.trust(state),
                             state.settings().id().orElseThrow())
@@ -116,7 +117,7 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
                     .get(id)
                     .orElseThrow(() -> new TrustException("node " + id
                             + " was removed from the swarm: run \"stackctl swarm leave --force\", then join again"));
-            if (node.role() == Node.Role.MANAGER && token != Node.Role.MANAGER) {
+            if (node.role() == Node.Role.MANAGER && tokenRole != Node.Role.MANAGER) {
                 throw new TrustException(
                         "node " + id + " is a manager: use the token from \"stackctl swarm join-token manager\"");
             }
@@ -136,11 +137,11 @@ public final class CertificateService extends CertificateAuthorityGrpc.Certifica
     }
 
     /** Returns the advertised address, using the caller's source address if no host is given. */
-    static String address(String message, String from) throws StatusException {
-        var address = PeerAddress.parse(message)
+    static String address(String advertised, String sourceHost) throws StatusException {
+        var address = PeerAddress.parse(advertised)
                 .orElseThrow(() -> Status.INVALID_ARGUMENT
-                        .withDescription("invalid address " + message + ": expected HOST:PORT")
+                        .withDescription("invalid address " + advertised + ": expected HOST:PORT")
                         .asException());
-        return (address.host().isEmpty() ? address.withHost(from) : address).toString();
+        return (address.host().isEmpty() ? address.withHost(sourceHost) : address).toString();
     }
 }

@@ -37,20 +37,20 @@ public final class CommandBroker {
 
     /** Accepts one node's stream for one command. */
     StreamObserver<ExecOutput> publish(ServerCallStreamObserver<ExecInput> node, Caller caller) {
-        return new Incoming(node, caller);
+        return new NodeStream(node, caller);
     }
 
-    private final class Incoming implements StreamObserver<ExecOutput> {
+    private final class NodeStream implements StreamObserver<ExecOutput> {
         private final ServerCallStreamObserver<ExecInput> node;
         private final Caller caller;
         private volatile Optional<NodeCallback> callback = Optional.empty();
 
-        Incoming(ServerCallStreamObserver<ExecInput> node, Caller caller) {
+        NodeStream(ServerCallStreamObserver<ExecInput> node, Caller caller) {
             this.node = node;
             this.caller = caller;
             node.disableAutoRequest();
-            node.setOnReadyHandler(() -> callback.ifPresent(NodeCallback::more));
-            node.setOnCancelHandler(this::lost);
+            node.setOnReadyHandler(() -> callback.ifPresent(NodeCallback::onReady));
+            node.setOnCancelHandler(this::connectionLost);
             node.request(1);
         }
 
@@ -61,9 +61,9 @@ public final class CommandBroker {
                 return;
             }
             callback = Optional.ofNullable(expected.get(output.getRequestId()))
-                    .filter(there -> fits(there.node()))
+                    .filter(pending -> isCaller(pending.node()))
                     .map(Expected::callback);
-            if (!callback.map(there -> there.join(node)).orElse(false)) {
+            if (!callback.map(pending -> pending.attach(node)).orElse(false)) {
                 callback = Optional.empty();
                 node.onError(Status.NOT_FOUND
                         .withDescription("no client is waiting for this command")
@@ -71,23 +71,23 @@ public final class CommandBroker {
             }
         }
 
-        private boolean fits(NodeId wanted) {
+        private boolean isCaller(NodeId expectedNode) {
             return switch (caller) {
                 case Caller.Local() -> true;
-                case Caller.Member(var member, var _, var _) -> member.equals(wanted);
+                case Caller.Member(var member, var _, var _) -> member.equals(expectedNode);
                 case Caller.Client _, Caller.Anonymous _ -> false;
             };
         }
 
-        private void lost() {
-            callback.ifPresent(there -> there.fail(Status.UNAVAILABLE
+        private void connectionLost() {
+            callback.ifPresent(pending -> pending.fail(Status.UNAVAILABLE
                     .withDescription("lost the connection to the node; the command was asked to stop")
                     .asException()));
         }
 
         @Override
         public void onError(Throwable cause) {
-            lost();
+            connectionLost();
         }
 
         @Override

@@ -19,10 +19,10 @@ public final class CommandRelay implements NodeCallback {
     private final Runnable onEnd;
     private Optional<ServerCallStreamObserver<ExecInput>> node = Optional.empty();
     private UnaryOperator<ExecOutput> filter = UnaryOperator.identity();
-    private boolean inputAsked;
-    private boolean outputAsked;
+    private boolean inputRequested;
+    private boolean outputRequested;
     private boolean inputEnded;
-    private boolean over;
+    private boolean ended;
 
     /** Creates the relay. {@code onEnd} runs once, when either side ends the command. */
     public CommandRelay(ServerCallStreamObserver<ExecOutput> client, Runnable onEnd) {
@@ -36,39 +36,39 @@ public final class CommandRelay implements NodeCallback {
     }
 
     @Override
-    public synchronized boolean join(ServerCallStreamObserver<ExecInput> from) {
-        if (over || node.isPresent()) {
+    public synchronized boolean attach(ServerCallStreamObserver<ExecInput> stream) {
+        if (ended || node.isPresent()) {
             return false;
         }
-        node = Optional.of(from);
+        node = Optional.of(stream);
         if (inputEnded) {
             endInput();
         }
-        more();
+        onReady();
         return true;
     }
 
     /** Fails the command if the node has not called back. */
-    public synchronized void failUnjoined(StatusException why) {
+    public synchronized void failIfUnattached(StatusException failure) {
         if (node.isEmpty()) {
-            fail(why);
+            fail(failure);
         }
     }
 
     public synchronized void input(ExecInput input) {
-        inputAsked = false;
+        inputRequested = false;
         // The user may still be typing while the command exits.
-        if (!over) {
-            node.ifPresent(to -> to.onNext(input));
+        if (!ended) {
+            node.ifPresent(stream -> stream.onNext(input));
         }
-        more();
+        onReady();
     }
 
     /** Signals the end of the client's input, which may come before the node calls back. */
     public synchronized void endInput() {
         inputEnded = true;
-        if (!over) {
-            node.ifPresent(to -> to.onNext(ExecInput.newBuilder()
+        if (!ended) {
+            node.ifPresent(stream -> stream.onNext(ExecInput.newBuilder()
                     .setEnd(ExecEndOfInput.getDefaultInstance())
                     .build()));
         }
@@ -76,25 +76,25 @@ public final class CommandRelay implements NodeCallback {
 
     @Override
     public synchronized void output(ExecOutput output) {
-        outputAsked = false;
-        if (!over) {
+        outputRequested = false;
+        if (!ended) {
             client.onNext(filter.apply(output));
         }
-        more();
+        onReady();
     }
 
     /** Requests more messages if either side has become ready. */
     @Override
-    public synchronized void more() {
-        if (over || node.isEmpty()) {
+    public synchronized void onReady() {
+        if (ended || node.isEmpty()) {
             return;
         }
-        if (!inputAsked && node.get().isReady()) {
-            inputAsked = true;
+        if (!inputRequested && node.get().isReady()) {
+            inputRequested = true;
             client.request(1);
         }
-        if (!outputAsked && client.isReady()) {
-            outputAsked = true;
+        if (!outputRequested && client.isReady()) {
+            outputRequested = true;
             node.get().request(1);
         }
     }
@@ -102,28 +102,28 @@ public final class CommandRelay implements NodeCallback {
     /** Completes both streams after the node's last message. */
     @Override
     public synchronized void complete() {
-        if (end()) {
+        if (markEnded()) {
             client.onCompleted();
             node.ifPresent(ServerCallStreamObserver::onCompleted);
         }
     }
 
     @Override
-    public synchronized void fail(StatusException why) {
-        if (end()) {
+    public synchronized void fail(StatusException failure) {
+        if (markEnded()) {
             if (!client.isCancelled()) {
-                client.onError(why);
+                client.onError(failure);
             }
-            node.filter(there -> !there.isCancelled())
-                    .ifPresent(there -> there.onError(Status.CANCELLED
+            node.filter(stream -> !stream.isCancelled())
+                    .ifPresent(stream -> stream.onError(Status.CANCELLED
                             .withDescription("the client disconnected")
                             .asException()));
         }
     }
 
-    private boolean end() {
-        boolean first = !over;
-        over = true;
+    private boolean markEnded() {
+        boolean first = !ended;
+        ended = true;
         if (first) {
             onEnd.run();
         }

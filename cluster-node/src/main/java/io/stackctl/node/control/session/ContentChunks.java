@@ -20,72 +20,72 @@ final class ContentChunks {
     /**
      * Maximum bytes in one chunk, and of all secrets and configs in one assignment message. Arrives in time at 25 kB/s.
      */
-    static final int PIECE_BYTES = 64 << 10;
+    static final int CHUNK_BYTES = 64 << 10;
 
-    private final boolean taken;
-    private final TreeSet<ContentKey> waiting = new TreeSet<>();
-    private Optional<Sending> sending = Optional.empty();
+    private final boolean acceptsChunks;
+    private final TreeSet<ContentKey> queued = new TreeSet<>();
+    private Optional<Transfer> transfer = Optional.empty();
 
-    private record Sending(ContentKey key, ByteString content, int offset) {}
+    private record Transfer(ContentKey key, ByteString content, int offset) {}
 
     /**
      * Creates an empty queue.
      *
-     * @param taken whether the agent supports chunks; if not, everything is sent with the assignments
+     * @param acceptsChunks whether the agent supports chunks; if not, everything is sent with the assignments
      */
-    ContentChunks(boolean taken) {
-        this.taken = taken;
+    ContentChunks(boolean acceptsChunks) {
+        this.acceptsChunks = acceptsChunks;
     }
 
     /**
      * Adds secrets and configs to the message as far as they fit, and queues the rest.
      *
-     * @param fresh the secrets and configs that the node does not have
-     * @param named all that its tasks currently need; anything else is dropped from the queue
+     * @param unsent the secrets and configs that the node does not have
+     * @param referenced all that its tasks currently need; anything else is dropped from the queue
      */
     void add(
             Assignments.Builder message,
-            Collection<ContentKey> fresh,
-            Collection<ContentKey> named,
+            Collection<ContentKey> unsent,
+            Collection<ContentKey> referenced,
             ClusterState state) {
-        waiting.retainAll(named);
-        sending = sending.filter(current -> named.contains(current.key()));
-        int room = taken ? PIECE_BYTES : Integer.MAX_VALUE;
-        for (var key : fresh) {
+        queued.retainAll(referenced);
+        transfer = transfer.filter(current -> referenced.contains(current.key()));
+        int remaining = acceptsChunks ? CHUNK_BYTES : Integer.MAX_VALUE;
+        for (var key : unsent) {
             var content = content(key, state);
-            if (content.isPresent() && content.get().size() <= room) {
-                room -= content.get().size();
+            if (content.isPresent() && content.get().size() <= remaining) {
+                remaining -= content.get().size();
                 message.addContents(ContentMessage.newBuilder()
                         .setKind(DesiredNodeStateCodec.kind(key.kind()))
                         .setId(key.id())
                         .setContent(content.get()));
             } else if (content.isPresent()) {
-                waiting.add(key);
+                queued.add(key);
             }
         }
     }
 
     private static Optional<ByteString> content(ContentKey key, ClusterState state) {
-        return new Contents(state).of(key).map(ByteString::copyFrom);
+        return new Contents(state).read(key).map(ByteString::copyFrom);
     }
 
     boolean isEmpty() {
-        return waiting.isEmpty() && sending.isEmpty();
+        return queued.isEmpty() && transfer.isEmpty();
     }
 
     /** Returns the next chunk to send, or empty if there is none. */
     Optional<ContentPiece> next(ClusterState state) {
-        while (sending.isEmpty() && !waiting.isEmpty()) {
-            var key = waiting.removeFirst();
-            sending = content(key, state).map(content -> new Sending(key, content, 0));
+        while (transfer.isEmpty() && !queued.isEmpty()) {
+            var key = queued.removeFirst();
+            transfer = content(key, state).map(content -> new Transfer(key, content, 0));
         }
-        return sending.map(this::piece);
+        return transfer.map(this::nextChunk);
     }
 
-    private ContentPiece piece(Sending current) {
+    private ContentPiece nextChunk(Transfer current) {
         var content = current.content();
-        int end = Math.min(content.size(), current.offset() + PIECE_BYTES);
-        sending = end == content.size() ? Optional.empty() : Optional.of(new Sending(current.key(), content, end));
+        int end = Math.min(content.size(), current.offset() + CHUNK_BYTES);
+        transfer = end == content.size() ? Optional.empty() : Optional.of(new Transfer(current.key(), content, end));
         return ContentPiece.newBuilder()
                 .setKind(DesiredNodeStateCodec.kind(current.key().kind()))
                 .setId(current.key().id())

@@ -16,7 +16,7 @@ public final class Contents {
     }
 
     /** Returns empty if the secret or config is not stored. */
-    Optional<byte[]> of(AssignedFile.ContentKey key) {
+    Optional<byte[]> read(AssignedFile.ContentKey key) {
         return switch (key.kind()) {
             case SECRET ->
                 state.secrets().get(new SecretId(key.id())).map(secret -> vault().open(secret.name(), secret.sealed()));

@@ -20,7 +20,7 @@ final class DuplicateNodes {
     private static final Logger LOG = LoggerFactory.getLogger(DuplicateNodes.class);
 
     /** The number of new messages on the open session that prove a duplicate. */
-    static final int PROOF = 5;
+    static final int DUPLICATE_THRESHOLD = 5;
 
     /** Agents retry more often than this, so a later attempt is unrelated to the earlier ones. */
     static final Duration FORGET_AFTER = Duration.ofSeconds(15);
@@ -57,7 +57,7 @@ final class DuplicateNodes {
         claims.values().removeIf(attempts -> now - attempts.lastAt() > FORGET_AFTER.toNanos());
         var claim = new Claim(node, holder.session(), source);
         var earlier = claims.getOrDefault(claim, new Attempts(holder.messages(), now, false));
-        boolean proven = holder.messages() - earlier.messagesBefore() >= PROOF;
+        boolean proven = holder.messages() - earlier.messagesBefore() >= DUPLICATE_THRESHOLD;
         claims.put(claim, new Attempts(earlier.messagesBefore(), now, proven));
         var other = holder.source().isEmpty() ? "the leader" : "the host at " + holder.source();
         if (!proven) {

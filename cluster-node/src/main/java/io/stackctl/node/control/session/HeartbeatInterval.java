@@ -14,24 +14,26 @@ import java.time.Duration;
  */
 final class HeartbeatInterval {
     private Duration announced;
-    private Duration before;
+    private Duration previous;
     private long announcedAt = System.nanoTime();
 
     HeartbeatInterval(Duration heartbeat) {
         this.announced = heartbeat;
-        this.before = heartbeat;
+        this.previous = heartbeat;
     }
 
     /** Returns the interval for a node that supports the longer intervals of large clusters. */
     static Duration scaled(Pictures nodeStates, NodeId node) {
         var scaled = NodeLimits.heartbeat(nodeStates.state().nodes().size());
-        return scaled.equals(Limits.HEARTBEAT) || hasLeases(nodeStates, node) ? usual(nodeStates.state()) : scaled;
+        return scaled.equals(Limits.HEARTBEAT_INTERVAL) || hasLeases(nodeStates, node)
+                ? standard(nodeStates.state())
+                : scaled;
     }
 
     /** Returns the interval that every node supports. */
-    static Duration usual(ClusterState state) {
-        var fifth = state.settings().nodeDownAfter().dividedBy(Limits.HEARTBEATS_OF_DOWN_TIME);
-        return fifth.compareTo(Limits.HEARTBEAT) < 0 ? fifth : Limits.HEARTBEAT;
+    static Duration standard(ClusterState state) {
+        var interval = state.settings().nodeDownAfter().dividedBy(Limits.HEARTBEATS_PER_DOWN_TIMEOUT);
+        return interval.compareTo(Limits.HEARTBEAT_INTERVAL) < 0 ? interval : Limits.HEARTBEAT_INTERVAL;
     }
 
     /** Heartbeats renew leases, which do not grow with the cluster. */
@@ -46,7 +48,7 @@ final class HeartbeatInterval {
 
     synchronized void announce(Duration heartbeat) {
         if (!heartbeat.equals(announced)) {
-            before = announced;
+            previous = announced;
             announced = heartbeat;
             announcedAt = System.nanoTime();
         }
@@ -58,9 +60,9 @@ final class HeartbeatInterval {
 
     /** Returns the silence after which the node counts as lost. */
     synchronized Duration silenceLimit() {
-        var now = announced.multipliedBy(Limits.HEARTBEATS_MISSED);
-        var earlier = before.multipliedBy(Limits.HEARTBEATS_MISSED);
-        boolean mayNotKnow = System.nanoTime() - announcedAt < earlier.toNanos();
-        return mayNotKnow && earlier.compareTo(now) > 0 ? earlier : now;
+        var currentLimit = announced.multipliedBy(Limits.MAX_MISSED_HEARTBEATS);
+        var previousLimit = previous.multipliedBy(Limits.MAX_MISSED_HEARTBEATS);
+        boolean recentlyChanged = System.nanoTime() - announcedAt < previousLimit.toNanos();
+        return recentlyChanged && previousLimit.compareTo(currentLimit) > 0 ? previousLimit : currentLimit;
     }
 }

@@ -12,22 +12,22 @@ import io.stackctl.wire.proto.ManagerMessage;
  */
 final class Heartbeats {
     /** Confirms that this manager is the leader. May block. */
-    interface Lead {
+    interface LeadershipCheck {
         boolean confirm() throws InterruptedException;
     }
 
-    private final Lead lead;
+    private final LeadershipCheck leadership;
     private final Outbox<ManagerMessage> outbox;
     private long newest;
     private boolean busy;
 
-    Heartbeats(Lead lead, Outbox<ManagerMessage> outbox) {
-        this.lead = lead;
+    Heartbeats(LeadershipCheck leadership, Outbox<ManagerMessage> outbox) {
+        this.leadership = leadership;
         this.outbox = outbox;
     }
 
     /** Returns immediately. While a confirmation is in progress, only the newest incoming heartbeat is kept. */
-    synchronized void take(long number) {
+    synchronized void receive(long number) {
         newest = number;
         if (!busy) {
             busy = true;
@@ -38,10 +38,10 @@ final class Heartbeats {
     private void acknowledgeAll() {
         try {
             for (long number = next(); number != 0; number = next()) {
-                if (lead.confirm()) {
+                if (leadership.confirm()) {
                     var heartbeat = Heartbeat.newBuilder().setNumber(number);
                     outbox.send(
-                            ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Limits.SEND_WAIT);
+                            ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Limits.SEND_TIMEOUT);
                 }
             }
         } catch (InterruptedException e) {

@@ -27,18 +27,18 @@ public final class LogBroker {
         void broken();
     }
 
-    private final ConcurrentMap<String, LogSubscriber> takers = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, LogSubscriber> subscribers = new ConcurrentHashMap<>();
 
     public void subscribe(String request, LogSubscriber subscriber) {
-        takers.put(request, subscriber);
+        subscribers.put(request, subscriber);
     }
 
     public void forget(String request) {
-        takers.remove(request);
+        subscribers.remove(request);
     }
 
     /** A node may only send its own logs. Lines attributed to another node are dropped. */
-    private static List<LogLine> own(Caller caller, List<LogLine> lines) {
+    private static List<LogLine> callerLines(Caller caller, List<LogLine> lines) {
         return switch (caller) {
             case Caller.Local() -> lines;
             case Caller.Member(var node, var _, var _) ->
@@ -58,7 +58,7 @@ public final class LogBroker {
 
             @Override
             public void onNext(LogChunk chunk) {
-                subscriber = Optional.ofNullable(takers.get(chunk.getRequestId()));
+                subscriber = Optional.ofNullable(subscribers.get(chunk.getRequestId()));
                 if (!chunk.getError().isEmpty()) {
                     problem = Optional.of(chunk.getError());
                 }
@@ -68,7 +68,7 @@ public final class LogBroker {
                     return;
                 }
                 try {
-                    for (var line : own(caller, chunk.getLinesList())) {
+                    for (var line : callerLines(caller, chunk.getLinesList())) {
                         subscriber.get().line(line);
                     }
                 } catch (InterruptedException e) {
@@ -83,7 +83,7 @@ public final class LogBroker {
 
             @Override
             public void onCompleted() {
-                subscriber.ifPresent(to -> to.ended(problem));
+                subscriber.ifPresent(target -> target.ended(problem));
                 respond();
             }
 

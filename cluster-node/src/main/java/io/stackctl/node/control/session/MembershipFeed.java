@@ -15,34 +15,34 @@ import java.util.function.Function;
  * they change.
  */
 final class MembershipFeed {
-    private final Function<NodeId, Optional<Integer>> votesAs;
+    private final Function<NodeId, Optional<Integer>> voterIncarnation;
     private Optional<MembershipUpdate> sent = Optional.empty();
 
     /**
      * Creates the feed.
      *
-     * @param votesAs the incarnation in which a node currently votes
+     * @param voterIncarnation the incarnation in which a node currently votes
      */
-    MembershipFeed(Function<NodeId, Optional<Integer>> votesAs) {
-        this.votesAs = votesAs;
+    MembershipFeed(Function<NodeId, Optional<Integer>> voterIncarnation) {
+        this.voterIncarnation = voterIncarnation;
     }
 
     /** Returns empty if nothing has changed since the last message. */
     Optional<MembershipUpdate> next(Node node, ClusterState state, List<String> managers, Duration heartbeat) {
         // A demoted manager stays a manager until it is removed from the voters, because the removal may need its vote
         // for a quorum.
-        var votes = votesAs.apply(node.id());
-        var now = MembershipUpdate.newBuilder()
-                .setRole(NodeCodec.toMessage(votes.isPresent() ? Node.Role.MANAGER : node.role()))
-                .setIncarnation(votes.orElse(node.incarnation()))
+        var incarnation = voterIncarnation.apply(node.id());
+        var update = MembershipUpdate.newBuilder()
+                .setRole(NodeCodec.toMessage(incarnation.isPresent() ? Node.Role.MANAGER : node.role()))
+                .setIncarnation(incarnation.orElse(node.incarnation()))
                 .setAddress(node.status().address())
                 .setHeartbeatMillis(heartbeat.toMillis())
                 .setFormats(state.settings().format())
                 .setRotatesLogs(state.settings().rotatesLogs())
                 .setCleansImages(state.settings().cleansImages())
                 .addAllManagers(managers);
-        state.trust().ifPresent(trust -> now.setRoot(trust.believed()).setIssuer(trust.issuingRoot()));
-        var membership = Optional.of(now.build());
+        state.trust().ifPresent(trust -> update.setRoot(trust.believed()).setIssuer(trust.issuingRoot()));
+        var membership = Optional.of(update.build());
         if (membership.equals(sent)) {
             return Optional.empty();
         }

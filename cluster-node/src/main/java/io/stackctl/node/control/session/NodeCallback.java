@@ -8,15 +8,15 @@ import io.stackctl.wire.proto.ExecOutput;
 /** Waits for the stream on which a node runs a command, and then receives its events. */
 public interface NodeCallback {
     /** Attaches the stream, from which messages must be requested. Returns false if it is too late. */
-    boolean join(ServerCallStreamObserver<ExecInput> node);
+    boolean attach(ServerCallStreamObserver<ExecInput> node);
 
     void output(ExecOutput output);
 
     /** The stream has become ready for more input. */
-    void more();
+    void onReady();
 
     /** The node has sent its last message. */
     void complete();
 
-    void fail(StatusException why);
+    void fail(StatusException failure);
 }

@@ -18,37 +18,37 @@ final class NodeProbe implements Runnable {
     private final NodeId node;
     private final PeerAddress address;
     private final Duration interval;
-    private final Duration limit;
+    private final Duration timeout;
     private final ControlLoop loop;
-    private final BooleanSupplier unneeded;
+    private final BooleanSupplier shouldStop;
 
     /**
      * Creates the probe.
      *
-     * @param limit how long a result can matter
-     * @param unneeded whether to stop, because the node is back or this manager is no longer responsible for it
+     * @param timeout how long a result can matter
+     * @param shouldStop whether to stop, because the node is back or this manager is no longer responsible for it
      */
     NodeProbe(
             NodeId node,
             PeerAddress address,
             Duration interval,
-            Duration limit,
+            Duration timeout,
             ControlLoop loop,
-            BooleanSupplier unneeded) {
+            BooleanSupplier shouldStop) {
         this.node = node;
         this.address = address;
         this.interval = interval;
-        this.limit = limit;
+        this.timeout = timeout;
         this.loop = loop;
-        this.unneeded = unneeded;
+        this.shouldStop = shouldStop;
     }
 
     @Override
     public void run() {
-        long end = System.nanoTime() + limit.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         try {
-            while (!unneeded.getAsBoolean() && System.nanoTime() - end < 0) {
-                loop.post(new Message.Probed(node, ProbeResult.on(address)));
+            while (!shouldStop.getAsBoolean() && System.nanoTime() - deadline < 0) {
+                loop.post(new Message.Probed(node, ProbeResult.probe(address)));
                 TimeUnit.NANOSECONDS.sleep(interval.toNanos());
             }
         } catch (InterruptedException e) {

@@ -24,18 +24,18 @@ final class NodeProber implements AutoCloseable {
 
     private final Publisher publisher;
     private final ControlLoop loop;
-    private final Predicate<NodeId> present;
+    private final Predicate<NodeId> hasSession;
     private final Thread thread;
 
     /**
      * Creates the prober.
      *
-     * @param present whether a node has a session
+     * @param hasSession whether a node has a session
      */
-    NodeProber(Publisher publisher, ControlLoop loop, Predicate<NodeId> present) {
+    NodeProber(Publisher publisher, ControlLoop loop, Predicate<NodeId> hasSession) {
         this.publisher = publisher;
         this.loop = loop;
-        this.present = present;
+        this.hasSession = hasSession;
         this.thread = Thread.ofVirtual().name("node-prober").unstarted(this::run);
     }
 
@@ -44,16 +44,16 @@ final class NodeProber implements AutoCloseable {
     }
 
     private void run() {
-        var checkedAt = OptionalLong.empty();
+        var checkedTerm = OptionalLong.empty();
         try {
             while (true) {
                 if (!loop.awaitLeading(POLL_INTERVAL)) {
                     continue;
                 }
-                TimeUnit.NANOSECONDS.sleep(ProbeLimits.NODE_PORT.toNanos());
-                var term = loop.leadership();
-                if (term.isPresent() && !term.equals(checkedAt)) {
-                    checkedAt = term;
+                TimeUnit.NANOSECONDS.sleep(ProbeLimits.NODE_PORT_TIMEOUT.toNanos());
+                var term = loop.leaderTerm();
+                if (term.isPresent() && !term.equals(checkedTerm)) {
+                    checkedTerm = term;
                     publisher
                             .state()
                             .nodes()
@@ -75,17 +75,17 @@ final class NodeProber implements AutoCloseable {
     private void probe(Node node) {
         int nodes = publisher.state().nodes().size();
         var interval = NodeLimits.heartbeat(nodes);
-        var limit = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.longestMeetLeader(nodes)));
+        var timeout = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.maxReconnectTimeout(nodes)));
         PeerAddress.parse(node.status().address())
-                .map(address -> new NodeProbe(node.id(), address, interval, limit, loop, () -> isUnneeded(node.id())))
+                .map(address -> new NodeProbe(node.id(), address, interval, timeout, loop, () -> isUnneeded(node.id())))
                 .ifPresent(
                         probe -> Thread.ofVirtual().name("probe-" + node.id()).start(probe));
     }
 
     private boolean isUnneeded(NodeId node) {
-        return present.test(node)
+        return hasSession.test(node)
                 || publisher.closed()
-                || !loop.leading()
+                || !loop.isLeader()
                 || publisher
                         .state()
                         .nodes()

@@ -14,29 +14,29 @@ final class SessionPause {
     private static final int LATENESS_WEIGHT = 8;
 
     /** Keeps the pauses of a small cluster short, whose sessions cannot be the cause of the load. */
-    private static final int LONGEST_MULTIPLE = 5;
+    private static final int MAX_MULTIPLE = 5;
 
     /** A {@link System#nanoTime} value. */
-    private long until = System.nanoTime();
+    private long deadline = System.nanoTime();
 
-    private Duration late = Duration.ZERO;
+    private Duration lateness = Duration.ZERO;
 
-    /** Starts a pause. {@code usual} applies on an idle host. */
-    void start(Duration usual, Duration shortest, Duration longest) {
-        until = System.nanoTime()
-                + Math.max(shortest.toNanos(), length(usual, late, longest).toNanos());
+    /** Starts a pause. {@code base} applies on an idle host. */
+    void start(Duration base, Duration minimum, Duration maximum) {
+        deadline = System.nanoTime()
+                + Math.max(minimum.toNanos(), length(base, lateness, maximum).toNanos());
     }
 
-    static Duration length(Duration usual, Duration late, Duration longest) {
+    static Duration length(Duration base, Duration lateness, Duration maximum) {
         return Collections.min(
-                List.of(usual.plus(late.multipliedBy(LATENESS_WEIGHT)), usual.multipliedBy(LONGEST_MULTIPLE), longest));
+                List.of(base.plus(lateness.multipliedBy(LATENESS_WEIGHT)), base.multipliedBy(MAX_MULTIPLE), maximum));
     }
 
     void awaitEnd() throws InterruptedException {
-        long left = until - System.nanoTime();
-        if (left > 0) {
-            TimeUnit.NANOSECONDS.sleep(left);
-            late = Duration.ofNanos(Math.max(0, System.nanoTime() - until));
+        long remaining = deadline - System.nanoTime();
+        if (remaining > 0) {
+            TimeUnit.NANOSECONDS.sleep(remaining);
+            lateness = Duration.ofNanos(Math.max(0, System.nanoTime() - deadline));
         }
     }
 }

@@ -17,61 +17,62 @@ import java.util.function.UnaryOperator;
  */
 /** Deletes the connection tracking entries of draining tasks as soon as the connections close. */
 public final class ClosingConnections {
-    public static final Duration PAUSE = Duration.ofMillis(250);
+    public static final Duration SCAN_INTERVAL = Duration.ofMillis(250);
 
     /** At least ten minutes. A client still connected by then may stay connected indefinitely. */
     static final int MAX_SCANS = 2_400;
 
     /** Limits scanning to a tenth of a core, however many connections the kernel tracks. */
-    private static final int PAUSE_PER_SCAN = 9;
+    private static final int PAUSE_TO_SCAN_RATIO = 9;
 
-    private final UnaryOperator<Set<InetAddress>> forgetClosed;
-    private final Duration pause;
+    private final UnaryOperator<Set<InetAddress>> deleteClosed;
+    private final Duration interval;
 
     /** The number of scans so far, by task address. */
     private final Map<InetAddress, Integer> scans = new HashMap<>();
 
-    private boolean working;
+    private boolean running;
 
     /**
-     * {@code forgetClosed} is typically {@link ConnectionTable#forgetClosed}. {@code pause} is the interval between
+     * {@code deleteClosed} is typically {@link ConnectionTable#deleteClosed}. {@code interval} is the interval between
      * scans.
      */
-    public ClosingConnections(UnaryOperator<Set<InetAddress>> forgetClosed, Duration pause) {
-        this.forgetClosed = forgetClosed;
-        this.pause = pause;
+    public ClosingConnections(UnaryOperator<Set<InetAddress>> deleteClosed, Duration interval) {
+        this.deleteClosed = deleteClosed;
+        this.interval = interval;
     }
 
     /** Starts watching local tasks that no longer receive new connections. Does not block. */
     public synchronized void add(Collection<InetAddress> tasks) {
         tasks.forEach(task -> scans.put(task, 0));
-        if (!working && !scans.isEmpty()) {
-            working = true;
+        if (!running && !scans.isEmpty()) {
+            running = true;
             Thread.ofPlatform().daemon().name("closing-connections").start(this::work);
         }
     }
 
     synchronized boolean isIdle() {
-        return !working;
+        return !running;
     }
 
     private void work() {
-        for (var tasks = next(); !tasks.isEmpty(); tasks = next()) {
+        for (var tasks = startScan(); !tasks.isEmpty(); tasks = startScan()) {
             long startedAt = System.nanoTime();
-            if (note(forgetClosed.apply(tasks))) {
-                LockSupport.parkNanos(Math.max(pause.toNanos(), PAUSE_PER_SCAN * (System.nanoTime() - startedAt)));
+            if (recordScan(deleteClosed.apply(tasks))) {
+                LockSupport.parkNanos(
+                        Math.max(interval.toNanos(), PAUSE_TO_SCAN_RATIO * (System.nanoTime() - startedAt)));
             }
         }
     }
 
-    private synchronized Set<InetAddress> next() {
+    private synchronized Set<InetAddress> startScan() {
         scans.replaceAll((_, count) -> count + 1);
-        working = !scans.isEmpty();
+        running = !scans.isEmpty();
         return Set.copyOf(scans.keySet());
     }
 
     /** Whether any task needs another scan. A task added during this scan has not been scanned yet. */
-    private synchronized boolean note(Set<InetAddress> connected) {
+    private synchronized boolean recordScan(Set<InetAddress> connected) {
         scans.entrySet()
                 .removeIf(task ->
                         task.getValue() >= MAX_SCANS || (task.getValue() > 0 && !connected.contains(task.getKey())));

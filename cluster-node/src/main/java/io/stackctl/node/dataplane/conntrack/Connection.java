@@ -2,8 +2,8 @@ package io.stackctl.node.dataplane.conntrack;
 
 import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.attribute;
 import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.bytes;
+import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.concat;
 import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.find;
-import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.joined;
 import static io.stackctl.node.dataplane.conntrack.NetlinkMessages.nested;
 
 import io.stackctl.node.dataplane.tunnel.Inet;
@@ -22,7 +22,7 @@ import java.util.Optional;
 record Connection(ByteBuffer attributes) {
     private static final int ORIGINAL = 1;
     private static final int REPLY = 2;
-    private static final int OF_PROTOCOL = 4;
+    private static final int PROTOINFO = 4;
     private static final int ZONE = 18;
     private static final int FILTER = 25;
 
@@ -37,19 +37,19 @@ record Connection(ByteBuffer attributes) {
     private static final int DESTINATION_PORT = 3;
 
     // Filter attributes that select which fields of each tuple to match.
-    private static final int OF_ORIGINAL = 1;
-    private static final int OF_REPLY = 2;
+    private static final int FILTER_ORIGINAL_FLAGS = 1;
+    private static final int FILTER_REPLY_FLAGS = 2;
     private static final int BY_SOURCE = 1;
     private static final int BY_PROTOCOL = 1 << 3;
 
     // TCP protocol attributes.
-    private static final int OF_TCP = 1;
+    private static final int PROTOINFO_TCP = 1;
     private static final int STATE = 1;
     private static final byte TIME_WAIT = 7;
     private static final byte CLOSE = 8;
 
     private static final byte UDP = 17;
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     /**
      * Returns the attributes that make the kernel list only matching connections. Kernels before Linux 5.8 ignore them
@@ -57,19 +57,19 @@ record Connection(ByteBuffer attributes) {
      *
      * @param replyAddress the reply source address; pass it only if {@link #filtersByReplyAddress} is true
      */
-    static byte[] filter(Optional<Inet4Address> replyAddress, boolean datagrams) {
-        if (replyAddress.isEmpty() && !datagrams) {
-            return NOTHING;
+    static byte[] filter(Optional<Inet4Address> replyAddress, boolean udpOnly) {
+        if (replyAddress.isEmpty() && !udpOnly) {
+            return EMPTY;
         }
-        return joined(
-                datagrams ? nested(ORIGINAL, nested(TRANSPORT, attribute(PROTOCOL, new byte[] {UDP}))) : NOTHING,
+        return concat(
+                udpOnly ? nested(ORIGINAL, nested(TRANSPORT, attribute(PROTOCOL, new byte[] {UDP}))) : EMPTY,
                 replyAddress
                         .map(address -> nested(REPLY, nested(ADDRESSES, attribute(SOURCE, address.getAddress()))))
-                        .orElse(NOTHING),
+                        .orElse(EMPTY),
                 nested(
                         FILTER,
-                        attribute(OF_ORIGINAL, datagrams ? BY_PROTOCOL : 0),
-                        attribute(OF_REPLY, replyAddress.isPresent() ? BY_SOURCE : 0)));
+                        attribute(FILTER_ORIGINAL_FLAGS, udpOnly ? BY_PROTOCOL : 0),
+                        attribute(FILTER_REPLY_FLAGS, replyAddress.isPresent() ? BY_SOURCE : 0)));
     }
 
     /**
@@ -85,10 +85,10 @@ record Connection(ByteBuffer attributes) {
      * may have opened a new connection from the same port to another task. That connection has the same original tuple,
      * and often the same ID.
      */
-    byte[] name() {
-        return joined(
+    byte[] key() {
+        return concat(
                 nested(REPLY, bytes(tuple(REPLY))),
-                find(attributes, ZONE).map(zone -> attribute(ZONE, bytes(zone))).orElse(NOTHING));
+                find(attributes, ZONE).map(zone -> attribute(ZONE, bytes(zone))).orElse(EMPTY));
     }
 
     InetAddress replyAddress() {
@@ -99,15 +99,15 @@ record Connection(ByteBuffer attributes) {
         return address(ORIGINAL, DESTINATION, IPV6_DESTINATION);
     }
 
-    boolean isOfDatagrams() {
+    boolean isUdp() {
         return transport(PROTOCOL).filter(number -> number.get(0) == UDP).isPresent();
     }
 
     /** Whether both sides have closed the connection or one has reset it; empty if it is not TCP. */
     Optional<Boolean> isClosed() {
-        return find(attributes, OF_PROTOCOL)
-                .flatMap(known -> find(known, OF_TCP))
-                .flatMap(known -> find(known, STATE))
+        return find(attributes, PROTOINFO)
+                .flatMap(info -> find(info, PROTOINFO_TCP))
+                .flatMap(info -> find(info, STATE))
                 .map(state -> state.get(0) == TIME_WAIT || state.get(0) == CLOSE);
     }
 

@@ -24,20 +24,20 @@ public final class ConnectionTable implements AutoCloseable {
     /**
      * Up to this many addresses get one filtered listing each, which is far cheaper than listing all TCP connections.
      */
-    private static final int MOST_READINGS = 4;
+    private static final int MAX_FILTERED_LISTINGS = 4;
 
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
     private static final boolean FILTERS_BY_REPLY_ADDRESS =
             Connection.filtersByReplyAddress(System.getProperty("os.version", ""));
 
     /** Kept open, because closing such a socket blocks until the kernel has cleaned up after the last rule change. */
     private Optional<KernelConnections> kernel = Optional.empty();
 
-    private String problem = "";
+    private String lastError = "";
     private boolean closed;
 
     /** Returns why the kernel denies this process access to connection tracking, or empty if it has access. */
-    public static Optional<String> refusal() {
+    public static Optional<String> accessError() {
         try (var kernel = new KernelConnections()) {
             // A filter that matches almost nothing.
             kernel.list(KernelConnections.IPV6, Connection.filter(Optional.empty(), true), _ -> {});
@@ -51,13 +51,13 @@ public final class ConnectionTable implements AutoCloseable {
      * Deletes the matching entries, so that the next packet is routed afresh. If the kernel's list cannot be read, logs
      * a warning and leaves the entries.
      */
-    public void forget(Collection<ConnectionSelector> all) {
-        var byReplyAddress = all.stream().collect(Collectors.groupingBy(ConnectionSelector::replyAddress));
+    public void delete(Collection<ConnectionSelector> selectors) {
+        var byReplyAddress = selectors.stream().collect(Collectors.groupingBy(ConnectionSelector::replyAddress));
         remove(
                 byReplyAddress.keySet(),
-                all.stream().allMatch(ConnectionSelector::datagrams),
+                selectors.stream().allMatch(ConnectionSelector::udpOnly),
                 connection -> byReplyAddress.getOrDefault(connection.replyAddress(), List.of()).stream()
-                        .anyMatch(some -> some.include(connection)));
+                        .anyMatch(selector -> selector.matches(connection)));
     }
 
     /**
@@ -65,7 +65,7 @@ public final class ConnectionTable implements AutoCloseable {
      *
      * @return the tasks that still have open connections
      */
-    public Set<InetAddress> forgetClosed(Set<InetAddress> tasks) {
+    public Set<InetAddress> deleteClosed(Set<InetAddress> tasks) {
         var connected = new HashSet<InetAddress>();
         remove(tasks, false, connection -> {
             var task = connection.replyAddress();
@@ -79,67 +79,68 @@ public final class ConnectionTable implements AutoCloseable {
         return connected;
     }
 
-    /** {@code ended} selects which of the connections served by these addresses to delete. */
-    private synchronized void remove(Set<InetAddress> replyAddresses, boolean datagrams, Predicate<Connection> ended) {
-        for (int tries = 1; tries <= TRIES && !closed; tries++) {
+    /** {@code shouldDelete} selects which of the connections served by these addresses to delete. */
+    private synchronized void remove(
+            Set<InetAddress> replyAddresses, boolean udpOnly, Predicate<Connection> shouldDelete) {
+        for (int attempt = 1; attempt <= MAX_ATTEMPTS && !closed; attempt++) {
             try {
-                removeOnce(replyAddresses, datagrams, ended);
+                removeOnce(replyAddresses, udpOnly, shouldDelete);
                 return;
             } catch (IOException failure) {
                 // The sockets may still hold part of a response.
                 closeSockets();
                 var text = String.valueOf(failure.getMessage());
-                if (tries == TRIES && !text.equals(problem)) {
+                if (attempt == MAX_ATTEMPTS && !text.equals(lastError)) {
                     LOG.warn(
                             "cannot delete connection tracking entries, so connections stay pinned to removed tasks: {}",
                             text);
-                    problem = text;
+                    lastError = text;
                 }
             }
         }
     }
 
-    private void removeOnce(Set<InetAddress> replyAddresses, boolean datagrams, Predicate<Connection> ended)
+    private void removeOnce(Set<InetAddress> replyAddresses, boolean udpOnly, Predicate<Connection> shouldDelete)
             throws IOException {
         var ipv4 = replyAddresses.stream()
                 .filter(Inet4Address.class::isInstance)
                 .map(Inet4Address.class::cast)
                 .toList();
-        if (FILTERS_BY_REPLY_ADDRESS && ipv4.size() <= (datagrams ? 1 : MOST_READINGS)) {
+        if (FILTERS_BY_REPLY_ADDRESS && ipv4.size() <= (udpOnly ? 1 : MAX_FILTERED_LISTINGS)) {
             for (var address : ipv4) {
                 remove(
                         KernelConnections.IPV4,
-                        Connection.filter(Optional.of(address), datagrams),
+                        Connection.filter(Optional.of(address), udpOnly),
                         replyAddresses,
-                        ended);
+                        shouldDelete);
             }
         } else if (!ipv4.isEmpty()) {
-            remove(KernelConnections.IPV4, Connection.filter(Optional.empty(), datagrams), replyAddresses, ended);
+            remove(KernelConnections.IPV4, Connection.filter(Optional.empty(), udpOnly), replyAddresses, shouldDelete);
         }
         // When filtering by an IPv6 address, many kernels list all connections except the matching ones.
         if (ipv4.size() < replyAddresses.size()) {
-            remove(KernelConnections.IPV6, Connection.filter(Optional.empty(), datagrams), replyAddresses, ended);
+            remove(KernelConnections.IPV6, Connection.filter(Optional.empty(), udpOnly), replyAddresses, shouldDelete);
         }
     }
 
-    private void remove(int family, byte[] filter, Set<InetAddress> replyAddresses, Predicate<Connection> ended)
+    private void remove(int family, byte[] filter, Set<InetAddress> replyAddresses, Predicate<Connection> shouldDelete)
             throws IOException {
         if (kernel.isEmpty()) {
             kernel = Optional.of(new KernelConnections());
         }
-        var open = kernel.orElseThrow();
-        var found = new ArrayList<byte[]>();
-        open.list(family, filter, connection -> {
-            if (replyAddresses.contains(connection.replyAddress()) && ended.test(connection)) {
-                found.add(connection.name());
+        var conntrack = kernel.orElseThrow();
+        var batch = new ArrayList<byte[]>();
+        conntrack.list(family, filter, connection -> {
+            if (replyAddresses.contains(connection.replyAddress()) && shouldDelete.test(connection)) {
+                batch.add(connection.key());
             }
-            if (found.size() == KernelConnections.REMOVED_AT_ONCE) {
-                open.remove(family, found);
-                found.clear();
+            if (batch.size() == KernelConnections.MAX_REMOVE_BATCH) {
+                conntrack.remove(family, batch);
+                batch.clear();
             }
         });
-        open.remove(family, found);
-        problem = "";
+        conntrack.remove(family, batch);
+        lastError = "";
     }
 
     /** Closes the sockets. No entries are deleted afterwards. */

@@ -14,17 +14,17 @@ final class KernelConnections implements AutoCloseable {
      * The kernel returns an error for each entry that has already expired, and a socket buffers only a limited number
      * of responses.
      */
-    static final int REMOVED_AT_ONCE = 64;
+    static final int MAX_REMOVE_BATCH = 64;
 
     private static final int LIST = 0x101;
     private static final int REMOVE = 0x102;
 
     /** Success, an entry that has already expired, and an entry offloaded to a network card. */
-    private static final Set<Integer> HARMLESS = Set.of(0, 2, 16);
+    private static final Set<Integer> IGNORED_ERRNOS = Set.of(0, 2, 16);
 
-    private final NetlinkSocket listing;
+    private final NetlinkSocket listSocket;
     /** A second socket, because entries are deleted while the list is still being read. */
-    private final NetlinkSocket removing;
+    private final NetlinkSocket removeSocket;
 
     /** Receives each listed connection. */
     interface Reader {
@@ -32,11 +32,11 @@ final class KernelConnections implements AutoCloseable {
     }
 
     KernelConnections() throws IOException {
-        listing = new NetlinkSocket();
+        listSocket = new NetlinkSocket();
         try {
-            removing = new NetlinkSocket();
+            removeSocket = new NetlinkSocket();
         } catch (IOException failure) {
-            listing.close();
+            listSocket.close();
             throw failure;
         }
     }
@@ -44,9 +44,9 @@ final class KernelConnections implements AutoCloseable {
     /** {@code filter} comes from {@link Connection#filter}. */
     @SuppressWarnings("ThreadPriorityCheck") // Correctness does not depend on scheduling.
     void list(int family, byte[] filter, Reader reader) throws IOException {
-        listing.send(ByteBuffer.wrap(NetlinkMessages.request(LIST, NetlinkMessages.DUMP, 0, family, filter)));
+        listSocket.send(ByteBuffer.wrap(NetlinkMessages.request(LIST, NetlinkMessages.DUMP, 0, family, filter)));
         while (true) {
-            for (var part = listing.receive(); part.hasRemaining(); ) {
+            for (var part = listSocket.receive(); part.hasRemaining(); ) {
                 var message = NetlinkMessages.next(part);
                 if (message.isLast()) {
                     require(message.errno() == 0, "list connections", message);
@@ -62,37 +62,37 @@ final class KernelConnections implements AutoCloseable {
     }
 
     /**
-     * {@code names} holds at most {@link #REMOVED_AT_ONCE} results of {@link Connection#name}. Entries that have
+     * {@code keys} holds at most {@link #MAX_REMOVE_BATCH} results of {@link Connection#key}. Entries that have
      * expired meanwhile are skipped.
      */
-    void remove(int family, List<byte[]> names) throws IOException {
-        if (names.isEmpty()) {
+    void remove(int family, List<byte[]> keys) throws IOException {
+        if (keys.isEmpty()) {
             return;
         }
-        int last = names.size() - 1;
-        var requests = new byte[names.size()][];
+        int last = keys.size() - 1;
+        var requests = new byte[keys.size()][];
         for (int i = 0; i <= last; i++) {
             int flags = i == last ? NetlinkMessages.ACKNOWLEDGE : 0;
-            requests[i] = NetlinkMessages.request(REMOVE, flags, i, family, names.get(i));
+            requests[i] = NetlinkMessages.request(REMOVE, flags, i, family, keys.get(i));
         }
-        removing.send(ByteBuffer.wrap(NetlinkMessages.joined(requests)));
+        removeSocket.send(ByteBuffer.wrap(NetlinkMessages.concat(requests)));
         for (int acknowledged = -1; acknowledged != last; ) {
-            var response = NetlinkMessages.next(removing.receive());
-            require(HARMLESS.contains(response.errno()), "remove a connection", response);
+            var response = NetlinkMessages.next(removeSocket.receive());
+            require(IGNORED_ERRNOS.contains(response.errno()), "remove a connection", response);
             acknowledged = response.sequence();
         }
     }
 
-    private static void require(boolean done, String what, NetlinkMessages.Message response) throws IOException {
-        if (!done) {
-            throw new IOException("the kernel refused to " + what + " (errno " + response.errno()
+    private static void require(boolean succeeded, String action, NetlinkMessages.Message response) throws IOException {
+        if (!succeeded) {
+            throw new IOException("the kernel refused to " + action + " (errno " + response.errno()
                     + "); this requires the nf_conntrack_netlink kernel module and a daemon with CAP_NET_ADMIN");
         }
     }
 
     @Override
     public void close() {
-        listing.close();
-        removing.close();
+        listSocket.close();
+        removeSocket.close();
     }
 }

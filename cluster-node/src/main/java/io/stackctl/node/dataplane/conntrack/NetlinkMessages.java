@@ -19,13 +19,13 @@ final class NetlinkMessages {
 
     private static final int DONE = 3;
 
-    private static final int HEADER = 16;
-    private static final int TYPE_AT = 4;
-    private static final int SEQUENCE_AT = 8;
+    private static final int HEADER_BYTES = 16;
+    private static final int TYPE_OFFSET = 4;
+    private static final int SEQUENCE_OFFSET = 8;
     /** The address family, plus three bytes that are unused here. */
-    private static final int FAMILY = 4;
+    private static final int FAMILY_BYTES = 4;
 
-    private static final int ATTRIBUTE_HEADER = 4;
+    private static final int ATTRIBUTE_HEADER_BYTES = 4;
     private static final int NESTED = 0x8000;
     private static final int TYPE_BITS = 0x3fff;
 
@@ -44,35 +44,35 @@ final class NetlinkMessages {
         }
 
         ByteBuffer attributes() {
-            return part(body, FAMILY, body.limit() - FAMILY);
+            return slice(body, FAMILY_BYTES, body.limit() - FAMILY_BYTES);
         }
     }
 
     /** Reads the next message from the received data. */
     static Message next(ByteBuffer received) throws IOException {
         int start = received.position();
-        int length = received.remaining() < HEADER ? 0 : received.getInt(start);
-        if (length < HEADER + FAMILY || length > received.remaining()) {
+        int length = received.remaining() < HEADER_BYTES ? 0 : received.getInt(start);
+        if (length < HEADER_BYTES + FAMILY_BYTES || length > received.remaining()) {
             throw new IOException("truncated netlink message from the kernel");
         }
         received.position(Math.min(received.limit(), start + padded(length)));
         return new Message(
-                Short.toUnsignedInt(received.getShort(start + TYPE_AT)),
-                received.getInt(start + SEQUENCE_AT),
-                part(received, start + HEADER, length - HEADER));
+                Short.toUnsignedInt(received.getShort(start + TYPE_OFFSET)),
+                received.getInt(start + SEQUENCE_OFFSET),
+                slice(received, start + HEADER_BYTES, length - HEADER_BYTES));
     }
 
     /** Returns the value of the attribute with this type. */
     static Optional<ByteBuffer> find(ByteBuffer attributes, int type) {
-        for (int at = 0; at + ATTRIBUTE_HEADER <= attributes.limit(); ) {
-            int length = Short.toUnsignedInt(attributes.getShort(at));
-            if (length < ATTRIBUTE_HEADER || at + length > attributes.limit()) {
+        for (int offset = 0; offset + ATTRIBUTE_HEADER_BYTES <= attributes.limit(); ) {
+            int length = Short.toUnsignedInt(attributes.getShort(offset));
+            if (length < ATTRIBUTE_HEADER_BYTES || offset + length > attributes.limit()) {
                 break;
             }
-            if ((attributes.getShort(at + Short.BYTES) & TYPE_BITS) == type) {
-                return Optional.of(part(attributes, at + ATTRIBUTE_HEADER, length - ATTRIBUTE_HEADER));
+            if ((attributes.getShort(offset + Short.BYTES) & TYPE_BITS) == type) {
+                return Optional.of(slice(attributes, offset + ATTRIBUTE_HEADER_BYTES, length - ATTRIBUTE_HEADER_BYTES));
             }
-            at += padded(length);
+            offset += padded(length);
         }
         return Optional.empty();
     }
@@ -84,22 +84,22 @@ final class NetlinkMessages {
     }
 
     static byte[] request(int type, int flags, int sequence, int family, byte[] attributes) {
-        int length = HEADER + FAMILY + attributes.length;
-        return ordered(length)
+        int length = HEADER_BYTES + FAMILY_BYTES + attributes.length;
+        return nativeOrderBuffer(length)
                 .putInt(length)
                 .putShort((short) type)
                 .putShort((short) (flags | REQUEST))
                 .putInt(sequence)
                 .putInt(0)
                 .put((byte) family)
-                .position(HEADER + FAMILY)
+                .position(HEADER_BYTES + FAMILY_BYTES)
                 .put(attributes)
                 .array();
     }
 
     static byte[] attribute(int type, byte[] value) {
-        int length = ATTRIBUTE_HEADER + value.length;
-        return ordered(padded(length))
+        int length = ATTRIBUTE_HEADER_BYTES + value.length;
+        return nativeOrderBuffer(padded(length))
                 .putShort((short) length)
                 .putShort((short) type)
                 .put(value)
@@ -107,32 +107,32 @@ final class NetlinkMessages {
     }
 
     static byte[] attribute(int type, int value) {
-        return attribute(type, ordered(Integer.BYTES).putInt(value).array());
+        return attribute(type, nativeOrderBuffer(Integer.BYTES).putInt(value).array());
     }
 
     /** Encodes an attribute that contains other attributes. */
     static byte[] nested(int type, byte[]... attributes) {
-        return attribute(type | NESTED, joined(attributes));
+        return attribute(type | NESTED, concat(attributes));
     }
 
-    static byte[] joined(byte[]... parts) {
+    static byte[] concat(byte[]... parts) {
         int length = 0;
         for (var part : parts) {
             length += part.length;
         }
-        var all = ByteBuffer.allocate(length);
+        var buffer = ByteBuffer.allocate(length);
         for (var part : parts) {
-            all.put(part);
+            buffer.put(part);
         }
-        return all.array();
+        return buffer.array();
     }
 
-    private static ByteBuffer ordered(int length) {
+    private static ByteBuffer nativeOrderBuffer(int length) {
         return ByteBuffer.allocate(length).order(ByteOrder.nativeOrder());
     }
 
-    private static ByteBuffer part(ByteBuffer whole, int start, int length) {
-        return whole.slice(start, length).order(ByteOrder.nativeOrder());
+    private static ByteBuffer slice(ByteBuffer buffer, int start, int length) {
+        return buffer.slice(start, length).order(ByteOrder.nativeOrder());
     }
 
     private static int padded(int length) {

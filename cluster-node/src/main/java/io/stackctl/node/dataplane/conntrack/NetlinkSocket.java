@@ -27,7 +27,7 @@ final class NetlinkSocket implements AutoCloseable {
     private static final int NETLINK_NETFILTER = 12;
 
     /** The maximum size of one part of a kernel response. */
-    private static final int BUFFER = 32 * 1024;
+    private static final int BUFFER_BYTES = 32 * 1024;
 
     private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
     private static final FunctionDescriptor TRANSFER = FunctionDescriptor.of(JAVA_LONG, JAVA_INT, ADDRESS, JAVA_LONG);
@@ -38,7 +38,7 @@ final class NetlinkSocket implements AutoCloseable {
     private static final MethodHandle CLOSE = function("close", FunctionDescriptor.of(JAVA_INT, JAVA_INT));
 
     private final MemorySegment state = Arena.ofAuto().allocate(Linker.Option.captureStateLayout());
-    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER).order(ByteOrder.nativeOrder());
+    private final ByteBuffer buffer = ByteBuffer.allocateDirect(BUFFER_BYTES).order(ByteOrder.nativeOrder());
     private final MemorySegment memory = MemorySegment.ofBuffer(buffer);
     private final int descriptor;
 
@@ -62,13 +62,13 @@ final class NetlinkSocket implements AutoCloseable {
 
     /** Returns the next part of a response, which holds whole messages. The next call on this socket overwrites it. */
     ByteBuffer receive() throws IOException {
-        long length = checked("read", () -> (long) READ.invokeExact(state, descriptor, memory, (long) BUFFER));
+        long length = checked("read", () -> (long) READ.invokeExact(state, descriptor, memory, (long) BUFFER_BYTES));
         return buffer.clear().limit((int) length);
     }
 
     @Override
     public void close() {
-        var _ = result(() -> (int) CLOSE.invokeExact(state, descriptor));
+        var _ = invoke(() -> (int) CLOSE.invokeExact(state, descriptor));
     }
 
     private interface Call {
@@ -76,7 +76,7 @@ final class NetlinkSocket implements AutoCloseable {
     }
 
     private long checked(String name, Call call) throws IOException {
-        long result = result(call);
+        long result = invoke(call);
         if (result < 0) {
             long errno = Linker.Option.captureStateLayout().byteOffset(PathElement.groupElement("errno"));
             throw new IOException(name + " on a netlink socket failed with errno " + state.get(JAVA_INT, errno));
@@ -84,11 +84,11 @@ final class NetlinkSocket implements AutoCloseable {
         return result;
     }
 
-    private static long result(Call call) {
+    private static long invoke(Call call) {
         try {
             return call.call();
-        } catch (RuntimeException | Error own) {
-            throw own;
+        } catch (RuntimeException | Error unchecked) {
+            throw unchecked;
         } catch (Throwable impossible) {
             throw new IllegalStateException("unexpected exception from a native call", impossible);
         }

@@ -7,22 +7,22 @@ public final class DnsLimits {
     private DnsLimits() {}
 
     /** Maximum concurrent queries to upstream resolvers. Further queries get SERVFAIL immediately. Shared fairly between stacks. */
-    public static final int QUERIES_IN_FLIGHT = 256;
+    public static final int MAX_QUERIES_IN_FLIGHT = 256;
 
     /**
      * Maximum open TCP connections, shared fairly between stacks. Further connections are closed. A lookup of a large
      * service needs TCP, and all its tasks may look up their peers at once.
      */
-    public static final int CONNECTIONS = 512;
+    public static final int MAX_CONNECTIONS = 512;
 
     /** A TCP connection without a query for this long is closed. */
-    public static final Duration CONNECTION_IDLE = Duration.ofSeconds(10);
+    public static final Duration IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     /** Maximum query size. Real queries are far smaller, and a copy of each pending query is kept. */
-    public static final int QUERY_BYTES = 4096;
+    public static final int MAX_QUERY_BYTES = 4096;
 
     /** Maximum UDP response size, whatever size the client advertises. */
-    public static final int UDP_RESPONSE_BYTES = 4096;
+    public static final int MAX_UDP_RESPONSE_BYTES = 4096;
 
     /**
      * Timeout before the next upstream resolver is tried. The third is reached within a client's usual timeout of 5 s.
@@ -36,8 +36,8 @@ public final class DnsLimits {
     public static final Duration UPSTREAM_PENALTY = Duration.ofSeconds(10);
 
     /** Maximum resolvers used from one list. A client gives up before a fourth could respond. */
-    public static final int UPSTREAM_SERVERS = 3;
+    public static final int MAX_UPSTREAM_SERVERS = 3;
 
     /** Minimum interval between checks of the host's resolv.conf. */
-    public static final Duration RESOLV_CONF_RECHECK = Duration.ofSeconds(2);
+    public static final Duration RESOLV_CONF_INTERVAL = Duration.ofSeconds(2);
 }

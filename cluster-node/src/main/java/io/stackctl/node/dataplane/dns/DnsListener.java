@@ -24,7 +24,7 @@ import java.util.concurrent.TimeUnit;
 final class DnsListener {
     private final EventLoops loops;
     private final Responder responder;
-    private final ConnectionCount connections = new ConnectionCount();
+    private final ConnectionLimiter connections = new ConnectionLimiter();
 
     DnsListener(EventLoops loops, Responder responder) {
         this.loops = loops;
@@ -66,7 +66,7 @@ final class DnsListener {
                 .group(loops.group())
                 .channelFactory(() -> loops.newDatagram(Optional.of(address)))
                 .option(ChannelOption.ALLOCATOR, loops.allocator())
-                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(DnsLimits.QUERY_BYTES))
+                .option(ChannelOption.RECVBUF_ALLOCATOR, new FixedRecvByteBufAllocator(DnsLimits.MAX_QUERY_BYTES))
                 .handler(new UdpQueries(responder))
                 .bind(address, port);
     }
@@ -80,11 +80,11 @@ final class DnsListener {
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
-                        long idle = DnsLimits.CONNECTION_IDLE.toNanos();
+                        long idle = DnsLimits.IDLE_TIMEOUT.toNanos();
                         channel.pipeline()
                                 .addLast(connections)
                                 .addLast(new IdleStateHandler(idle, 0, 0, TimeUnit.NANOSECONDS))
-                                .addLast(new LengthFieldBasedFrameDecoder(DnsLimits.QUERY_BYTES, 0, 2, 0, 2))
+                                .addLast(new LengthFieldBasedFrameDecoder(DnsLimits.MAX_QUERY_BYTES, 0, 2, 0, 2))
                                 .addLast(new LengthFieldPrepender(2))
                                 .addLast(new TcpQueries(responder));
                     }
@@ -94,13 +94,13 @@ final class DnsListener {
 
     /** Closes new connections once the limit is reached. */
     @Sharable
-    private final class ConnectionCount extends ChannelInboundHandlerAdapter {
-        private final FairLimit open = new FairLimit(DnsLimits.CONNECTIONS);
+    private final class ConnectionLimiter extends ChannelInboundHandlerAdapter {
+        private final FairLimit limit = new FairLimit(DnsLimits.MAX_CONNECTIONS);
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
             var permit = context.channel().remoteAddress() instanceof InetSocketAddress client
-                    ? open.tryAcquire(responder.stack(client.getAddress()))
+                    ? limit.tryAcquire(responder.stack(client.getAddress()))
                     : Optional.<FairLimit.Permit>empty();
             if (permit.isEmpty()) {
                 var _ = context.close();

@@ -31,12 +31,12 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /**
-     * {@code ofEngine} supplies the engine's resolvers, which replace the host's if there are any. It is called on
+     * {@code engineResolvers} supplies the engine's resolvers, which replace the host's if there are any. It is called on
      * event loops and must not block.
      */
-    public DnsServer(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> ofEngine) {
+    public DnsServer(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> engineResolvers) {
         this.settings = settings;
-        this.upstream = new Upstream(loops, settings, ofEngine);
+        this.upstream = new Upstream(loops, settings, engineResolvers);
         this.responder = new Responder(upstream);
         this.listener = new DnsListener(loops, responder);
     }
@@ -64,18 +64,18 @@ public final class DnsServer implements AutoCloseable {
     public List<ListenFailure> listenOn(Set<InetAddress> addresses, int port) {
         upstream.exclude(addresses);
         bound.entrySet().removeIf(entry -> {
-            boolean gone =
+            boolean obsolete =
                     !addresses.contains(entry.getKey()) || !entry.getValue().isOpenOn(port);
-            if (gone) {
+            if (obsolete) {
                 entry.getValue().close();
             }
-            return gone;
+            return obsolete;
         });
         var failures = new ArrayList<ListenFailure>();
         for (InetAddress address : addresses) {
             if (!bound.containsKey(address)) {
                 switch (listener.bind(address, port)) {
-                    case Bound open -> bound.put(address, open);
+                    case Bound sockets -> bound.put(address, sockets);
                     case DnsListener.Failed(var reason) -> failures.add(new ListenFailure(address, reason));
                 }
             }
@@ -89,8 +89,8 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /** Returns the number of queries forwarded to upstream resolvers. */
-    public long passedOn() {
-        return responder.passedOn();
+    public long forwarded() {
+        return responder.forwarded();
     }
 
     /**

@@ -28,6 +28,6 @@ public record DnsSettings(
                 53,
                 DnsLimits.UPSTREAM_TIMEOUT,
                 DnsLimits.LAST_UPSTREAM_TIMEOUT,
-                DnsLimits.QUERIES_IN_FLIGHT);
+                DnsLimits.MAX_QUERIES_IN_FLIGHT);
     }
 }

@@ -53,14 +53,18 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
      *
      * @param networks the IDs of all its networks; if two of them have a name, the first wins, as in Docker
      * @param stack the stack whose names take precedence
-     * @param outside where queries for names unknown to these networks go
+     * @param externalDns where queries for names unknown to these networks go
      * @param ipv6 whether it receives IPv6 addresses; false if other containers may not know its IPv6 address
      * @param task empty for a container that is not a task
      */
     public record Client(
-            List<String> networks, Optional<String> stack, Outside outside, boolean ipv6, Optional<TaskKey> task) {
-        public Client(List<String> networks, Optional<String> stack, Outside outside) {
-            this(networks, stack, outside, true, Optional.empty());
+            List<String> networks,
+            Optional<String> stack,
+            ExternalDns externalDns,
+            boolean ipv6,
+            Optional<TaskKey> task) {
+        public Client(List<String> networks, Optional<String> stack, ExternalDns externalDns) {
+            this(networks, stack, externalDns, true, Optional.empty());
         }
 
         public Client {
@@ -69,29 +73,29 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
 
         /** Returns a container that uses the host's resolvers for external names. */
         public static Client on(List<String> networks) {
-            return new Client(networks, Optional.empty(), new Outside.HostResolvers());
+            return new Client(networks, Optional.empty(), new ExternalDns.HostResolvers());
         }
 
         /** Returns a standalone container that uses the host's resolvers for external names. */
-        public static Client joined(List<String> networks) {
-            return new Client(networks, Optional.empty(), new Outside.HostResolvers(), false, Optional.empty());
+        public static Client standalone(List<String> networks) {
+            return new Client(networks, Optional.empty(), new ExternalDns.HostResolvers(), false, Optional.empty());
         }
     }
 
     /** Where queries for external names go. */
-    public sealed interface Outside {
+    public sealed interface ExternalDns {
         /** The resolvers configured in the engine, or else those in the host's resolv.conf. */
-        record HostResolvers() implements Outside {}
+        record HostResolvers() implements ExternalDns {}
 
         /** The service's own resolvers ({@code dns:}), tried in order. */
-        record Servers(List<InetAddress> addresses) implements Outside {
+        record Servers(List<InetAddress> addresses) implements ExternalDns {
             public Servers {
                 addresses = List.copyOf(addresses);
             }
         }
 
         /** No resolver. A container that is only on internal networks must not reach the outside through DNS either. */
-        record NoResolver() implements Outside {}
+        record NoResolver() implements ExternalDns {}
     }
 
     /**
@@ -108,9 +112,9 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
             Map<InetAddress, String> hosts) {
         public Zone {
             names = canonical(names);
-            var ofStacks = new HashMap<String, Map<String, List<InetAddress>>>();
-            stacks.forEach((stack, own) -> ofStacks.put(stack, canonical(own)));
-            stacks = Map.copyOf(ofStacks);
+            var byStack = new HashMap<String, Map<String, List<InetAddress>>>();
+            stacks.forEach((stack, stackNames) -> byStack.put(stack, canonical(stackNames)));
+            stacks = Map.copyOf(byStack);
             hosts = Map.copyOf(hosts);
             hosts.values().forEach(Zone::requireHostName);
         }
@@ -124,8 +128,8 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
          * Looks up a name for a task of the stack. On a network that is not shared, all names count as the stack's own.
          */
         private Optional<List<InetAddress>> find(String name, Optional<String> stack) {
-            var known = stack.isEmpty() || stacks.isEmpty() ? names : stacks.getOrDefault(stack.get(), Map.of());
-            return Optional.ofNullable(known.get(name));
+            var visibleNames = stack.isEmpty() || stacks.isEmpty() ? names : stacks.getOrDefault(stack.get(), Map.of());
+            return Optional.ofNullable(visibleNames.get(name));
         }
 
         private static Map<String, List<InetAddress>> canonical(Map<String, List<InetAddress>> names) {
@@ -139,10 +143,10 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
         }
 
         private static void requireHostName(String name) {
-            boolean fits = DnsTable.canonical(name).length() <= 253
+            boolean valid = DnsTable.canonical(name).length() <= 253
                     && Stream.of(DnsTable.canonical(name).split("\\.", -1))
                             .allMatch(label -> !label.isEmpty() && label.length() <= 63);
-            if (!fits) {
+            if (!valid) {
                 throw new IllegalArgumentException("not a host name: " + name);
             }
         }

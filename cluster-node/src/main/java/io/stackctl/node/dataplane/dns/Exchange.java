@@ -20,9 +20,9 @@ final class Exchange {
     private final Upstream upstream;
     private final Query query;
     private final List<InetSocketAddress> servers;
-    private final boolean complete;
+    private final boolean retryOverTcp;
     private final EventLoop loop;
-    private final Consumer<byte[]> done;
+    private final Consumer<byte[]> onDone;
 
     private int nextServer;
     private Optional<Attempt> current = Optional.empty();
@@ -44,15 +44,15 @@ final class Exchange {
             Upstream upstream,
             Query query,
             List<InetSocketAddress> servers,
-            boolean complete,
+            boolean retryOverTcp,
             EventLoop loop,
-            Consumer<byte[]> done) {
+            Consumer<byte[]> onDone) {
         this.upstream = upstream;
         this.query = query;
         this.servers = servers;
-        this.complete = complete;
+        this.retryOverTcp = retryOverTcp;
         this.loop = loop;
-        this.done = done;
+        this.onDone = onDone;
     }
 
     void start() {
@@ -96,7 +96,7 @@ final class Exchange {
     /** Handles a server that is unreachable, closed the connection or timed out. */
     private void failed(Channel channel) {
         attempt(channel).ifPresent(attempt -> {
-            upstream.silent(attempt.server());
+            upstream.markUnresponsive(attempt.server());
             end(attempt);
             tryNextServer();
         });
@@ -114,9 +114,9 @@ final class Exchange {
                     tryNextServer();
                 }
                 case RESPONSE -> {
-                    upstream.responded(attempt.server());
+                    upstream.markResponsive(attempt.server());
                     end(attempt);
-                    if (complete && !attempt.tcp() && Messages.isTruncated(message)) {
+                    if (retryOverTcp && !attempt.tcp() && Messages.isTruncated(message)) {
                         lastResort = Optional.of(message);
                         send(attempt.server(), true);
                     } else {
@@ -140,6 +140,6 @@ final class Exchange {
     }
 
     private void finish(byte[] message) {
-        done.accept(Messages.withId(message, query.id()));
+        onDone.accept(Messages.withId(message, query.id()));
     }
 }

@@ -88,9 +88,9 @@ final class Messages {
 
     private static ByteBuffer start(Query query, int flags, ResponseCode code, int maxBytes) {
         ByteBuffer out = ByteBuffer.allocate(maxBytes);
-        int kept = query.flags() & FLAG_RECURSION_DESIRED;
+        int echoedFlags = query.flags() & FLAG_RECURSION_DESIRED;
         out.putShort((short) query.id());
-        out.putShort((short) (FLAG_RESPONSE | FLAG_RECURSION_AVAILABLE | flags | kept | code.number()));
+        out.putShort((short) (FLAG_RESPONSE | FLAG_RECURSION_AVAILABLE | flags | echoedFlags | code.number()));
         out.putShort((short) 1).putShort((short) 0).putShort((short) 0).putShort((short) 0);
         return out.put(query.questionBytes());
     }
@@ -106,12 +106,12 @@ final class Messages {
             // Confirm EDNS support to a client that uses it, or it may assume we have none (RFC 6891, 6.1.1).
             out.putShort(10, (short) 1);
             out.put((byte) 0).putShort((short) DnsRecordType.OPT.intValue());
-            out.putShort((short) DnsLimits.UDP_RESPONSE_BYTES).putInt(0).putShort((short) 0);
+            out.putShort((short) DnsLimits.MAX_UDP_RESPONSE_BYTES).putInt(0).putShort((short) 0);
         }
-        return written(out);
+        return toBytes(out);
     }
 
-    private static byte[] written(ByteBuffer out) {
+    private static byte[] toBytes(ByteBuffer out) {
         var bytes = new byte[out.position()];
         out.get(0, bytes);
         return bytes;
@@ -122,6 +122,6 @@ final class Messages {
         for (String label : DnsTable.canonical(name).split("\\.", -1)) {
             out.put((byte) label.length()).put(label.getBytes(StandardCharsets.US_ASCII));
         }
-        return written(out.put((byte) 0));
+        return toBytes(out.put((byte) 0));
     }
 }

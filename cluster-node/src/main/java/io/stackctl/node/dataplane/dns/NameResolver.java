@@ -3,7 +3,7 @@ package io.stackctl.node.dataplane.dns;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.dataplane.dns.DnsTable.Client;
-import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import io.stackctl.node.dataplane.dns.DnsTable.ExternalDns;
 import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 
 /** Resolves names from a {@link Directory} and tracks the round-robin position of each name. Thread-safe. */
 final class NameResolver {
-    private static final String TASKS = "tasks.";
+    private static final String TASKS_PREFIX = "tasks.";
 
     private final Directory directory;
     private final Map<Lookup, Rotation> rotations = new ConcurrentHashMap<>();
@@ -30,15 +30,15 @@ final class NameResolver {
     }
 
     /** The result of a lookup. */
-    sealed interface Found {
+    sealed interface Result {
         /** The addresses in response order; empty if the name has none of the requested type. */
-        record Addresses(List<InetAddress> addresses) implements Found {}
+        record Addresses(List<InetAddress> addresses) implements Result {}
 
         /** The result of a reverse lookup. */
-        record HostName(String name) implements Found {}
+        record HostName(String name) implements Result {}
 
         /** None of the client's networks has the name. */
-        record Unknown() implements Found {}
+        record Unknown() implements Result {}
     }
 
     /** The name under which a client counts against shared limits. */
@@ -49,54 +49,54 @@ final class NameResolver {
                 .orElse("");
     }
 
-    Outside outside(InetAddress client) {
-        return client(client).map(Client::outside).orElseGet(Outside.HostResolvers::new);
+    ExternalDns externalDns(InetAddress client) {
+        return client(client).map(Client::externalDns).orElseGet(ExternalDns.HostResolvers::new);
     }
 
-    Found find(InetAddress source, Question question) {
+    Result find(InetAddress source, Question question) {
         var client = client(source).orElseGet(() -> Client.on(List.of()));
         var networks = client.networks();
         if (networks.isEmpty() || !question.isInternet()) {
-            return new Found.Unknown();
+            return new Result.Unknown();
         }
         if (question.type() == DnsRecordType.PTR.intValue()) {
             return hostName(networks, question.name());
         }
-        var service = service(client, question.name());
-        var plain = service.isEmpty() ? known(client, networks, question.name()) : service;
-        var known = plain.isEmpty() ? qualified(client, question.name()) : plain;
-        if (known.isEmpty()) {
-            return new Found.Unknown();
+        var service = resolveService(client, question.name());
+        var plain = service.isEmpty() ? resolve(client, networks, question.name()) : service;
+        var matches = plain.isEmpty() ? resolveQualified(client, question.name()) : plain;
+        if (matches.isEmpty()) {
+            return new Result.Unknown();
         }
         // Never forward one of our names, even while no task serves it: another resolver's NXDOMAIN may be cached for
         // minutes. A response with neither records nor SOA is not cached (RFC 2308, 5), and for an IPv6 query it makes
         // resolvers use the IPv4 response.
-        var kind = kind(question.type());
+        var filter = addressFilter(question.type());
         boolean ipv6 = client.ipv6();
-        return known.stream()
+        return matches.stream()
                 .map(rotation ->
-                        rotation.next(address -> kind.accepts(address) && (ipv6 || address instanceof Inet4Address)))
+                        rotation.next(address -> filter.accepts(address) && (ipv6 || address instanceof Inet4Address)))
                 .filter(addresses -> !addresses.isEmpty())
                 .findFirst()
-                .map(Found.Addresses::new)
-                .orElseGet(() -> new Found.Addresses(List.of()));
+                .map(Result.Addresses::new)
+                .orElseGet(() -> new Result.Addresses(List.of()));
     }
 
     /**
      * Resolves the full name of a service, also as {@code tasks.NAME} or {@code NAME.NETWORK}, so that an alias or hostname on another
      * of the client's networks cannot take it. Empty for any other name, and for a short name in the client's own stack.
      */
-    private List<Rotation> service(Client client, String name) {
+    private List<Rotation> resolveService(Client client, String name) {
         var found = new ArrayList<Rotation>();
         for (var network : client.networks()) {
             var unqualified = directory.domains(network).stream()
                     .filter(domain -> name.endsWith("." + domain))
                     .map(domain -> name.substring(0, name.length() - domain.length() - 1));
             Stream.concat(Stream.of(name), unqualified)
-                    .filter(candidate ->
-                            directory.hasService(network, withoutTasks(candidate)) && !isShortName(client, candidate))
+                    .filter(candidate -> directory.hasService(network, stripTasksPrefix(candidate))
+                            && !isShortName(client, candidate))
                     .forEach(candidate ->
-                            found.addAll(known(List.of(network), candidate, Optional.empty(), client.task())));
+                            found.addAll(resolve(List.of(network), candidate, Optional.empty(), client.task())));
         }
         return found;
     }
@@ -105,24 +105,25 @@ final class NameResolver {
         return client.stack()
                 .filter(stack -> name.contains("_")
                         ? client.networks().stream()
-                                .anyMatch(network -> directory.hasService(network, stack + "_" + withoutTasks(name)))
-                        : !known(client.networks(), name, client.stack(), client.task())
+                                .anyMatch(
+                                        network -> directory.hasService(network, stack + "_" + stripTasksPrefix(name)))
+                        : !resolve(client.networks(), name, client.stack(), client.task())
                                 .isEmpty())
                 .isPresent();
     }
 
-    private static String withoutTasks(String name) {
-        return name.startsWith(TASKS) ? name.substring(TASKS.length()) : name;
+    private static String stripTasksPrefix(String name) {
+        return name.startsWith(TASKS_PREFIX) ? name.substring(TASKS_PREFIX.length()) : name;
     }
 
     /** Resolves {@code NAME.NETWORK}. Both parts may contain dots. */
-    private List<Rotation> qualified(Client client, String name) {
+    private List<Rotation> resolveQualified(Client client, String name) {
         var found = new ArrayList<Rotation>();
         for (var network : client.networks()) {
             for (var domain : directory.domains(network)) {
                 if (name.endsWith("." + domain)) {
                     found.addAll(
-                            known(client, List.of(network), name.substring(0, name.length() - domain.length() - 1)));
+                            resolve(client, List.of(network), name.substring(0, name.length() - domain.length() - 1)));
                 }
             }
         }
@@ -130,12 +131,12 @@ final class NameResolver {
     }
 
     /** The client's own stack wins even while it has no healthy task: a query for its database must never return another stack's. */
-    private List<Rotation> known(Client client, List<String> networks, String name) {
-        var own = known(networks, name, client.stack(), client.task());
-        return own.isEmpty() ? known(networks, name, Optional.empty(), client.task()) : own;
+    private List<Rotation> resolve(Client client, List<String> networks, String name) {
+        var inOwnStack = resolve(networks, name, client.stack(), client.task());
+        return inOwnStack.isEmpty() ? resolve(networks, name, Optional.empty(), client.task()) : inOwnStack;
     }
 
-    private List<Rotation> known(
+    private List<Rotation> resolve(
             List<String> networks, String name, Optional<String> stack, Optional<TaskKey> clientTask) {
         return networks.stream()
                 .map(network -> new Lookup(network, name, stack, clientTask))
@@ -144,9 +145,9 @@ final class NameResolver {
     }
 
     private Optional<Rotation> rotation(Lookup lookup) {
-        var known = Optional.ofNullable(rotations.get(lookup));
-        return known.isPresent()
-                ? known
+        var cached = Optional.ofNullable(rotations.get(lookup));
+        return cached.isPresent()
+                ? cached
                 : directory
                         .addresses(lookup.network(), lookup.name(), lookup.stack(), lookup.clientTask())
                         .map(addresses -> rotations.computeIfAbsent(lookup, _ -> new Rotation(addresses)));
@@ -156,17 +157,17 @@ final class NameResolver {
         return directory.client(client);
     }
 
-    private Found hostName(List<String> networks, String name) {
+    private Result hostName(List<String> networks, String name) {
         Function<InetAddress, Stream<String>> hosts =
                 address -> networks.stream().flatMap(network -> directory.host(network, address).stream());
         return ReverseName.address(name).stream()
                 .flatMap(hosts)
                 .findFirst()
-                .<Found>map(Found.HostName::new)
-                .orElseGet(Found.Unknown::new);
+                .<Result>map(Result.HostName::new)
+                .orElseGet(Result.Unknown::new);
     }
 
-    private static Kind kind(int type) {
+    private static AddressFilter addressFilter(int type) {
         if (type == DnsRecordType.A.intValue()) {
             return Inet4Address.class::isInstance;
         }
@@ -177,7 +178,7 @@ final class NameResolver {
     }
 
     /** Selects the addresses that a record type can carry. */
-    interface Kind {
+    interface AddressFilter {
         boolean accepts(InetAddress address);
     }
 }

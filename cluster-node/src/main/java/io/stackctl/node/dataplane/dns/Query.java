@@ -33,14 +33,14 @@ final class Query implements Received {
     /** Parses a client's message. Never throws, whatever the input. */
     static Received read(byte[] bytes) {
         if (bytes.length < HEADER_BYTES) {
-            return new Received.Noise();
+            return new Received.Ignored();
         }
         ByteBuffer in = ByteBuffer.wrap(bytes);
         int id = Short.toUnsignedInt(in.getShort());
         int flags = Short.toUnsignedInt(in.getShort());
         if ((flags & FLAGS_RESPONSE) != 0) {
             // Responding to responses could make two servers loop forever.
-            return new Received.Noise();
+            return new Received.Ignored();
         }
         if ((flags & FLAGS_OPCODE) != 0) {
             return new Received.Malformed(id, flags, ResponseCode.NOT_IMPLEMENTED);

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param end the offset just past the question in its message
  */
 record Question(String name, int type, int recordClass, int end) {
-    private static final int NAME_BYTES = 255;
-    private static final int LABEL_BYTES = 63;
+    private static final int MAX_NAME_BYTES = 255;
+    private static final int MAX_LABEL_BYTES = 63;
 
     /** Parses the question at the buffer's position and advances past it. Returns empty if it is malformed. */
     static Optional<Question> read(ByteBuffer in) {
@@ -24,10 +24,12 @@ record Question(String name, int type, int recordClass, int end) {
         while (in.hasRemaining()) {
             int length = Byte.toUnsignedInt(in.get());
             if (length == 0) {
-                return in.remaining() >= 4 ? Optional.of(end(name.toString(), in)) : Optional.empty();
+                return in.remaining() >= 4 ? Optional.of(readTypeAndClass(name.toString(), in)) : Optional.empty();
             }
             // A larger length is a compression pointer, and nothing precedes the question that it could point to.
-            if (length > LABEL_BYTES || length > in.remaining() || in.position() - start + length > NAME_BYTES) {
+            if (length > MAX_LABEL_BYTES
+                    || length > in.remaining()
+                    || in.position() - start + length > MAX_NAME_BYTES) {
                 return Optional.empty();
             }
             var label = new byte[length];
@@ -38,7 +40,7 @@ record Question(String name, int type, int recordClass, int end) {
         return Optional.empty();
     }
 
-    private static Question end(String name, ByteBuffer in) {
+    private static Question readTypeAndClass(String name, ByteBuffer in) {
         int type = Short.toUnsignedInt(in.getShort());
         int recordClass = Short.toUnsignedInt(in.getShort());
         return new Question(DnsTable.canonical(name), type, recordClass, in.position());

@@ -18,42 +18,42 @@ import java.util.stream.Stream;
  */
 final class ResolvConf {
     private final Path path;
-    private final Duration recheck;
-    private volatile Reading reading = new Reading(Optional.empty(), List.of(), Optional.empty());
+    private final Duration checkInterval;
+    private volatile Snapshot snapshot = new Snapshot(Optional.empty(), List.of(), Optional.empty());
 
-    /** The file's parsed contents. {@code checked} is a {@link System#nanoTime} value. */
-    private record Reading(Optional<Version> version, List<InetAddress> servers, Optional<Long> checked) {}
+    /** The file's parsed contents. {@code checkedAt} is a {@link System#nanoTime} value. */
+    private record Snapshot(Optional<Version> version, List<InetAddress> servers, Optional<Long> checkedAt) {}
 
     private record Version(FileTime modified, long size) {}
 
-    ResolvConf(Path path, Duration recheck) {
+    ResolvConf(Path path, Duration checkInterval) {
         this.path = path;
-        this.recheck = recheck;
+        this.checkInterval = checkInterval;
     }
 
     /** Returns the resolvers in file order; empty if the file does not exist. */
     List<InetAddress> servers() {
-        Reading last = reading;
+        Snapshot last = snapshot;
         long now = System.nanoTime();
-        if (last.checked().isPresent() && now - last.checked().get() < recheck.toNanos()) {
+        if (last.checkedAt().isPresent() && now - last.checkedAt().get() < checkInterval.toNanos()) {
             return last.servers();
         }
-        Reading next = read(last, now);
-        reading = next;
+        Snapshot next = read(last, now);
+        snapshot = next;
         return next.servers();
     }
 
-    private Reading read(Reading last, long now) {
+    private Snapshot read(Snapshot last, long now) {
         try {
             var attributes = Files.readAttributes(path, BasicFileAttributes.class);
             var version = Optional.of(new Version(attributes.lastModifiedTime(), attributes.size()));
             return last.version().equals(version)
-                    ? new Reading(version, last.servers(), Optional.of(now))
-                    : new Reading(
+                    ? new Snapshot(version, last.servers(), Optional.of(now))
+                    : new Snapshot(
                             version, parse(Files.readString(path, StandardCharsets.ISO_8859_1)), Optional.of(now));
         } catch (IOException _) {
             // The file is being replaced, or the host has no resolver. Either way, check again soon.
-            return new Reading(Optional.empty(), List.of(), Optional.of(now));
+            return new Snapshot(Optional.empty(), List.of(), Optional.of(now));
         }
     }
 

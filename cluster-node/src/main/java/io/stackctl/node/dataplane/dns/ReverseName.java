@@ -42,8 +42,8 @@ final class ReverseName {
         return Optional.of(InetAddress.ofLiteral(text.toString()));
     }
 
-    private static List<String> parts(String name, String end) {
-        return List.of(name.substring(0, name.length() - end.length()).split("\\.", -1));
+    private static List<String> parts(String name, String suffix) {
+        return List.of(name.substring(0, name.length() - suffix.length()).split("\\.", -1));
     }
 
     private static boolean isOctet(String text) {

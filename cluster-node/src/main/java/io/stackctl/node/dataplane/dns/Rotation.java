@@ -15,7 +15,7 @@ final class Rotation {
     private final List<InetAddress> addresses;
 
     /** Starts at a random position, because frequent table changes would otherwise favor the first address. */
-    private final AtomicInteger turn =
+    private final AtomicInteger position =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
 
     Rotation(List<InetAddress> addresses) {
@@ -23,16 +23,16 @@ final class Rotation {
     }
 
     /** Returns the addresses of the requested kind. A query that gets none does not advance the rotation. */
-    List<InetAddress> next(NameResolver.Kind kind) {
-        var fitting = new ArrayList<InetAddress>(addresses.size());
+    List<InetAddress> next(NameResolver.AddressFilter filter) {
+        var matching = new ArrayList<InetAddress>(addresses.size());
         for (InetAddress address : addresses) {
-            if (kind.accepts(address)) {
-                fitting.add(address);
+            if (filter.accepts(address)) {
+                matching.add(address);
             }
         }
-        if (fitting.size() > 1) {
-            Collections.rotate(fitting, -Math.floorMod(turn.getAndIncrement(), fitting.size()));
+        if (matching.size() > 1) {
+            Collections.rotate(matching, -Math.floorMod(position.getAndIncrement(), matching.size()));
         }
-        return fitting;
+        return matching;
     }
 }

@@ -27,7 +27,7 @@ final class TcpQueries extends SimpleChannelInboundHandler<ByteBuf> {
         Channel channel = context.channel();
         var client = (InetSocketAddress) channel.remoteAddress();
         channel.config().setAutoRead(false);
-        responder.overTcp(client.getAddress(), ByteBufUtil.getBytes(bytes), channel.eventLoop(), response -> {
+        responder.handleTcp(client.getAddress(), ByteBufUtil.getBytes(bytes), channel.eventLoop(), response -> {
             var _ = channel.writeAndFlush(Unpooled.wrappedBuffer(response));
             channel.config().setAutoRead(true);
         });

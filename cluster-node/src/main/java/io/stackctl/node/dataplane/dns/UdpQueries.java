@@ -22,7 +22,7 @@ final class UdpQueries extends SimpleChannelInboundHandler<DatagramPacket> {
         InetSocketAddress client = packet.sender();
         Channel channel = context.channel();
         byte[] message = ByteBufUtil.getBytes(packet.content());
-        responder.overUdp(client.getAddress(), message, channel.eventLoop(), response -> {
+        responder.handleUdp(client.getAddress(), message, channel.eventLoop(), response -> {
             var _ = channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(response), client));
         });
     }

@@ -1,7 +1,7 @@
 package io.stackctl.node.dataplane.dns;
 
 import io.netty.channel.EventLoop;
-import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import io.stackctl.node.dataplane.dns.DnsTable.ExternalDns;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.limits.FairLimit;
 import java.net.InetAddress;
@@ -23,7 +23,7 @@ final class Upstream {
     private final EventLoops loops;
     private final DnsSettings settings;
     private final ResolvConf resolvConf;
-    private final Supplier<List<InetAddress>> ofEngine;
+    private final Supplier<List<InetAddress>> engineResolvers;
     private final UpstreamHealth health;
     private final SecureRandom random = new SecureRandom();
     private final FairLimit inFlight;
@@ -32,19 +32,19 @@ final class Upstream {
     private final Map<InetSocketAddress, Long> penalties = new ConcurrentHashMap<>();
 
     /** Our own listening addresses. Forwarding to them would loop. */
-    private volatile Set<InetAddress> own = Set.of();
+    private volatile Set<InetAddress> ownAddresses = Set.of();
 
-    Upstream(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> ofEngine) {
-        this.ofEngine = ofEngine;
+    Upstream(EventLoops loops, DnsSettings settings, Supplier<List<InetAddress>> engineResolvers) {
+        this.engineResolvers = engineResolvers;
         this.loops = loops;
         this.settings = settings;
         this.inFlight = new FairLimit(settings.queriesInFlight());
-        this.resolvConf = new ResolvConf(settings.resolvConf(), DnsLimits.RESOLV_CONF_RECHECK);
-        this.health = new UpstreamHealth(() -> servers(new Outside.HostResolvers()), settings.upstreamTimeout());
+        this.resolvConf = new ResolvConf(settings.resolvConf(), DnsLimits.RESOLV_CONF_INTERVAL);
+        this.health = new UpstreamHealth(() -> servers(new ExternalDns.HostResolvers()), settings.upstreamTimeout());
     }
 
     void exclude(Set<InetAddress> addresses) {
-        own = Set.copyOf(addresses);
+        ownAddresses = Set.copyOf(addresses);
     }
 
     /**
@@ -52,13 +52,18 @@ final class Upstream {
      * server responded, there is no server, or too many queries are pending.
      *
      * @param stack the stack whose share of the pending queries this one uses
-     * @param complete whether to fetch a truncated response again over TCP
+     * @param retryOverTcp whether to fetch a truncated response again over TCP
      */
     void forward(
-            String stack, Query query, Outside outside, boolean complete, EventLoop loop, Consumer<byte[]> response) {
-        List<InetSocketAddress> servers = servers(outside);
+            String stack,
+            Query query,
+            ExternalDns externalDns,
+            boolean retryOverTcp,
+            EventLoop loop,
+            Consumer<byte[]> response) {
+        List<InetSocketAddress> servers = servers(externalDns);
         if (servers.isEmpty()) {
-            response.accept(Messages.empty(query, refusal(outside)));
+            response.accept(Messages.empty(query, errorCode(externalDns)));
             return;
         }
         var permit = inFlight.tryAcquire(stack);
@@ -66,34 +71,34 @@ final class Upstream {
             response.accept(Messages.empty(query, ResponseCode.SERVER_FAILURE));
             return;
         }
-        var exchange = new Exchange(this, query, servers, complete, loop, reply -> {
+        var exchange = new Exchange(this, query, servers, retryOverTcp, loop, reply -> {
             permit.get().close();
             response.accept(reply);
         });
         exchange.start();
     }
 
-    private static ResponseCode refusal(Outside outside) {
-        return switch (outside) {
-            case Outside.NoResolver() -> ResponseCode.REFUSED;
-            case Outside.HostResolvers() -> ResponseCode.SERVER_FAILURE;
-            case Outside.Servers _ -> ResponseCode.SERVER_FAILURE;
+    private static ResponseCode errorCode(ExternalDns externalDns) {
+        return switch (externalDns) {
+            case ExternalDns.NoResolver() -> ResponseCode.REFUSED;
+            case ExternalDns.HostResolvers() -> ResponseCode.SERVER_FAILURE;
+            case ExternalDns.Servers _ -> ResponseCode.SERVER_FAILURE;
         };
     }
 
-    private List<InetSocketAddress> servers(Outside outside) {
-        List<InetAddress> addresses = switch (outside) {
-            case Outside.HostResolvers() -> {
-                var named = ofEngine.get();
-                yield own.containsAll(named) ? resolvConf.servers() : named;
+    private List<InetSocketAddress> servers(ExternalDns externalDns) {
+        List<InetAddress> addresses = switch (externalDns) {
+            case ExternalDns.HostResolvers() -> {
+                var engineServers = engineResolvers.get();
+                yield ownAddresses.containsAll(engineServers) ? resolvConf.servers() : engineServers;
             }
-            case Outside.Servers(var given) -> given;
-            case Outside.NoResolver() -> List.of();
+            case ExternalDns.Servers(var configured) -> configured;
+            case ExternalDns.NoResolver() -> List.of();
         };
         long now = System.nanoTime();
         return addresses.stream()
-                .filter(address -> !own.contains(address))
-                .limit(DnsLimits.UPSTREAM_SERVERS)
+                .filter(address -> !ownAddresses.contains(address))
+                .limit(DnsLimits.MAX_UPSTREAM_SERVERS)
                 .map(address -> new InetSocketAddress(address, settings.upstreamPort()))
                 .sorted(Comparator.comparing(server -> isPenalized(server, now)))
                 .toList();
@@ -104,13 +109,13 @@ final class Upstream {
         return until != null && until - now > 0;
     }
 
-    void responded(InetSocketAddress server) {
+    void markResponsive(InetSocketAddress server) {
         penalties.remove(server);
-        health.responded(server);
+        health.markResponsive(server);
     }
 
-    void silent(InetSocketAddress server) {
-        health.silent(server);
+    void markUnresponsive(InetSocketAddress server) {
+        health.markUnresponsive(server);
         long now = System.nanoTime();
         penalties.values().removeIf(until -> until - now <= 0);
         penalties.put(server, now + DnsLimits.UPSTREAM_PENALTY.toNanos());

@@ -23,7 +23,7 @@ final class UpstreamHealth {
 
     private final Supplier<List<InetSocketAddress>> servers;
     private final Duration timeout;
-    private final Set<InetSocketAddress> silent = ConcurrentHashMap.newKeySet();
+    private final Set<InetSocketAddress> unresponsive = ConcurrentHashMap.newKeySet();
     private volatile boolean everResponded;
 
     /** {@code servers} supplies the host's resolvers. Those that a service names for itself are ignored. */
@@ -32,39 +32,39 @@ final class UpstreamHealth {
         this.timeout = timeout;
     }
 
-    void responded(InetSocketAddress server) {
-        silent.remove(server);
+    void markResponsive(InetSocketAddress server) {
+        unresponsive.remove(server);
         if (!everResponded && servers.get().contains(server)) {
             everResponded = true;
         }
     }
 
-    void silent(InetSocketAddress server) {
+    void markUnresponsive(InetSocketAddress server) {
         if (servers.get().contains(server)) {
-            silent.add(server);
+            unresponsive.add(server);
         }
     }
 
     /** Blocks while it probes. Throws if the resolvers are silent but have never responded. */
     Optional<String> problem() throws IOException {
         var current = servers.get();
-        silent.retainAll(current);
+        unresponsive.retainAll(current);
         if (current.isEmpty()) {
             return everResponded
                     ? Optional.of("the host no longer has a DNS server; add a nameserver to /etc/resolv.conf")
                     : Optional.empty();
         }
-        if (!silent.containsAll(current)) {
+        if (!unresponsive.containsAll(current)) {
             return Optional.empty();
         }
         if (!everResponded) {
             // Only further queries of tasks keep the result undecided.
-            silent.clear();
+            unresponsive.clear();
             throw new IOException("the host's DNS servers have not responded since the daemon started");
         }
         for (var server : current) {
             if (responds(server)) {
-                silent.remove(server);
+                unresponsive.remove(server);
                 return Optional.empty();
             }
         }

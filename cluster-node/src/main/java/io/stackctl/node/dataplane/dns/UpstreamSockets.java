@@ -31,16 +31,16 @@ final class UpstreamSockets {
             EventLoops loops,
             EventLoop loop,
             InetSocketAddress server,
-            BiConsumer<Channel, byte[]> received,
-            Consumer<Channel> broken) {
+            BiConsumer<Channel, byte[]> onMessage,
+            Consumer<Channel> onFailure) {
         return new Bootstrap()
                 .group(loop)
                 .channelFactory(() -> loops.newDatagram(Optional.of(server.getAddress())))
                 .option(ChannelOption.ALLOCATOR, loops.allocator())
                 .option(
                         ChannelOption.RECVBUF_ALLOCATOR,
-                        new FixedRecvByteBufAllocator(DnsLimits.UDP_RESPONSE_BYTES).maxMessagesPerRead(1))
-                .handler(new Inbound(received, broken))
+                        new FixedRecvByteBufAllocator(DnsLimits.MAX_UDP_RESPONSE_BYTES).maxMessagesPerRead(1))
+                .handler(new Inbound(onMessage, onFailure))
                 .connect(server);
     }
 
@@ -48,8 +48,8 @@ final class UpstreamSockets {
             EventLoops loops,
             EventLoop loop,
             InetSocketAddress server,
-            BiConsumer<Channel, byte[]> received,
-            Consumer<Channel> broken) {
+            BiConsumer<Channel, byte[]> onMessage,
+            Consumer<Channel> onFailure) {
         return new Bootstrap()
                 .group(loop)
                 .channelFactory(() -> loops.newSocket(server.getAddress()))
@@ -60,36 +60,36 @@ final class UpstreamSockets {
                         channel.pipeline()
                                 .addLast(new LengthFieldBasedFrameDecoder(TCP_MESSAGE_BYTES + 2, 0, 2, 0, 2))
                                 .addLast(new LengthFieldPrepender(2))
-                                .addLast(new Inbound(received, broken));
+                                .addLast(new Inbound(onMessage, onFailure));
                     }
                 })
                 .connect(server);
     }
 
     private static final class Inbound extends SimpleChannelInboundHandler<Object> {
-        private final BiConsumer<Channel, byte[]> received;
-        private final Consumer<Channel> broken;
+        private final BiConsumer<Channel, byte[]> onMessage;
+        private final Consumer<Channel> onFailure;
 
-        Inbound(BiConsumer<Channel, byte[]> received, Consumer<Channel> broken) {
-            this.received = received;
-            this.broken = broken;
+        Inbound(BiConsumer<Channel, byte[]> onMessage, Consumer<Channel> onFailure) {
+            this.onMessage = onMessage;
+            this.onFailure = onFailure;
         }
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = message instanceof DatagramPacket packet ? packet.content() : (ByteBuf) message;
-            received.accept(context.channel(), ByteBufUtil.getBytes(bytes));
+            onMessage.accept(context.channel(), ByteBufUtil.getBytes(bytes));
         }
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
-            broken.accept(context.channel());
+            onFailure.accept(context.channel());
         }
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
             // ICMP "port unreachable" and malformed frames both arrive here.
-            broken.accept(context.channel());
+            onFailure.accept(context.channel());
             if (!(cause instanceof IOException)) {
                 context.fireExceptionCaught(cause);
             }

@@ -6,5 +6,5 @@ sealed interface Acceptor permits TcpAcceptor, UdpFlows {
     void use(Frontend frontend);
 
     /** Called when the port has been closed. */
-    void closed();
+    void onClosed();
 }

@@ -5,27 +5,27 @@ import java.util.Optional;
 
 /** The two backend lists of a published port: one for clients, and one for connections that other nodes forward. */
 final class BackendLists {
-    private final ProxyContext shared;
+    private final ProxyContext proxy;
     private final Backends all;
-    private final Backends own;
+    private final Backends local;
 
-    BackendLists(ProxyContext shared, Frontend frontend) {
-        this.shared = shared;
+    BackendLists(ProxyContext proxy, Frontend frontend) {
+        this.proxy = proxy;
         this.all = new Backends(frontend.backends());
-        this.own = new Backends(frontend.own());
+        this.local = new Backends(frontend.localBackends());
     }
 
     void use(Frontend frontend) {
         all.use(frontend.backends());
-        own.use(frontend.own());
+        local.use(frontend.localBackends());
     }
 
     /** Returns empty if a client that is not a node connects to the transit address. */
-    Optional<Backends> of(InetAddress destination, InetAddress client) {
-        var transit = shared.transit().get();
+    Optional<Backends> select(InetAddress destination, InetAddress client) {
+        var transit = proxy.transit().get();
         if (!transit.isOwnAddress(destination)) {
             return Optional.of(all);
         }
-        return transit.lets(client) ? Optional.of(own) : Optional.empty();
+        return transit.allows(client) ? Optional.of(local) : Optional.empty();
     }
 }

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** The backends of one published port, which can change while connections are being made. Thread-safe. */
 final class Backends {
     private volatile List<Backend> current;
-    private final AtomicInteger turn = new AtomicInteger();
+    private final AtomicInteger position = new AtomicInteger();
 
     Backends(List<Backend> current) {
         this.current = current;
@@ -28,7 +28,7 @@ final class Backends {
     }
 
     /** Returns the IDs of all backends at this address. Tasks on the same remote node share an address. */
-    List<String> at(InetSocketAddress address) {
+    List<String> idsAt(InetSocketAddress address) {
         return current.stream()
                 .filter(backend -> backend.address().equals(address))
                 .map(Backend::id)
@@ -44,6 +44,6 @@ final class Backends {
                         .toList();
         return untried.isEmpty()
                 ? Optional.empty()
-                : Optional.of(untried.get(Math.floorMod(turn.getAndIncrement(), untried.size())));
+                : Optional.of(untried.get(Math.floorMod(position.getAndIncrement(), untried.size())));
     }
 }

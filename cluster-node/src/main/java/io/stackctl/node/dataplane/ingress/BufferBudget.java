@@ -16,52 +16,52 @@ public final class BufferBudget implements RecvByteBufAllocator {
     private static final int SMALL_READ_BYTES = 2048;
 
     private final AdaptiveRecvByteBufAllocator reads =
-            new AdaptiveRecvByteBufAllocator(1024, 4096, IngressLimits.READ_BYTES);
-    private final AtomicLong held = new AtomicLong();
+            new AdaptiveRecvByteBufAllocator(1024, 4096, IngressLimits.MAX_READ_BYTES);
+    private final AtomicLong usedBytes = new AtomicLong();
     private final long limit;
 
     public BufferBudget(long limit) {
         this.limit = limit;
     }
 
-    void take(int bytes) {
-        held.addAndGet(bytes);
+    void acquire(int bytes) {
+        usedBytes.addAndGet(bytes);
     }
 
-    void giveBack(int bytes) {
-        held.addAndGet(-bytes);
+    void release(int bytes) {
+        usedBytes.addAndGet(-bytes);
     }
 
-    long held() {
-        return held.get();
+    long usedBytes() {
+        return usedBytes.get();
     }
 
     /** Returns how many bytes one direction of a connection may currently buffer before reading pauses. */
     int allowance() {
-        return isSpent() ? 0 : IngressLimits.BUFFER_BYTES;
+        return isExhausted() ? 0 : IngressLimits.MAX_BUFFER_BYTES;
     }
 
-    private boolean isSpent() {
-        return held.get() > limit;
+    private boolean isExhausted() {
+        return usedBytes.get() > limit;
     }
 
     @Override
     @SuppressWarnings("deprecation") // The interface requires this type, and Netty's transports accept no other.
     public Handle newHandle() {
-        return new SmallWhenSpent((ExtendedHandle) reads.newHandle());
+        return new ThrottledHandle((ExtendedHandle) reads.newHandle());
     }
 
-    private final class SmallWhenSpent extends DelegatingHandle implements ExtendedHandle {
+    private final class ThrottledHandle extends DelegatingHandle implements ExtendedHandle {
         private final ExtendedHandle extended;
 
-        SmallWhenSpent(ExtendedHandle extended) {
+        ThrottledHandle(ExtendedHandle extended) {
             super(extended);
             this.extended = extended;
         }
 
         @Override
         public ByteBuf allocate(ByteBufAllocator allocator) {
-            return isSpent() ? allocator.ioBuffer(SMALL_READ_BYTES) : extended.allocate(allocator);
+            return isExhausted() ? allocator.ioBuffer(SMALL_READ_BYTES) : extended.allocate(allocator);
         }
 
         @Override

@@ -11,20 +11,20 @@ import java.util.Optional;
  * @param service the service's name, for messages
  * @param backends the tasks currently in the load balancer, used in round-robin order. If empty, new TCP connections
  *     are held for a while
- * @param own the local tasks, for connections that other nodes forward
- * @param hold how long a connection waits for a first backend; empty for the proxy's default
+ * @param localBackends the local tasks, for connections that other nodes forward
+ * @param holdTimeout how long a connection waits for a first backend; empty for the proxy's default
  * @param proxyProtocol whether backends receive the client's address in a {@link ProxyHeader}
  */
 public record Frontend(
         PublishedPort port,
         String service,
         List<Backend> backends,
-        List<Backend> own,
-        Optional<Duration> hold,
+        List<Backend> localBackends,
+        Optional<Duration> holdTimeout,
         boolean proxyProtocol) {
     public Frontend {
         backends = List.copyOf(backends);
-        own = List.copyOf(own);
+        localBackends = List.copyOf(localBackends);
     }
 
     /** Creates a frontend for a node that receives no forwarded connections. */

@@ -1,6 +1,6 @@
 package io.stackctl.node.dataplane.ingress;
 
-import io.stackctl.node.dataplane.ingress.Listener.Opening;
+import io.stackctl.node.dataplane.ingress.Listener.BindResult;
 import io.stackctl.node.io.EventLoops;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -19,11 +19,11 @@ import java.util.concurrent.ConcurrentHashMap;
  * The other methods may be called from any thread at any time.
  */
 public final class IngressProxy implements AutoCloseable {
-    private final ProxyContext shared;
+    private final ProxyContext context;
     private final Map<PublishedPort, Listener> listeners = new ConcurrentHashMap<>();
 
     public IngressProxy(EventLoops loops, IngressSettings settings) {
-        this.shared = new ProxyContext(loops, settings);
+        this.context = new ProxyContext(loops, settings);
     }
 
     /**
@@ -40,17 +40,17 @@ public final class IngressProxy implements AutoCloseable {
         listeners.forEach((port, listener) -> Optional.ofNullable(wanted.get(port))
                 .ifPresent(frontend -> listener.acceptor().use(frontend)));
 
-        var refused = new LinkedHashMap<Frontend, Throwable>();
+        var bindErrors = new LinkedHashMap<Frontend, Throwable>();
         wanted.values().stream()
                 .filter(frontend -> !listeners.containsKey(frontend.port()))
-                .forEach(frontend -> open(frontend, refused));
+                .forEach(frontend -> open(frontend, bindErrors));
         boolean anyClosed = closeAllBut(wanted.keySet());
         if (anyClosed) {
-            List<Frontend> again = List.copyOf(refused.keySet());
-            refused.clear();
-            again.forEach(frontend -> open(frontend, refused));
+            List<Frontend> retries = List.copyOf(bindErrors.keySet());
+            bindErrors.clear();
+            retries.forEach(frontend -> open(frontend, bindErrors));
         }
-        refused.forEach((frontend, cause) -> failures.add(failure(frontend, cause, wanted)));
+        bindErrors.forEach((frontend, cause) -> failures.add(failure(frontend, cause, wanted)));
         return List.copyOf(failures);
     }
 
@@ -65,10 +65,10 @@ public final class IngressProxy implements AutoCloseable {
         return wanted;
     }
 
-    private void open(Frontend frontend, Map<Frontend, Throwable> refused) {
-        switch (Listener.open(shared, frontend)) {
-            case Opening.Opened(var listener) -> listeners.put(frontend.port(), listener);
-            case Opening.Failed(var cause) -> refused.put(frontend, cause);
+    private void open(Frontend frontend, Map<Frontend, Throwable> bindErrors) {
+        switch (Listener.open(context, frontend)) {
+            case BindResult.Opened(var listener) -> listeners.put(frontend.port(), listener);
+            case BindResult.Failed(var cause) -> bindErrors.put(frontend, cause);
         }
     }
 
@@ -104,8 +104,8 @@ public final class IngressProxy implements AutoCloseable {
     }
 
     /** Sets the address at which this node accepts forwarded connections, from other nodes only. */
-    public void passOn(Transit transit) {
-        shared.transit().set(transit);
+    public void setTransit(Transit transit) {
+        context.transit().set(transit);
     }
 
     /** Returns the ports currently served. */
@@ -135,33 +135,33 @@ public final class IngressProxy implements AutoCloseable {
      * the load balancer. UDP flows are not counted.
      */
     public int openConnections(String backendId) {
-        return shared.open().count(backendId);
+        return context.openConnections().count(backendId);
     }
 
     /** Returns the number of connections and UDP flows to all backends. */
     public long openConnections() {
-        return shared.open().count();
+        return context.openConnections().count();
     }
 
     /** Returns the number of connections waiting for their service's first backend. */
     int heldConnections() {
-        return shared.held().inUse();
+        return context.holdLimit().inUse();
     }
 
     /** Returns the bytes that all connections have read from one side and not yet written to the other. */
     public long bufferedBytes() {
-        return shared.budget().held();
+        return context.budget().usedBytes();
     }
 
     /** Ends all remaining traffic to the backend: TCP connections are reset, and UDP clients get another backend. */
     public void drop(String backendId) {
-        shared.open().close(backendId);
+        context.openConnections().close(backendId);
     }
 
     /** Stops serving and closes all connections. */
     @Override
     public void close() {
         closeAllBut(Set.of());
-        shared.open().closeAll();
+        context.openConnections().closeAll();
     }
 }

@@ -13,33 +13,33 @@ record Listener(Channel socket, Acceptor acceptor) {
     private static final int BACKLOG = 1024;
 
     /** The result of an attempt to listen. */
-    sealed interface Opening {
-        record Opened(Listener listener) implements Opening {}
+    sealed interface BindResult {
+        record Opened(Listener listener) implements BindResult {}
 
-        record Failed(Throwable cause) implements Opening {}
+        record Failed(Throwable cause) implements BindResult {}
     }
 
-    static Opening open(ProxyContext shared, Frontend frontend) {
+    static BindResult open(ProxyContext proxy, Frontend frontend) {
         return switch (frontend.port().protocol()) {
-            case TCP -> openTcp(shared, frontend);
-            case UDP -> openUdp(shared, frontend);
+            case TCP -> openTcp(proxy, frontend);
+            case UDP -> openUdp(proxy, frontend);
         };
     }
 
-    private static Opening openTcp(ProxyContext shared, Frontend frontend) {
-        var acceptor = new TcpAcceptor(shared, new BackendLists(shared, frontend), frontend);
+    private static BindResult openTcp(ProxyContext proxy, Frontend frontend) {
+        var acceptor = new TcpAcceptor(proxy, new BackendLists(proxy, frontend), frontend);
         PublishedPort port = frontend.port();
-        return opening(
+        return awaitBind(
                 acceptor,
                 new ServerBootstrap()
-                        .group(shared.loops().group())
-                        .channelFactory(() -> shared.loops().newServerSocket(port.address()))
+                        .group(proxy.loops().group())
+                        .channelFactory(() -> proxy.loops().newServerSocket(port.address()))
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
                         // Recently closed connections do not block the port, but a listening socket still does.
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .handler(acceptor.counter())
-                        .childOption(ChannelOption.ALLOCATOR, shared.loops().allocator())
-                        .childOption(ChannelOption.RECVBUF_ALLOCATOR, shared.budget())
+                        .childOption(ChannelOption.ALLOCATOR, proxy.loops().allocator())
+                        .childOption(ChannelOption.RECVBUF_ALLOCATOR, proxy.budget())
                         .childOption(ChannelOption.AUTO_READ, false)
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                         .childOption(ChannelOption.TCP_NODELAY, true)
@@ -48,26 +48,26 @@ record Listener(Channel socket, Acceptor acceptor) {
                         .bind(port.socketAddress()));
     }
 
-    private static Opening openUdp(ProxyContext shared, Frontend frontend) {
-        EventLoop loop = shared.loops().group().next();
+    private static BindResult openUdp(ProxyContext proxy, Frontend frontend) {
+        EventLoop loop = proxy.loops().group().next();
         PublishedPort port = frontend.port();
-        var flows = new UdpFlows(shared, new BackendLists(shared, frontend), port, loop);
+        var flows = new UdpFlows(proxy, new BackendLists(proxy, frontend), port, loop);
         var bootstrap = new Bootstrap()
                 .group(loop)
-                .channelFactory(() -> shared.loops().newDatagram(port.address()))
-                .option(ChannelOption.ALLOCATOR, shared.loops().allocator())
-                .option(ChannelOption.RECVBUF_ALLOCATOR, UdpFlows.WHOLE_DATAGRAMS)
-                .handler(flows.datagrams());
-        if (shared.loops().isEpoll()) {
+                .channelFactory(() -> proxy.loops().newDatagram(port.address()))
+                .option(ChannelOption.ALLOCATOR, proxy.loops().allocator())
+                .option(ChannelOption.RECVBUF_ALLOCATOR, UdpFlows.DATAGRAM_ALLOCATOR)
+                .handler(flows.newHandler());
+        if (proxy.loops().isEpoll()) {
             bootstrap.option(EpollChannelOption.IP_RECVORIGDSTADDR, true);
         }
-        return opening(flows, bootstrap.bind(port.socketAddress()));
+        return awaitBind(flows, bootstrap.bind(port.socketAddress()));
     }
 
-    private static Opening opening(Acceptor acceptor, ChannelFuture bound) {
+    private static BindResult awaitBind(Acceptor acceptor, ChannelFuture bound) {
         return bound.awaitUninterruptibly().isSuccess()
-                ? new Opening.Opened(new Listener(bound.channel(), acceptor))
-                : new Opening.Failed(bound.cause());
+                ? new BindResult.Opened(new Listener(bound.channel(), acceptor))
+                : new BindResult.Failed(bound.cause());
     }
 
     boolean isOpen() {
@@ -77,6 +77,6 @@ record Listener(Channel socket, Acceptor acceptor) {
     /** Stops listening and returns when the port is free. Open TCP connections continue. */
     void close() {
         socket.close().awaitUninterruptibly();
-        acceptor.closed();
+        acceptor.onClosed();
     }
 }

@@ -8,19 +8,19 @@ import java.util.concurrent.atomic.AtomicReference;
 record ProxyContext(
         EventLoops loops,
         IngressSettings settings,
-        OpenConnections open,
+        OpenConnections openConnections,
         BufferBudget budget,
-        FairLimit connections,
-        FairLimit held,
+        FairLimit connectionLimit,
+        FairLimit holdLimit,
         AtomicReference<Transit> transit) {
     ProxyContext(EventLoops loops, IngressSettings settings) {
         this(
                 loops,
                 settings,
                 new OpenConnections(),
-                new BufferBudget(settings.bufferedBytes()),
-                new FairLimit(settings.connections()),
-                new FairLimit(settings.held()),
+                new BufferBudget(settings.maxBufferedBytes()),
+                new FairLimit(settings.maxConnections()),
+                new FairLimit(settings.maxHeld()),
                 new AtomicReference<>(Transit.NONE));
     }
 }

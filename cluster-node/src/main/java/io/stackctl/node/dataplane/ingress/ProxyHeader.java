@@ -16,8 +16,8 @@ final class ProxyHeader {
     /** Version 2, with the PROXY command. */
     private static final int VERSION_AND_COMMAND = 0x21;
 
-    private static final int TCP_BY_IPV4 = 0x11;
-    private static final int TCP_BY_IPV6 = 0x21;
+    private static final int TCP_OVER_IPV4 = 0x11;
+    private static final int TCP_OVER_IPV6 = 0x21;
     private static final int IPV4_BYTES = 4;
     private static final int PORTS_BYTES = 4;
 
@@ -30,7 +30,7 @@ final class ProxyHeader {
         return Unpooled.buffer()
                 .writeBytes(SIGNATURE)
                 .writeByte(VERSION_AND_COMMAND)
-                .writeByte(source.length == IPV4_BYTES ? TCP_BY_IPV4 : TCP_BY_IPV6)
+                .writeByte(source.length == IPV4_BYTES ? TCP_OVER_IPV4 : TCP_OVER_IPV6)
                 .writeShort(source.length + destination.length + PORTS_BYTES)
                 .writeBytes(source)
                 .writeBytes(destination)

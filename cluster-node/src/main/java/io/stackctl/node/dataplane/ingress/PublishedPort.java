@@ -30,10 +30,10 @@ public record PublishedPort(Optional<InetAddress> address, int port, Protocol pr
     boolean overlaps(PublishedPort other) {
         return port == other.port
                 && protocol == other.protocol
-                && (isOnAll() || other.isOnAll() || address.equals(other.address));
+                && (isWildcard() || other.isWildcard() || address.equals(other.address));
     }
 
-    private boolean isOnAll() {
+    private boolean isWildcard() {
         return address.map(InetAddress::isAnyLocalAddress).orElse(true);
     }
 

@@ -23,7 +23,7 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
     private final BufferBudget budget;
 
     /** Data read before there was a peer. At end of input, Netty reads everything even while reading is paused. */
-    private final Queue<ByteBuf> early = new ArrayDeque<>();
+    private final Queue<ByteBuf> earlyData = new ArrayDeque<>();
 
     private Optional<RelayEnd> peer = Optional.empty();
 
@@ -39,15 +39,15 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
     }
 
     /** Starts relaying between the two ends. */
-    public static void join(RelayEnd one, RelayEnd other) {
-        one.peer = Optional.of(other);
-        other.peer = Optional.of(one);
-        one.begin(other);
-        other.begin(one);
+    public static void join(RelayEnd first, RelayEnd second) {
+        first.peer = Optional.of(second);
+        second.peer = Optional.of(first);
+        first.begin(second);
+        second.begin(first);
     }
 
     private void begin(RelayEnd other) {
-        for (ByteBuf bytes = early.poll(); bytes != null; bytes = early.poll()) {
+        for (ByteBuf bytes = earlyData.poll(); bytes != null; bytes = earlyData.poll()) {
             write(other, bytes);
         }
         other.channel.flush();
@@ -78,12 +78,12 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         var bytes = (ByteBuf) message;
-        budget.take(bytes.readableBytes());
+        budget.acquire(bytes.readableBytes());
         inFlight += bytes.readableBytes();
         if (peer.isPresent()) {
             write(peer.get(), bytes);
         } else {
-            early.add(bytes);
+            earlyData.add(bytes);
         }
         if (inFlight > budget.allowance()) {
             channel.config().setAutoRead(false);
@@ -93,7 +93,7 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
     private void write(RelayEnd other, ByteBuf bytes) {
         int size = bytes.readableBytes();
         other.channel.write(bytes).addListener(written -> {
-            settle(size);
+            releaseBudget(size);
             if (!written.isSuccess()) {
                 reset();
                 other.reset();
@@ -103,9 +103,9 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
         });
     }
 
-    private void settle(int size) {
+    private void releaseBudget(int size) {
         inFlight -= size;
-        budget.giveBack(size);
+        budget.release(size);
     }
 
     @Override
@@ -135,8 +135,8 @@ public final class RelayEnd extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        for (ByteBuf bytes = early.poll(); bytes != null; bytes = early.poll()) {
-            settle(bytes.readableBytes());
+        for (ByteBuf bytes = earlyData.poll(); bytes != null; bytes = earlyData.poll()) {
+            releaseBudget(bytes.readableBytes());
             bytes.release();
         }
         peer.ifPresent(RelayEnd::closeWhenWritten);

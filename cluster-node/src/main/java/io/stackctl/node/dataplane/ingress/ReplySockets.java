@@ -30,7 +30,7 @@ final class ReplySockets {
     private final EventLoop loop;
     private final Supplier<ChannelHandler> handlers;
     private final Map<InetAddress, Channel> byAddress = new HashMap<>();
-    private int binding;
+    private int pendingBinds;
 
     ReplySockets(EventLoops loops, PublishedPort port, EventLoop loop, Supplier<ChannelHandler> handlers) {
         this.loops = loops;
@@ -43,32 +43,32 @@ final class ReplySockets {
      * Returns the socket for replying to a datagram that arrived on {@code socket} for this address. It is inactive if
      * it could not be bound.
      */
-    Channel of(Channel socket, InetAddress destination) {
-        boolean isOnAll =
+    Channel socketFor(Channel socket, InetAddress destination) {
+        boolean isWildcard =
                 ((InetSocketAddress) socket.localAddress()).getAddress().isAnyLocalAddress();
-        if (!isOnAll || destination.isAnyLocalAddress() || byAddress.size() >= IngressLimits.REPLY_ADDRESSES) {
+        if (!isWildcard || destination.isAnyLocalAddress() || byAddress.size() >= IngressLimits.MAX_REPLY_ADDRESSES) {
             return byAddress.getOrDefault(destination, socket);
         }
-        return byAddress.computeIfAbsent(destination, _ -> isOurs(destination) ? open(socket, destination) : socket);
+        return byAddress.computeIfAbsent(destination, _ -> isLocal(destination) ? open(socket, destination) : socket);
     }
 
-    private Channel open(Channel onAll, InetAddress destination) {
+    private Channel open(Channel wildcardSocket, InetAddress destination) {
         // Both sockets need SO_REUSEADDR, but only during the bind. Otherwise any program could bind the port too, and
         // a conflict with another program would go undetected.
-        binding++;
-        onAll.config().setOption(ChannelOption.SO_REUSEADDR, true);
+        pendingBinds++;
+        wildcardSocket.config().setOption(ChannelOption.SO_REUSEADDR, true);
         ChannelFuture bound = new Bootstrap()
                 .group(loop)
                 .channelFactory(() -> loops.newDatagram(Optional.of(destination)))
                 .option(ChannelOption.ALLOCATOR, loops.allocator())
-                .option(ChannelOption.RECVBUF_ALLOCATOR, UdpFlows.WHOLE_DATAGRAMS)
+                .option(ChannelOption.RECVBUF_ALLOCATOR, UdpFlows.DATAGRAM_ALLOCATOR)
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .handler(handlers.get())
                 .bind(destination, port.port());
         bound.addListener(_ -> loop.execute(() -> {
             stopSharing(bound.channel());
-            if (--binding == 0) {
-                stopSharing(onAll);
+            if (--pendingBinds == 0) {
+                stopSharing(wildcardSocket);
             }
         }));
         return bound.channel();
@@ -81,7 +81,7 @@ final class ReplySockets {
     }
 
     /** Broadcasts also arrive here, and a broadcast address cannot be a source address. */
-    private static boolean isOurs(InetAddress address) {
+    private static boolean isLocal(InetAddress address) {
         try {
             return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
         } catch (SocketException _) {

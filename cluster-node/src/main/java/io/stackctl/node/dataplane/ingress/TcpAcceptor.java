@@ -25,8 +25,8 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     private static final int KEEP_ALIVE_INTERVAL = 30;
     private static final int KEEP_ALIVE_PROBES = 4;
 
-    private final ProxyContext shared;
-    private final BackendLists tables;
+    private final ProxyContext proxy;
+    private final BackendLists backendLists;
     private final AtomicInteger connections = new AtomicInteger();
 
     /** Connections that wait for a first backend. */
@@ -34,31 +34,31 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
 
     private volatile String stack;
 
-    private volatile Optional<Duration> hold;
+    private volatile Optional<Duration> holdTimeout;
     private volatile boolean proxyProtocol;
     private volatile boolean closed;
 
-    TcpAcceptor(ProxyContext shared, BackendLists tables, Frontend frontend) {
-        this.shared = shared;
-        this.tables = tables;
+    TcpAcceptor(ProxyContext proxy, BackendLists backendLists, Frontend frontend) {
+        this.proxy = proxy;
+        this.backendLists = backendLists;
         this.stack = frontend.stack();
-        this.hold = frontend.hold();
+        this.holdTimeout = frontend.holdTimeout();
         this.proxyProtocol = frontend.proxyProtocol();
     }
 
     @Override
     protected void initChannel(SocketChannel client) {
         setKeepAlive(client);
-        var end = new RelayEnd(client, shared.budget());
+        var end = new RelayEnd(client, proxy.budget());
         client.pipeline().addLast(end);
-        var backends = tables.of(
+        var backends = backendLists.select(
                 client.localAddress().getAddress(), client.remoteAddress().getAddress());
-        var permit = shared.connections().tryAcquire(stack);
-        permit.ifPresent(taken -> client.closeFuture().addListener(_ -> taken.close()));
+        var permit = proxy.connectionLimit().tryAcquire(stack);
+        permit.ifPresent(acquired -> client.closeFuture().addListener(_ -> acquired.close()));
         if (backends.isEmpty() || permit.isEmpty()) {
             end.reset();
         } else {
-            new TcpConnection(shared, this, end, backends.get()).start();
+            new TcpConnection(proxy, this, end, backends.get()).start();
         }
     }
 
@@ -74,24 +74,24 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         @Override
         public void channelRead(ChannelHandlerContext context, Object client) {
 
-            if (connections.incrementAndGet() >= shared.settings().connectionsOfPort()) {
+            if (connections.incrementAndGet() >= proxy.settings().maxConnectionsPerPort()) {
                 context.channel().config().setAutoRead(false);
             }
-            ((Channel) client).closeFuture().addListener(_ -> left(context.channel()));
+            ((Channel) client).closeFuture().addListener(_ -> onConnectionClosed(context.channel()));
             context.fireChannelRead(client);
         }
     }
 
-    private void left(Channel socket) {
+    private void onConnectionClosed(Channel socket) {
 
-        if (connections.decrementAndGet() < shared.settings().connectionsOfPort() && socket.isOpen()) {
+        if (connections.decrementAndGet() < proxy.settings().maxConnectionsPerPort() && socket.isOpen()) {
             socket.config().setAutoRead(true);
         }
     }
 
     /** With the kernel's default, a vanished client would hold two sockets for two hours. */
     void setKeepAlive(SocketChannel channel) {
-        if (shared.loops().isEpoll()) {
+        if (proxy.loops().isEpoll()) {
             channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEP_ALIVE_IDLE);
             channel.config().setOption(EpollChannelOption.TCP_KEEPINTVL, KEEP_ALIVE_INTERVAL);
             channel.config().setOption(EpollChannelOption.TCP_KEEPCNT, KEEP_ALIVE_PROBES);
@@ -101,7 +101,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     /** Returns the header to send to a backend before any client data. A forwarding node has already sent it. */
     Optional<ByteBuf> header(SocketChannel client) {
         return proxyProtocol
-                        && !shared.transit()
+                        && !proxy.transit()
                                 .get()
                                 .isOwnAddress(client.localAddress().getAddress())
                 ? Optional.of(ProxyHeader.of(client.remoteAddress(), client.localAddress()))
@@ -110,19 +110,19 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
 
     /** How long a connection may wait for a first backend. */
     Duration holdTime() {
-        return hold.orElse(shared.settings().hold());
+        return holdTimeout.orElse(proxy.settings().holdTimeout());
     }
 
     /** Holds a connection until there are backends. Returns false if too many are waiting or the port is closed. */
     boolean hold(TcpConnection connection) {
-        if (held.size() >= shared.settings().heldOfPort()
-                || shared.held().inUse() >= shared.settings().held()) {
+        if (held.size() >= proxy.settings().maxHeldPerPort()
+                || proxy.holdLimit().inUse() >= proxy.settings().maxHeld()) {
             evictHalfClosed();
         }
-        if (closed || held.size() >= shared.settings().heldOfPort()) {
+        if (closed || held.size() >= proxy.settings().maxHeldPerPort()) {
             return false;
         }
-        var permit = shared.held().tryAcquire(stack);
+        var permit = proxy.holdLimit().tryAcquire(stack);
         if (permit.isEmpty()) {
             return false;
         }
@@ -142,9 +142,9 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         held.keySet().stream()
                 .filter(TcpConnection::clientClosedOutput)
                 .findAny()
-                .ifPresent(silent -> {
-                    release(silent);
-                    silent.drop();
+                .ifPresent(connection -> {
+                    release(connection);
+                    connection.drop();
                 });
     }
 
@@ -158,10 +158,10 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
 
     @Override
     public void use(Frontend frontend) {
-        hold = frontend.hold();
+        holdTimeout = frontend.holdTimeout();
         proxyProtocol = frontend.proxyProtocol();
         stack = frontend.stack();
-        tables.use(frontend);
+        backendLists.use(frontend);
         held.keySet().forEach(connection -> {
             if (!connection.backends().isEmpty()) {
                 connection.wake();
@@ -170,7 +170,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     }
 
     @Override
-    public void closed() {
+    public void onClosed() {
         closed = true;
         held.keySet().forEach(TcpConnection::wake);
     }

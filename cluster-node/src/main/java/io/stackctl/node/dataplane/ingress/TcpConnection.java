@@ -17,15 +17,15 @@ import java.util.concurrent.TimeUnit;
  * is no backend at all. Everything except {@link #wake} runs on the client's event loop.
  */
 final class TcpConnection {
-    private final ProxyContext shared;
+    private final ProxyContext proxy;
     private final TcpAcceptor acceptor;
     private final RelayEnd client;
     private final Backends backends;
     private final Set<String> tried = new HashSet<>();
-    private Optional<ScheduledFuture<?>> holdEnds = Optional.empty();
+    private Optional<ScheduledFuture<?>> holdTimer = Optional.empty();
 
-    TcpConnection(ProxyContext shared, TcpAcceptor acceptor, RelayEnd client, Backends backends) {
-        this.shared = shared;
+    TcpConnection(ProxyContext proxy, TcpAcceptor acceptor, RelayEnd client, Backends backends) {
+        this.proxy = proxy;
         this.acceptor = acceptor;
         this.client = client;
         this.backends = backends;
@@ -61,7 +61,7 @@ final class TcpConnection {
     }
 
     private void tryBackend(Backend backend) {
-        OpenConnections.Entry entry = shared.open().connection(backend.id(), this::drop);
+        OpenConnections.Entry entry = proxy.openConnections().connection(backend.id(), this::drop);
         if (!backends.contains(backend)) {
             // The backend was removed before this connection was counted, so a drain may have seen no connections and
             // finished.
@@ -73,13 +73,13 @@ final class TcpConnection {
         stopHolding();
         ChannelFuture connected = connect(backend);
         Channel socket = connected.channel();
-        client.channel().closeFuture().addListener(_ -> giveUp(socket));
+        client.channel().closeFuture().addListener(_ -> cancelConnect(socket));
         connected.addListener(_ -> {
             if (!connected.isSuccess()) {
                 entry.end();
                 // If the socket could not be created at all, Netty reports the failure on another thread.
                 client.channel().eventLoop().execute(() -> {
-                    tried.addAll(backends.at(backend.address()));
+                    tried.addAll(backends.idsAt(backend.address()));
                     tryNext();
                 });
                 return;
@@ -99,11 +99,11 @@ final class TcpConnection {
     private ChannelFuture connect(Backend backend) {
         return new Bootstrap()
                 .group(client.channel().eventLoop())
-                .channelFactory(() -> shared.loops().newSocket(backend.address().getAddress()))
-                .option(ChannelOption.ALLOCATOR, shared.loops().allocator())
-                .option(ChannelOption.RECVBUF_ALLOCATOR, shared.budget())
+                .channelFactory(() -> proxy.loops().newSocket(backend.address().getAddress()))
+                .option(ChannelOption.ALLOCATOR, proxy.loops().allocator())
+                .option(ChannelOption.RECVBUF_ALLOCATOR, proxy.budget())
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int)
-                        shared.settings().connectTimeout().toMillis())
+                        proxy.settings().connectTimeout().toMillis())
                 .option(ChannelOption.SO_RCVBUF, IngressLimits.BACKEND_RECEIVE_BUFFER)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
@@ -113,23 +113,23 @@ final class TcpConnection {
                     @Override
                     protected void initChannel(SocketChannel channel) {
                         acceptor.setKeepAlive(channel);
-                        channel.pipeline().addLast(new RelayEnd(channel, shared.budget()));
+                        channel.pipeline().addLast(new RelayEnd(channel, proxy.budget()));
                     }
                 })
                 .connect(backend.address());
     }
 
     /** Cancels a pending connect after the client has gone. The relay closes an established connection. */
-    private static void giveUp(Channel connecting) {
+    private static void cancelConnect(Channel connecting) {
         if (connecting.isRegistered() && !connecting.isActive()) {
             var _ = connecting.close();
         }
     }
 
     private void hold() {
-        if (holdEnds.isEmpty()) {
+        if (holdTimer.isEmpty()) {
             long nanos = acceptor.holdTime().toNanos();
-            holdEnds = Optional.of(client.channel().eventLoop().schedule(client::reset, nanos, TimeUnit.NANOSECONDS));
+            holdTimer = Optional.of(client.channel().eventLoop().schedule(client::reset, nanos, TimeUnit.NANOSECONDS));
         }
         if (!acceptor.hold(this)) {
             client.reset();
@@ -150,7 +150,7 @@ final class TcpConnection {
 
     private void stopHolding() {
         acceptor.release(this);
-        holdEnds.ifPresent(timer -> timer.cancel(false));
+        holdTimer.ifPresent(timer -> timer.cancel(false));
     }
 
     /** Ends the connection, established or not. May be called from any thread. */

@@ -7,12 +7,12 @@ import java.util.Set;
 /**
  * The transit network, over which nodes forward connections to each other.
  *
- * @param own this node's transit address; empty if nothing is forwarded
+ * @param localAddress this node's transit address; empty if nothing is forwarded
  * @param nodes the addresses that may forward connections; other sources are rejected
  * @param guarded whether the node's firewall keeps out all other sources, so that a connection may carry its client's
  *     own address
  */
-public record Transit(Optional<InetAddress> own, Set<InetAddress> nodes, boolean guarded) {
+public record Transit(Optional<InetAddress> localAddress, Set<InetAddress> nodes, boolean guarded) {
     public static final Transit NONE = new Transit(Optional.empty(), Set.of(), false);
 
     public Transit {
@@ -20,10 +20,10 @@ public record Transit(Optional<InetAddress> own, Set<InetAddress> nodes, boolean
     }
 
     boolean isOwnAddress(InetAddress address) {
-        return own.filter(address::equals).isPresent();
+        return localAddress.filter(address::equals).isPresent();
     }
 
-    boolean lets(InetAddress client) {
+    boolean allows(InetAddress client) {
         return guarded || nodes.contains(client);
     }
 }

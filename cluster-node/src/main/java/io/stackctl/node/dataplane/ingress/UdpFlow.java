@@ -27,17 +27,17 @@ final class UdpFlow {
     private long lastActivity = System.nanoTime();
 
     /** Connects the socket, which sends no packet. The receiver of a reply must release its buffer. */
-    UdpFlow(ProxyContext shared, Backend backend, EventLoop loop, Consumer<ByteBuf> reply) {
+    UdpFlow(ProxyContext proxy, Backend backend, EventLoop loop, Consumer<ByteBuf> reply) {
         this.backend = backend;
         this.loop = loop;
         this.reply = reply;
-        this.entry = shared.open().flow(backend.id(), () -> loop.execute(this::close));
+        this.entry = proxy.openConnections().flow(backend.id(), () -> loop.execute(this::close));
         this.connected = new Bootstrap()
                 .group(loop)
                 .channelFactory(() ->
-                        shared.loops().newDatagram(Optional.of(backend.address().getAddress())))
-                .option(ChannelOption.ALLOCATOR, shared.loops().allocator())
-                .option(ChannelOption.RECVBUF_ALLOCATOR, UdpFlows.WHOLE_DATAGRAMS)
+                        proxy.loops().newDatagram(Optional.of(backend.address().getAddress())))
+                .option(ChannelOption.ALLOCATOR, proxy.loops().allocator())
+                .option(ChannelOption.RECVBUF_ALLOCATOR, UdpFlows.DATAGRAM_ALLOCATOR)
                 .handler(new Replies())
                 .connect(backend.address());
     }
@@ -51,7 +51,7 @@ final class UdpFlow {
         return backend;
     }
 
-    boolean isSilentFor(long nanos) {
+    boolean isIdleFor(long nanos) {
         return System.nanoTime() - lastActivity >= nanos;
     }
 
@@ -62,12 +62,12 @@ final class UdpFlow {
             write(content.retain());
             return;
         }
-        ByteBuf kept = content.retain();
+        ByteBuf retained = content.retain();
         connected.addListener(_ -> {
             if (connected.isSuccess()) {
-                write(kept);
+                write(retained);
             } else {
-                kept.release();
+                retained.release();
                 loop.execute(this::close);
             }
         });

@@ -24,10 +24,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class UdpFlows implements Acceptor {
     /** The kernel truncates a datagram that does not fit its buffer, so every buffer has the maximum size. */
-    static final FixedRecvByteBufAllocator WHOLE_DATAGRAMS = new FixedRecvByteBufAllocator(0xFFFF);
+    static final FixedRecvByteBufAllocator DATAGRAM_ALLOCATOR = new FixedRecvByteBufAllocator(0xFFFF);
 
-    private final ProxyContext shared;
-    private final BackendLists tables;
+    private final ProxyContext proxy;
+    private final BackendLists backendLists;
     private final EventLoop loop;
     private final ReplySockets replySockets;
     private final ScheduledFuture<?> sweep;
@@ -38,46 +38,46 @@ final class UdpFlows implements Acceptor {
     /** A client and the local address that it sends to, from which replies must come. */
     private record FlowKey(InetSocketAddress client, InetAddress destination) {}
 
-    UdpFlows(ProxyContext shared, BackendLists tables, PublishedPort port, EventLoop loop) {
-        this.shared = shared;
-        this.tables = tables;
+    UdpFlows(ProxyContext proxy, BackendLists backendLists, PublishedPort port, EventLoop loop) {
+        this.proxy = proxy;
+        this.backendLists = backendLists;
         this.loop = loop;
-        this.replySockets = new ReplySockets(shared.loops(), port, loop, this::datagrams);
-        long period = Math.max(1, shared.settings().flowIdle().toNanos() / 4);
-        this.sweep = loop.scheduleWithFixedDelay(this::endSilent, period, period, TimeUnit.NANOSECONDS);
+        this.replySockets = new ReplySockets(proxy.loops(), port, loop, this::newHandler);
+        long period = Math.max(1, proxy.settings().flowIdleTimeout().toNanos() / 4);
+        this.sweep = loop.scheduleWithFixedDelay(this::closeIdleFlows, period, period, TimeUnit.NANOSECONDS);
     }
 
     /** Returns a handler that reads datagrams from one of this port's sockets. */
-    ChannelHandler datagrams() {
+    ChannelHandler newHandler() {
         return new Datagrams();
     }
 
     private void received(Channel socket, DatagramPacket packet) {
         var key = new FlowKey(packet.sender(), packet.recipient().getAddress());
-        var found = tables.of(key.destination(), packet.sender().getAddress());
+        var found = backendLists.select(key.destination(), packet.sender().getAddress());
         if (found.isEmpty()) {
             return;
         }
         var backends = found.get();
-        @Nullable UdpFlow known = flows.get(key);
-        if (known != null && backends.contains(known.backend())) {
-            known.send(packet.content());
+        @Nullable UdpFlow existing = flows.get(key);
+        if (existing != null && backends.contains(existing.backend())) {
+            existing.send(packet.content());
             return;
         }
-        if (known != null) {
-            known.close();
+        if (existing != null) {
+            existing.close();
         }
         // Without a backend the datagram is dropped, as if the host were still starting, and the client retries.
         backends.next(Set.of()).ifPresent(backend -> open(socket, key, backend).send(packet.content()));
     }
 
     private UdpFlow open(Channel socket, FlowKey key, Backend backend) {
-        if (flows.size() >= shared.settings().flowsOfPort()) {
+        if (flows.size() >= proxy.settings().maxFlowsPerPort()) {
             flows.firstEntry().getValue().close();
         }
-        Channel special = replySockets.of(socket, key.destination());
-        var flow = new UdpFlow(shared, backend, loop, reply -> {
-            Channel from = special.isActive() ? special : socket;
+        Channel replySocket = replySockets.socketFor(socket, key.destination());
+        var flow = new UdpFlow(proxy, backend, loop, reply -> {
+            Channel from = replySocket.isActive() ? replySocket : socket;
             var _ = from.writeAndFlush(new DatagramPacket(reply, key.client()));
         });
         flows.put(key, flow);
@@ -85,20 +85,20 @@ final class UdpFlows implements Acceptor {
         return flow;
     }
 
-    private void endSilent() {
-        long idle = shared.settings().flowIdle().toNanos();
+    private void closeIdleFlows() {
+        long idle = proxy.settings().flowIdleTimeout().toNanos();
         List.copyOf(flows.values()).stream()
-                .filter(flow -> flow.isSilentFor(idle))
+                .filter(flow -> flow.isIdleFor(idle))
                 .forEach(UdpFlow::close);
     }
 
     @Override
     public void use(Frontend frontend) {
-        tables.use(frontend);
+        backendLists.use(frontend);
     }
 
     @Override
-    public void closed() {
+    public void onClosed() {
         sweep.cancel(false);
         loop.execute(() -> {
             List.copyOf(flows.values()).forEach(UdpFlow::close);

@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 /** Compares the host's policy routing, which VPNs such as Tailscale and wg-quick use, with the cluster's networks. */
 public final class HostRoutes {
     private final Supplier<Optional<HostProgram>> ip;
-    private volatile List<Subnet> known = List.of();
+    private volatile List<Subnet> lastRanges = List.of();
 
     /** Reads this host's routes. */
     public HostRoutes() {
@@ -47,14 +47,14 @@ public final class HostRoutes {
      * @param networks the IDs of the cluster networks on this node, which are omitted
      */
     public List<Subnet> outsideMainTable(Collection<String> networks) {
-        var own = new HashSet<>(Set.of(Tunnels.TRANSIT, Tunnels.WIREGUARD));
-        networks.forEach(network -> own.add(Bridge.name(new NetworkId(network))));
+        var clusterDevices = new HashSet<>(Set.of(Tunnels.TRANSIT, Tunnels.WIREGUARD));
+        networks.forEach(network -> clusterDevices.add(Bridge.name(new NetworkId(network))));
         try {
-            known = read().rangesOutsideMain(own::contains);
+            lastRanges = read().rangesOutsideMain(clusterDevices::contains);
         } catch (IOException _) {
             // Keep the last result.
         }
-        return known;
+        return lastRanges;
     }
 
     /** Describes a route or rule that takes the packets of one of the node's networks or of the routing mesh. */

@@ -20,14 +20,14 @@ record Route(String table, String type, Subnet target, String device) {
 
     /** Parses a line of {@code ip -4 -oneline route show table all}. */
     static Optional<Route> parse(String line) {
-        var words = List.of(line.strip().split("\\s+", -1));
-        boolean typed = TYPES.contains(words.getFirst()) && words.size() > 1;
-        return prefix(words.get(typed ? 1 : 0))
+        var tokens = List.of(line.strip().split("\\s+", -1));
+        boolean typed = TYPES.contains(tokens.getFirst()) && tokens.size() > 1;
+        return prefix(tokens.get(typed ? 1 : 0))
                 .map(target -> new Route(
-                        after("table", words).orElse(MAIN),
-                        typed ? words.getFirst() : "unicast",
+                        valueAfter("table", tokens).orElse(MAIN),
+                        typed ? tokens.getFirst() : "unicast",
                         target,
-                        after("dev", words).orElse("")));
+                        valueAfter("dev", tokens).orElse("")));
     }
 
     /** Parses a prefix as {@code ip} prints it. */
@@ -37,9 +37,9 @@ record Route(String table, String type, Subnet target, String device) {
                 : Subnet.parse(text.contains("/") ? text : text + "/32");
     }
 
-    private static Optional<String> after(String keyword, List<String> words) {
-        int index = words.indexOf(keyword);
-        return index < 0 || index + 1 == words.size() ? Optional.empty() : Optional.of(words.get(index + 1));
+    private static Optional<String> valueAfter(String keyword, List<String> tokens) {
+        int index = tokens.indexOf(keyword);
+        return index < 0 || index + 1 == tokens.size() ? Optional.empty() : Optional.of(tokens.get(index + 1));
     }
 
     /** Whether the lookup leaves this table and continues with the next rule. */

@@ -18,7 +18,7 @@ record RoutingPolicy(List<RoutingRule> rules, List<Route> routes) {
     private static final Subnet LOOPBACK = Subnet.parse("127.0.0.0/8").orElseThrow();
 
     /** The number of addresses of a subnet that are looked up. */
-    private static final int SAMPLES = 64;
+    private static final int MAX_SAMPLES = 64;
 
     /**
      * Why packets to a network do not reach its interface.
@@ -38,30 +38,31 @@ record RoutingPolicy(List<RoutingRule> rules, List<Route> routes) {
      * Returns the ranges that the host routes outside the main table. Reject routes count, because the route of a new
      * network takes precedence over a wider one only within the main table.
      *
-     * @param own whether an interface belongs to the cluster
+     * @param isClusterDevice whether an interface belongs to the cluster
      */
-    List<Subnet> rangesOutsideMain(Predicate<String> own) {
+    List<Subnet> rangesOutsideMain(Predicate<String> isClusterDevice) {
         Set<String> tables = rules.stream()
                 .flatMap(rule -> rule.table().stream())
                 .filter(table -> !table.equals(Route.MAIN))
                 .collect(Collectors.toSet());
-        var ofRoutes = routes.stream()
-                .filter(route -> tables.contains(route.table()) && !route.isThrow() && !own.test(route.device()))
+        var routeRanges = routes.stream()
+                .filter(route ->
+                        tables.contains(route.table()) && !route.isThrow() && !isClusterDevice.test(route.device()))
                 // Single local addresses are reported as addresses.
                 .filter(route ->
                         !route.table().equals(Route.LOCAL) || route.target().prefix() < Integer.SIZE)
                 .map(Route::target);
-        var ofRules = rules.stream()
+        var ruleRanges = rules.stream()
                 .filter(rule -> !rule.inverted()
                         && (rule.rejects()
                                 || rule.table().filter(tables::contains).isPresent()))
                 .flatMap(rule -> rule.ranges().stream());
         // An operator may route a cluster network's traffic with a rule or a table of its own.
         var networks = routes.stream()
-                .filter(route -> own.test(route.device()))
+                .filter(route -> isClusterDevice.test(route.device()))
                 .map(Route::target)
                 .collect(Collectors.toSet());
-        return Stream.concat(ofRoutes, ofRules.filter(range -> !networks.contains(range)))
+        return Stream.concat(routeRanges, ruleRanges.filter(range -> !networks.contains(range)))
                 .filter(range -> range.prefix() > 0 && !LOOPBACK.contains(range.base()))
                 .distinct()
                 .toList();
@@ -88,21 +89,21 @@ record RoutingPolicy(List<RoutingRule> rules, List<Route> routes) {
                 .map(Subnet::base)
                 .filter(subnet::contains)
                 .distinct()
-                .limit(SAMPLES)
+                .limit(MAX_SAMPLES)
                 .flatMap(address -> lookUp(address, device, relevant).stream())
                 .findFirst();
     }
 
     private Optional<Diversion> lookUp(Ipv4Address address, String device, List<Route> relevant) {
-        int next = 0;
+        int minPriority = 0;
         for (var rule : rules) {
-            if (rule.priority() < next || !rule.matches(address)) {
+            if (rule.priority() < minPriority || !rule.matches(address)) {
                 continue;
             }
             if (rule.rejects()) {
                 return Optional.of(new Diversion("routing rule " + rule.priority(), Optional.of(rule.priority())));
             }
-            next = rule.jump().orElse(next);
+            minPriority = rule.jump().orElse(minPriority);
             var found = rule.table()
                     .flatMap(table -> longestMatch(address, table, relevant))
                     .filter(route -> !route.isThrow() && !rule.suppresses(route));

@@ -34,13 +34,13 @@ record RoutingRule(int priority, Map<String, String> options) {
             return Optional.empty();
         }
         var options = new HashMap<String, String>();
-        var words = List.of(parts.group(2).split("\\s+", -1)).iterator();
-        while (words.hasNext()) {
-            var word = words.next();
-            if (WITH_ARGUMENT.contains(word) && words.hasNext()) {
-                options.put(word, words.next());
+        var tokens = List.of(parts.group(2).split("\\s+", -1)).iterator();
+        while (tokens.hasNext()) {
+            var token = tokens.next();
+            if (WITH_ARGUMENT.contains(token) && tokens.hasNext()) {
+                options.put(token, tokens.next());
             } else {
-                options.put(word.equals("not") || REJECTIONS.contains(word) ? word : SELECTIVE, "");
+                options.put(token.equals("not") || REJECTIONS.contains(token) ? token : SELECTIVE, "");
             }
         }
         return Optional.of(new RoutingRule(Integer.parseInt(parts.group(1)), options));

@@ -23,12 +23,12 @@ import org.slf4j.LoggerFactory;
 /** Maintains the iptables rules that let our connections through the host's other firewalls. */
 final class AcceptRules {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptRules.class);
-    private static final String FORWARDED = "DOCKER-USER";
+    private static final String DOCKER_USER = "DOCKER-USER";
     private static final String ISOLATION = "DOCKER-ISOLATION-STAGE-1";
     private static final String INPUT = "INPUT";
     private static final String FORWARD = "FORWARD";
 
-    private static final Pattern OF_ENGINE = Pattern.compile("(?m)^-A FORWARD .*-j (DOCKER\\S*)");
+    private static final Pattern ENGINE_JUMP = Pattern.compile("(?m)^-A FORWARD .*-j (DOCKER\\S*)");
 
     private static final Path LEGACY_TABLES = Path.of("/proc/net/ip_tables_names");
     private static final Path LEGACY_IPV6 = Path.of("/proc/net/ip6_tables_names");
@@ -40,10 +40,10 @@ final class AcceptRules {
             "-j",
             "ACCEPT");
 
-    private static final String LISTED = String.join(" ", RULE);
+    private static final String RULE_TEXT = String.join(" ", RULE);
 
     /** Neighbor solicitations and advertisements within a bridge. Connection tracking does not mark them. */
-    private static final List<List<String>> NEIGHBORS = Stream.of("135", "136")
+    private static final List<List<String>> NEIGHBOR_RULES = Stream.of("135", "136")
             .map(type -> List.of(
                     "-p", "icmpv6", "--icmpv6-type", type, "-m", "physdev", "--physdev-is-bridged", "-j", "ACCEPT"))
             .toList();
@@ -97,23 +97,24 @@ final class AcceptRules {
      * @return whether connections can pass between networks, which requires an engine whose firewall has a chain for
      *     the rule
      */
-    boolean hold() {
+    boolean ensure() {
         boolean forwarded = false;
         boolean dropped = false;
         for (var variant : variants) {
             // When nothing is missing, this is the only process spawned.
-            var listed = list(variant);
-            var chains = new FilterChains(listed.orElse(""));
-            holdInput(variant, chains);
-            boolean room =
-                    listed.map(all -> all.contains("-N " + FORWARDED + "\n")).orElse(true);
-            boolean there = chains.rules(FORWARDED).contains(LISTED) || (room && hold(variant, FORWARDED));
-            var first = listed.isPresent() ? first(listed.get()) : first(variant);
-            if (there && first.equals(Optional.of(ISOLATION)) && putFirst(variant)) {
-                first = Optional.of(FORWARDED);
+            var listing = list(variant);
+            var chains = new FilterChains(listing.orElse(""));
+            ensureInput(variant, chains);
+            boolean hasUserChain = listing.map(output -> output.contains("-N " + DOCKER_USER + "\n"))
+                    .orElse(true);
+            boolean hasRule =
+                    chains.rules(DOCKER_USER).contains(RULE_TEXT) || (hasUserChain && ensure(variant, DOCKER_USER));
+            var firstChain = listing.isPresent() ? firstEngineChain(listing.get()) : firstEngineChain(variant);
+            if (hasRule && firstChain.equals(Optional.of(ISOLATION)) && moveUserChainFirst(variant)) {
+                firstChain = Optional.of(DOCKER_USER);
             }
-            forwarded |= there && first.filter(FORWARDED::equals).isPresent();
-            dropped |= first.isPresent() && !first.get().equals(FORWARDED);
+            forwarded |= hasRule && firstChain.filter(DOCKER_USER::equals).isPresent();
+            dropped |= firstChain.isPresent() && !firstChain.get().equals(DOCKER_USER);
         }
         return forwarded && !dropped;
     }
@@ -123,11 +124,11 @@ final class AcceptRules {
      * network. This moves the chain back to the front as the engine would, atomically, so that no packet bypasses the
      * operator's rules.
      */
-    private static boolean putFirst(HostProgram iptables) {
-        var moved = "*filter\n-D %1$s -j %2$s\n-I %1$s -j %2$s\nCOMMIT\n".formatted(FORWARD, FORWARDED);
+    private static boolean moveUserChainFirst(HostProgram iptables) {
+        var script = "*filter\n-D %1$s -j %2$s\n-I %1$s -j %2$s\nCOMMIT\n".formatted(FORWARD, DOCKER_USER);
         try {
-            var _ = iptables.beside("-restore").run(moved, "--noflush", "--wait=5");
-            LOG.info("the engine left {} after its own rules in {}; moved it back to the front", FORWARDED, FORWARD);
+            var _ = iptables.withSuffix("-restore").run(script, "--noflush", "--wait=5");
+            LOG.info("the engine left {} after its own rules in {}; moved it back to the front", DOCKER_USER, FORWARD);
             return true;
         } catch (IOException refused) {
             return false;
@@ -137,7 +138,7 @@ final class AcceptRules {
     /** Returns empty if the table has rules that this program cannot list. Individual chains may still be readable. */
     private static Optional<String> list(HostProgram iptables) {
         try {
-            return Optional.of(iptables.list("--wait", "5", "-S")).filter(all -> all.contains("-P " + INPUT));
+            return Optional.of(iptables.list("--wait", "5", "-S")).filter(output -> output.contains("-P " + INPUT));
         } catch (IOException unreadable) {
             return Optional.empty();
         }
@@ -148,23 +149,23 @@ final class AcceptRules {
      * stay in front. A rule that drops all traffic gets a copy of our rule directly before it. The original stays,
      * because it could only be deleted by number, and that number may refer to another rule by then.
      */
-    private static void holdInput(HostProgram iptables, FilterChains chains) {
-        int copies = Collections.frequency(chains.rules(INPUT), LISTED);
+    private static void ensureInput(HostProgram iptables, FilterChains chains) {
+        int copies = Collections.frequency(chains.rules(INPUT), RULE_TEXT);
         if (copies == 0) {
-            hold(iptables, INPUT);
+            ensure(iptables, INPUT);
             return;
         }
-        chains.barrier(INPUT, LISTED).ifPresent(number -> {
-            if (copies > 1 && !runs(iptables, "-D", INPUT, RULE)) {
+        chains.firstBlockingRule(INPUT, RULE_TEXT).ifPresent(number -> {
+            if (copies > 1 && !tryRun(iptables, "-D", INPUT, RULE)) {
                 return;
             }
             LOG.warn(
                     "rule {} of INPUT would block traffic from other nodes and DNS queries; inserting the "
                             + "stackctl rule before it",
                     number);
-            var placed = new ArrayList<>(RULE);
-            placed.addFirst(Integer.toString(number));
-            var _ = runs(iptables, "-I", INPUT, placed);
+            var numberedRule = new ArrayList<>(RULE);
+            numberedRule.addFirst(Integer.toString(number));
+            var _ = tryRun(iptables, "-I", INPUT, numberedRule);
         });
     }
 
@@ -172,20 +173,20 @@ final class AcceptRules {
      * Restores only the rules for forwarded traffic. For IPv6, DOCKER-USER exists only if the engine manages IPv6
      * rules.
      */
-    boolean holdForwarded() {
-        boolean all = true;
+    boolean ensureForwarded() {
+        boolean succeeded = true;
         for (var variant : variants) {
-            for (var rule : NEIGHBORS) {
-                var _ = hold(variant, FORWARDED, rule) || hold(variant, FORWARD, rule);
+            for (var rule : NEIGHBOR_RULES) {
+                var _ = ensure(variant, DOCKER_USER, rule) || ensure(variant, FORWARD, rule);
             }
-            all &= hold(variant, FORWARDED) || hold(variant, FORWARD);
+            succeeded &= ensure(variant, DOCKER_USER) || ensure(variant, FORWARD);
         }
-        return all;
+        return succeeded;
     }
 
-    private static Optional<String> first(HostProgram iptables) {
+    private static Optional<String> firstEngineChain(HostProgram iptables) {
         try {
-            return first(iptables.run("", "--wait", "5", "-S", FORWARD));
+            return firstEngineChain(iptables.run("", "--wait", "5", "-S", FORWARD));
         } catch (IOException unreadable) {
             return Optional.empty();
         }
@@ -197,42 +198,42 @@ final class AcceptRules {
      *
      * @param rules the output of {@code iptables -S FORWARD}
      */
-    static Optional<String> first(String rules) {
-        return OF_ENGINE.matcher(rules).results().map(jump -> jump.group(1)).findFirst();
+    static Optional<String> firstEngineChain(String rules) {
+        return ENGINE_JUMP.matcher(rules).results().map(jump -> jump.group(1)).findFirst();
     }
 
-    private static boolean hold(HostProgram iptables, String chain) {
-        return hold(iptables, chain, RULE);
+    private static boolean ensure(HostProgram iptables, String chain) {
+        return ensure(iptables, chain, RULE);
     }
 
-    private static boolean hold(HostProgram iptables, String chain, List<String> rule) {
-        return runs(iptables, "-C", chain, rule) || runs(iptables, "-I", chain, rule);
+    private static boolean ensure(HostProgram iptables, String chain, List<String> rule) {
+        return tryRun(iptables, "-C", chain, rule) || tryRun(iptables, "-I", chain, rule);
     }
 
     void remove() {
         for (var variant : variants) {
             // INPUT may have a copy.
-            for (var chain : List.of(INPUT, INPUT, FORWARDED)) {
-                var _ = runs(variant, "-D", chain, RULE);
+            for (var chain : List.of(INPUT, INPUT, DOCKER_USER)) {
+                var _ = tryRun(variant, "-D", chain, RULE);
             }
         }
     }
 
-    /** Removes the rules added by {@link #holdForwarded}. */
+    /** Removes the rules added by {@link #ensureForwarded}. */
     void removeForwarded() {
         for (var variant : variants) {
-            for (var chain : List.of(FORWARDED, FORWARD)) {
-                var _ = runs(variant, "-D", chain, RULE);
-                NEIGHBORS.forEach(rule -> runs(variant, "-D", chain, rule));
+            for (var chain : List.of(DOCKER_USER, FORWARD)) {
+                var _ = tryRun(variant, "-D", chain, RULE);
+                NEIGHBOR_RULES.forEach(rule -> tryRun(variant, "-D", chain, rule));
             }
         }
     }
 
-    private static boolean runs(HostProgram iptables, String verb, String chain, List<String> rule) {
-        var words = new ArrayList<>(List.of("--wait", "5", verb, chain));
-        words.addAll(rule);
+    private static boolean tryRun(HostProgram iptables, String verb, String chain, List<String> rule) {
+        var arguments = new ArrayList<>(List.of("--wait", "5", verb, chain));
+        arguments.addAll(rule);
         try {
-            var _ = iptables.run("", words.toArray(String[]::new));
+            var _ = iptables.run("", arguments.toArray(String[]::new));
             return true;
         } catch (IOException refused) {
             return false;

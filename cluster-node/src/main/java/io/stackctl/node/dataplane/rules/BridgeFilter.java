@@ -18,7 +18,7 @@ final class BridgeFilter {
     private BridgeFilter() {}
 
     /** Loads the module if it is not loaded yet, and in that case disables it globally. */
-    static boolean isThere() {
+    static boolean ensureLoaded() {
         if (Files.isDirectory(SETTINGS)) {
             return true;
         }
@@ -32,7 +32,7 @@ final class BridgeFilter {
                 Files.writeString(SETTINGS.resolve("bridge-nf-call-" + family), "0");
             }
             return Files.isDirectory(SETTINGS);
-        } catch (IOException none) {
+        } catch (IOException unavailable) {
             return false;
         }
     }
@@ -43,16 +43,16 @@ final class BridgeFilter {
      *
      * @param bridge its directory below /sys/class/net
      */
-    static void switchOn(HostProgram ip, Path bridge, String option) throws IOException {
+    static void enable(HostProgram ip, Path bridge, String option) throws IOException {
         if (isOff(bridge.resolve("bridge").resolve(option))) {
-            ip.doAll(List.of("link set " + bridge.getFileName() + " type bridge " + option + " 1"));
+            ip.runBatch(List.of("link set " + bridge.getFileName() + " type bridge " + option + " 1"));
         }
     }
 
     /** {@code port} is the port's directory below the bridge's {@code brif}. */
     static void enableHairpin(HostProgram ip, Path port) throws IOException {
         if (isOff(port.resolve("hairpin_mode"))) {
-            ip.doAll(List.of("link set " + port.getFileName() + " type bridge_slave hairpin on"));
+            ip.runBatch(List.of("link set " + port.getFileName() + " type bridge_slave hairpin on"));
         }
     }
 

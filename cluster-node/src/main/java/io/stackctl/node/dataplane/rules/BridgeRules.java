@@ -12,7 +12,7 @@ import java.util.Optional;
  * @param name the bridge's name
  * @param gateway the bridge's address, to which containers send DNS queries
  * @param internal whether containers can reach only each other
- * @param joined the address range of local standalone containers; they query the engine's resolver, which forwards to
+ * @param standaloneRange the address range of local standalone containers; they query the engine's resolver, which forwards to
  *     the host's resolvers
  * @param services the task addresses behind each virtual IP, on any node; a virtual IP without tasks rejects
  *     connections immediately
@@ -22,7 +22,7 @@ public record BridgeRules(
         String name,
         Ipv4Address gateway,
         boolean internal,
-        Optional<Subnet> joined,
+        Optional<Subnet> standaloneRange,
         Table<Ipv4Address, List<Ipv4Address>> services,
         Table<Ipv4Address, StartingTasks<Ipv4Address>> starting) {
     /** Creates rules without starting tasks. */
@@ -30,9 +30,9 @@ public record BridgeRules(
             String name,
             Ipv4Address gateway,
             boolean internal,
-            Optional<Subnet> joined,
+            Optional<Subnet> standaloneRange,
             Table<Ipv4Address, List<Ipv4Address>> services) {
-        this(name, gateway, internal, joined, services, Table.empty());
+        this(name, gateway, internal, standaloneRange, services, Table.empty());
     }
 
     /** Creates rules for a network that is not attachable. */

@@ -3,7 +3,7 @@ package io.stackctl.node.dataplane.rules;
 import io.stackctl.node.dataplane.conntrack.ClosingConnections;
 import io.stackctl.node.dataplane.conntrack.ConnectionSelector;
 import io.stackctl.node.dataplane.conntrack.ConnectionTable;
-import io.stackctl.node.dataplane.conntrack.EndingConnections;
+import io.stackctl.node.dataplane.conntrack.ConntrackDeletionQueue;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
@@ -11,51 +11,51 @@ import java.util.function.Predicate;
 
 /** Keeps the kernel's connection tracking entries consistent with the node's rules. */
 final class ConntrackSync {
-    private final ConnectionTable atOnce = new ConnectionTable();
+    private final ConnectionTable foreground = new ConnectionTable();
     /** A second instance, so that background deletions do not block updates. */
-    private final ConnectionTable meanwhile = new ConnectionTable();
+    private final ConnectionTable background = new ConnectionTable();
 
-    private final EndingConnections ending = new EndingConnections(meanwhile::forget);
+    private final ConntrackDeletionQueue deletions = new ConntrackDeletionQueue(background::delete);
     private final ClosingConnections closing =
-            new ClosingConnections(meanwhile::forgetClosed, ClosingConnections.PAUSE);
+            new ClosingConnections(background::deleteClosed, ClosingConnections.SCAN_INTERVAL);
 
     /** When this returns, no datagram is routed to a task that was removed from the rules. */
     void apply(NodeRules before, NodeRules after) {
-        atOnce.forget(StaleConnections.between(before, after));
-        ending.add(StaleConnections.leftWithProxy(before, after, new PublishedHostAddresses(after.bridges())));
-        leave(DrainingTasks.between(before, after));
+        foreground.delete(StaleConnections.between(before, after));
+        deletions.add(StaleConnections.pinnedToProxy(before, after, new PublishedHostAddresses(after.bridges())));
+        drain(DrainingTasks.between(before, after));
     }
 
     void apply(Ipv6Rules before, Ipv6Rules after) {
-        atOnce.forget(StaleConnections.between(before, after));
-        leave(DrainingTasks.between(before, after));
+        foreground.delete(StaleConnections.between(before, after));
+        drain(DrainingTasks.between(before, after));
     }
 
     /** Deletes most entries before the node confirms the revision, because the task may be stopped right after that. */
-    private void leave(List<InetAddress> tasks) {
-        closing.add(atOnce.forgetClosed(Set.copyOf(tasks)));
+    private void drain(List<InetAddress> tasks) {
+        closing.add(foreground.deleteClosed(Set.copyOf(tasks)));
     }
 
     /** Called for the first rules, when there was no table before. */
-    void begin(NodeRules rules) {
-        ending.add(StaleConnections.unredirectedDnsFlows(rules));
+    void onTableCreated(NodeRules rules) {
+        deletions.add(StaleConnections.unredirectedDnsFlows(rules));
     }
 
     /** Deletes the entries in the background. */
-    void end(List<InetAddress> gone) {
-        ending.add(gone.stream().map(ConnectionSelector::servedBy).toList());
+    void resetConnections(List<InetAddress> addresses) {
+        deletions.add(addresses.stream().map(ConnectionSelector::servedBy).toList());
     }
 
-    void awaitEnd(Predicate<InetAddress> addresses) {
+    void awaitReset(Predicate<InetAddress> addresses) {
         try {
-            ending.await(addresses);
+            deletions.await(addresses);
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
     }
 
     void release() {
-        atOnce.close();
-        meanwhile.close();
+        foreground.close();
+        background.close();
     }
 }

@@ -19,46 +19,46 @@ final class DrainingTasks {
     private DrainingTasks() {}
 
     static List<InetAddress> between(NodeRules before, NodeRules after) {
-        var left = new TreeSet<>(targets(before, PortRules::destinations).toList());
+        var draining = new TreeSet<>(targets(before, PortRules::destinations).toList());
         for (var bridge : before.bridges()) {
-            var now = after.bridges().stream()
+            var current = after.bridges().stream()
                     .filter(other -> other.name().equals(bridge.name()))
                     .findFirst();
             bridge.services()
                     .forEachChange(
-                            now.map(BridgeRules::services).orElse(Table.empty()),
+                            current.map(BridgeRules::services).orElse(Table.empty()),
                             (service, tasks) -> bridge.services().get(service).stream()
                                     .flatMap(List::stream)
                                     .filter(task -> !tasks.contains(task))
-                                    .forEach(left::add),
-                            service -> bridge.services().get(service).ifPresent(left::addAll));
+                                    .forEach(draining::add),
+                            service -> bridge.services().get(service).ifPresent(draining::addAll));
         }
         // Other nodes may forward connections to the task until it is stopped. When that ends, the task is reported
         // again.
-        var passed = targets(before, PortRules::passed).collect(Collectors.toSet());
-        targets(after, PortRules::passed).forEach(passed::remove);
-        left.addAll(passed);
-        targets(after, PortRules::destinations).forEach(left::remove);
-        left.retainAll(after.tasks());
+        var forwarded = targets(before, PortRules::transitTargets).collect(Collectors.toSet());
+        targets(after, PortRules::transitTargets).forEach(forwarded::remove);
+        draining.addAll(forwarded);
+        targets(after, PortRules::destinations).forEach(draining::remove);
+        draining.retainAll(after.tasks());
         // Scan all services only if a local task was removed from some rule.
-        if (!left.isEmpty()) {
-            after.bridges().forEach(bridge -> bridge.services().forEach((_, tasks) -> tasks.forEach(left::remove)));
+        if (!draining.isEmpty()) {
+            after.bridges().forEach(bridge -> bridge.services().forEach((_, tasks) -> tasks.forEach(draining::remove)));
         }
-        return left.stream().map(Inet::of).toList();
+        return draining.stream().map(Inet::of).toList();
     }
 
-    private static Stream<Ipv4Address> targets(NodeRules rules, Function<PortRules, List<Target>> which) {
+    private static Stream<Ipv4Address> targets(NodeRules rules, Function<PortRules, List<Target>> selector) {
         return rules.ports().stream()
-                .flatMap(port -> which.apply(port).stream())
+                .flatMap(port -> selector.apply(port).stream())
                 .map(Target::address);
     }
 
     static List<InetAddress> between(Ipv6Rules before, Ipv6Rules after) {
-        var left = new TreeSet<>(routedAddresses(before)
+        var draining = new TreeSet<>(routedAddresses(before)
                 .filter(task -> after.tasks().contains(task))
                 .toList());
-        routedAddresses(after).forEach(left::remove);
-        return left.stream().map(Inet::of).toList();
+        routedAddresses(after).forEach(draining::remove);
+        return draining.stream().map(Inet::of).toList();
     }
 
     private static Stream<Ipv6Address> routedAddresses(Ipv6Rules rules) {

@@ -29,7 +29,7 @@ final class DroppingChains {
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
 
     /** Conditions that match every first datagram, and statements that do not affect the verdict. */
-    private static final Pattern ALWAYS = Pattern.compile(String.join(
+    private static final Pattern NEUTRAL_CLAUSES = Pattern.compile(String.join(
             "|",
             "(comment|prefix) \"[^\"]*\"",
             "\\bcounter\\b( packets \\d+ bytes \\d+)?",
@@ -53,23 +53,23 @@ final class DroppingChains {
     }
 
     /** Returns one user-facing line per chain. {@code ruleset} is the {@code nft} listing of all tables. */
-    static List<String> in(String ruleset, int resolverPort, Optional<Integer> tunnelPort) {
+    static List<String> find(String ruleset, int resolverPort, Optional<Integer> tunnelPort) {
         var found = new ArrayList<String>();
         var tables = IncomingFilter.tables(ruleset, "ip");
         tables.keySet().removeAll(Set.of(IPTABLES, FIREWALLD));
         tables.forEach((table, text) -> {
             var chains = IncomingFilter.chains(text);
-            for (var chain : IncomingFilter.hooked(chains)) {
-                var lost = new ArrayList<String>();
+            for (var chain : IncomingFilter.inputChains(chains)) {
+                var blocked = new ArrayList<String>();
                 if (new DroppingChains(chains, resolverPort).drops(chain)) {
-                    lost.add("the resolver (port " + resolverPort + ")");
+                    blocked.add("the resolver (port " + resolverPort + ")");
                 }
                 tunnelPort
                         .filter(port -> new DroppingChains(chains, port).drops(chain))
-                        .ifPresent(port -> lost.add("the tunnel (UDP port " + port + ")"));
-                if (!lost.isEmpty()) {
+                        .ifPresent(port -> blocked.add("the tunnel (UDP port " + port + ")"));
+                if (!blocked.isEmpty()) {
                     found.add("chain %s of table %s may drop traffic to %s"
-                            .formatted(chain, table, String.join(" and ", lost)));
+                            .formatted(chain, table, String.join(" and ", blocked)));
                 }
             }
         });
@@ -77,20 +77,20 @@ final class DroppingChains {
     }
 
     private boolean drops(String chain) {
-        return switch (through(chain)) {
+        return switch (traverse(chain)) {
             case ACCEPT -> false;
             case DROP -> true;
             case NONE -> String.valueOf(chains.get(chain)).contains("policy drop");
         };
     }
 
-    private Verdict through(String chain) {
+    private Verdict traverse(String chain) {
         if (!seen.add(chain)) {
             return Verdict.NONE;
         }
         return String.valueOf(chains.get(chain))
                 .lines()
-                .map(line -> ALWAYS.matcher(line).replaceAll("").strip())
+                .map(line -> NEUTRAL_CLAUSES.matcher(line).replaceAll("").strip())
                 .takeWhile(rule -> !rule.equals("return"))
                 .map(this::verdict)
                 .filter(verdict -> verdict != Verdict.NONE)
@@ -100,16 +100,16 @@ final class DroppingChains {
 
     /** A rule that names our port or mark is assumed to be meant for our traffic, whatever its other conditions. */
     private Verdict verdict(String rule) {
-        boolean named = namesPort(rule) || rule.contains(ConnectionMark.text(ConnectionMark.OURS));
-        if (rule.equals("accept") || (named && rule.endsWith(" accept"))) {
+        boolean matchesOurTraffic = namesPort(rule) || rule.contains(ConnectionMark.text(ConnectionMark.OURS));
+        if (rule.equals("accept") || (matchesOurTraffic && rule.endsWith(" accept"))) {
             return Verdict.ACCEPT;
         }
-        var rest = named ? PORTS.matcher(rule).replaceAll("").strip() : rule;
+        var rest = matchesOurTraffic ? PORTS.matcher(rule).replaceAll("").strip() : rule;
         if (rest.equals("drop") || rest.startsWith("reject")) {
             return Verdict.DROP;
         }
-        var next = IncomingFilter.NEXT.matcher(rest);
-        return next.matches() ? through(next.group(1)) : Verdict.NONE;
+        var next = IncomingFilter.JUMP.matcher(rest);
+        return next.matches() ? traverse(next.group(1)) : Verdict.NONE;
     }
 
     private boolean namesPort(String rule) {

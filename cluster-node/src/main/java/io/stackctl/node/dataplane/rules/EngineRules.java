@@ -73,13 +73,13 @@ public final class EngineRules {
             return Optional.of("the rules of Docker Engine are gone from the FORWARD chain, so its networks are either "
                     + "blocked or not isolated from each other");
         }
-        var translated = new FilterChains(nat)
+        var natRules = new FilterChains(nat)
                 .rules("POSTROUTING").stream()
                         .filter(rule -> rule.contains("-j MASQUERADE") || rule.contains("-j SNAT"))
                         .toList();
         return networks.stream()
                 .filter(network -> isMasqueraded(network)
-                        && translated.stream().noneMatch(rule -> rule.contains("! -o " + Bridge.name(network.id()))))
+                        && natRules.stream().noneMatch(rule -> rule.contains("! -o " + Bridge.name(network.id()))))
                 .map(network -> network.spec().name())
                 .min(Comparator.naturalOrder())
                 .map(name -> "the NAT rule of Docker Engine for network " + name

@@ -30,14 +30,14 @@ final class EngineTable {
     Optional<Forwarding> forwarding() throws IOException {
         try {
             // Lists the table by name, because listing all tables makes nft read their full contents.
-            return Optional.of(in(nft.run("", "--terse", "--stateless", "list", "table", "ip", NAME)));
-        } catch (HostProgram.Refusal none) {
+            return Optional.of(parse(nft.run("", "--terse", "--stateless", "list", "table", "ip", NAME)));
+        } catch (HostProgram.Refusal missing) {
             return Optional.empty();
         }
     }
 
     /** {@code table} is the output of {@code nft list table}. */
-    static Forwarding in(String table) {
+    static Forwarding parse(String table) {
         return ACCEPTED.matcher(table).results().anyMatch(EngineTable::matchesOurMark)
                 ? Forwarding.MARKED
                 : Forwarding.NONE;

@@ -16,14 +16,14 @@ final class FilterChains {
     private static final Pattern COMMENT = Pattern.compile("-m comment --comment (\"[^\"]*\"|\\S+) ");
 
     /** Matches a rule that selects neither a sender nor a port, and captures its target. */
-    private static final Pattern FOR_ALL = Pattern.compile(
+    private static final Pattern CATCH_ALL = Pattern.compile(
             "(?:(?:! )?-i \\S+ |-[pm] (?:tcp|udp) |-m (?:state --|conntrack --ct)state \\S*NEW\\S* )*-[jg] (\\S+).*");
 
     private final Map<String, List<String>> chains = new HashMap<>();
 
-    /** {@code listed} is the output of {@code iptables -S}. */
-    FilterChains(String listed) {
-        RULE.matcher(listed)
+    /** {@code listing} is the output of {@code iptables -S}. */
+    FilterChains(String listing) {
+        RULE.matcher(listing)
                 .results()
                 .forEach(rule -> chains.computeIfAbsent(rule.group(1), _ -> new ArrayList<>())
                         .add(rule.group(2).strip()));
@@ -37,7 +37,7 @@ final class FilterChains {
      * Returns the 1-based number of the first rule ahead of {@code before} that rejects all remaining traffic, directly
      * or in a chain that it jumps to.
      */
-    OptionalInt barrier(String chain, String before) {
+    OptionalInt firstBlockingRule(String chain, String before) {
         var rules = rules(chain);
         var seen = new HashSet<String>();
         return IntStream.rangeClosed(1, rules.indexOf(before))
@@ -46,11 +46,11 @@ final class FilterChains {
     }
 
     private boolean refusesAll(String rule, Set<String> seen) {
-        var general = FOR_ALL.matcher(COMMENT.matcher(rule).replaceAll(""));
-        if (!general.matches()) {
+        var catchAll = CATCH_ALL.matcher(COMMENT.matcher(rule).replaceAll(""));
+        if (!catchAll.matches()) {
             return false;
         }
-        var target = general.group(1);
+        var target = catchAll.group(1);
         if (target.equals("DROP") || target.equals("REJECT")) {
             return true;
         }

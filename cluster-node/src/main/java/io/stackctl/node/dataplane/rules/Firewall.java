@@ -28,22 +28,22 @@ public final class Firewall {
     private static final Logger LOG = LoggerFactory.getLogger(Firewall.class);
 
     private final String name;
-    private final boolean wanted;
+    private final boolean enabled;
     private final ConntrackSync connections = new ConntrackSync();
 
     private Optional<Parts> parts = Optional.empty();
-    private Optional<NodeRules> before = Optional.empty();
+    private Optional<NodeRules> applied = Optional.empty();
     private Optional<Forwarding> forwarding = Optional.empty();
-    private boolean first = true;
+    private boolean firstApply = true;
     private boolean stale;
-    private String obstacle = "";
+    private String unavailableReason = "";
 
     private record Parts(
             KernelTable table,
             ServiceBridges bridges,
             AcceptRules accept,
             EngineTable engine,
-            MacRewriteTable frames,
+            MacRewriteTable macRewrites,
             TableNames names,
             Ipv6Firewall ipv6) {}
 
@@ -51,9 +51,9 @@ public final class Firewall {
         this(TableNames.of(node), true);
     }
 
-    private Firewall(String name, boolean wanted) {
+    private Firewall(String name, boolean enabled) {
         this.name = name;
-        this.wanted = wanted;
+        this.enabled = enabled;
     }
 
     /** Returns a firewall that leaves the host's rules untouched, as if nftables were unavailable. */
@@ -62,8 +62,8 @@ public final class Firewall {
     }
 
     /** Whether the host has the prerequisites. They can be installed without restarting the daemon. */
-    public synchronized boolean isThere() {
-        if (wanted && parts.isEmpty()) {
+    public synchronized boolean isAvailable() {
+        if (enabled && parts.isEmpty()) {
             parts = find();
         }
         return parts.isPresent();
@@ -73,17 +73,17 @@ public final class Firewall {
         var nft = HostProgram.find("nft");
         var ip = HostProgram.find("ip");
         if (nft.isEmpty() || ip.isEmpty()) {
-            return without((nft.isEmpty() ? "nft" : "ip") + " is not installed");
+            return unavailable((nft.isEmpty() ? "nft" : "ip") + " is not installed");
         }
-        if (!BridgeFilter.isThere()) {
-            return without("the kernel has no br_netfilter module");
+        if (!BridgeFilter.ensureLoaded()) {
+            return unavailable("the kernel has no br_netfilter module");
         }
-        IntUnaryOperator start = size -> ThreadLocalRandom.current().nextInt(size);
-        var table = new KernelTable(nft.get(), name, Tunnels.TRANSIT, start);
+        IntUnaryOperator firstTarget = size -> ThreadLocalRandom.current().nextInt(size);
+        var table = new KernelTable(nft.get(), name, Tunnels.TRANSIT, firstTarget);
         try {
             table.probe();
-        } catch (IOException cannot) {
-            return without(String.valueOf(cannot.getMessage()));
+        } catch (IOException failure) {
+            return unavailable(String.valueOf(failure.getMessage()));
         }
         return Optional.of(new Parts(
                 table,
@@ -92,40 +92,41 @@ public final class Firewall {
                 new EngineTable(nft.get()),
                 new MacRewriteTable(nft.get(), name),
                 new TableNames(nft.get()),
-                new Ipv6Firewall(nft.get(), ip.get(), name, start)));
+                new Ipv6Firewall(nft.get(), ip.get(), name, firstTarget)));
     }
 
-    private Optional<Parts> without(String reason) {
-        if (!reason.equals(obstacle)) {
+    private Optional<Parts> unavailable(String reason) {
+        if (!reason.equals(unavailableReason)) {
             LOG.warn("this host cannot route connections to tasks with nftables: {}", reason);
-            obstacle = reason;
+            unavailableReason = reason;
         }
         return Optional.empty();
     }
 
     /** Returns which external connections the engine's firewall allows through to a task. */
     public synchronized Forwarding forwarding() {
-        if (forwarding.isEmpty() && isThere()) {
-            forwarding = Optional.of(accept(parts.orElseThrow(), Optional.empty()));
+        if (forwarding.isEmpty() && isAvailable()) {
+            forwarding = Optional.of(detectForwarding(parts.orElseThrow(), Optional.empty()));
         }
         return forwarding.orElse(Forwarding.NONE);
     }
 
-    private static Forwarding accept(Parts own, Optional<Forwarding> known) {
-        var now = new ForwardingDetector(() -> forwarding(own), ForwardingDetector.PAUSE).detect(known);
-        if (now == Forwarding.NONE && !known.equals(Optional.of(now))) {
+    private static Forwarding detectForwarding(Parts active, Optional<Forwarding> previous) {
+        var detected =
+                new ForwardingDetector(() -> forwarding(active), ForwardingDetector.RETRY_DELAY).detect(previous);
+        if (detected == Forwarding.NONE && !previous.equals(Optional.of(detected))) {
             LOG.info(
                     "the engine's firewall blocks kernel routing to its containers; the daemon now proxies published ports");
-        } else if (now != Forwarding.NONE && known.equals(Optional.of(Forwarding.NONE))) {
+        } else if (detected != Forwarding.NONE && previous.equals(Optional.of(Forwarding.NONE))) {
             LOG.info("the engine's firewall allows kernel routing to its containers again");
         }
-        return now;
+        return detected;
     }
 
-    private static Forwarding forwarding(Parts own) {
-        boolean accepted = own.accept().hold();
+    private static Forwarding forwarding(Parts active) {
+        boolean accepted = active.accept().ensure();
         try {
-            return own.engine().forwarding().orElse(accepted ? Forwarding.ALL : Forwarding.NONE);
+            return active.engine().forwarding().orElse(accepted ? Forwarding.ALL : Forwarding.NONE);
         } catch (IOException unreadable) {
             return Forwarding.NONE;
         }
@@ -133,69 +134,69 @@ public final class Firewall {
 
     /** Applies the rules. When this returns, new connections use them. */
     public synchronized void apply(NodeRules rules) throws IOException {
-        if (!isThere()) {
+        if (!isAvailable()) {
             return;
         }
-        var own = parts.orElseThrow();
+        var active = parts.orElseThrow();
         stale = true;
-        if (first) {
-            own.names().removeAbandoned(name);
-            first = false;
+        if (firstApply) {
+            active.names().removeAbandoned(name);
+            firstApply = false;
         }
-        boolean created = before.isEmpty() && !own.table().isThere();
-        own.table().hold(rules);
-        before.ifPresent(known -> connections.apply(known, rules));
+        boolean created = applied.isEmpty() && !active.table().exists();
+        active.table().apply(rules);
+        applied.ifPresent(previous -> connections.apply(previous, rules));
         if (created) {
-            connections.begin(rules);
+            connections.onTableCreated(rules);
         }
-        before = Optional.of(rules);
-        own.bridges().apply(rules.bridges());
+        applied = Optional.of(rules);
+        active.bridges().apply(rules.bridges());
         stale = false;
     }
 
     /** Whether the latest rules or virtual IPs failed to apply, so that connections may still use older rules. */
     public synchronized boolean isStale() {
-        return stale || parts.filter(own -> own.ipv6().isStale()).isPresent();
+        return stale || parts.filter(active -> active.ipv6().isStale()).isPresent();
     }
 
     /** {@link #apply(NodeRules)} for networks that have IPv6 addresses. */
     public synchronized void apply(Ipv6Rules rules) throws IOException {
-        if (isThere()) {
+        if (isAvailable()) {
             parts.orElseThrow().ipv6().apply(rules, connections);
         }
     }
 
     /**
      * Resets the connections that these addresses served: a client's next packet is routed afresh, to a task that does
-     * not know the connection and resets it. Runs in the background because it can be slow; see {@link #awaitEnd}.
+     * not know the connection and resets it. Runs in the background because it can be slow; see {@link #awaitReset}.
      */
-    public void end(Collection<Ipv4Address> gone) {
-        endConnectionsServedBy(gone.stream().map(Inet::of));
+    public void resetConnections(Collection<Ipv4Address> addresses) {
+        resetConnectionsServedBy(addresses.stream().map(Inet::of));
     }
 
-    /** {@link #end} for IPv6 addresses. */
-    public void endIpv6(Collection<Ipv6Address> gone) {
-        endConnectionsServedBy(gone.stream().map(Inet::of));
+    /** {@link #resetConnections} for IPv6 addresses. */
+    public void resetIpv6Connections(Collection<Ipv6Address> addresses) {
+        resetConnectionsServedBy(addresses.stream().map(Inet::of));
     }
 
-    private synchronized void endConnectionsServedBy(Stream<InetAddress> gone) {
+    private synchronized void resetConnectionsServedBy(Stream<InetAddress> addresses) {
         if (parts.isPresent()) {
-            connections.end(gone.toList());
+            connections.resetConnections(addresses.toList());
         }
     }
 
     /**
-     * Waits for {@link #end} to finish for addresses that were reassigned, so that the new task's first connections are
+     * Waits for {@link #resetConnections} to finish for addresses that were reassigned, so that the new task's first connections are
      * not reset with the old ones.
      */
-    public void awaitEnd(Predicate<InetAddress> givenAgain) {
-        connections.awaitEnd(givenAgain);
+    public void awaitReset(Predicate<InetAddress> reassigned) {
+        connections.awaitReset(reassigned);
     }
 
-    /** {@code real} holds the MAC addresses of local standalone containers. */
-    public synchronized void join(Map<Ipv4Address, String> real) throws IOException {
-        if (isThere()) {
-            parts.orElseThrow().frames().hold(real);
+    /** {@code macAddresses} holds the MAC addresses of local standalone containers. */
+    public synchronized void setMacAddresses(Map<Ipv4Address, String> macAddresses) throws IOException {
+        if (isAvailable()) {
+            parts.orElseThrow().macRewrites().apply(macAddresses);
         }
     }
 
@@ -205,53 +206,53 @@ public final class Firewall {
      * updates.
      */
     public void check() throws IOException {
-        var own = inUse();
-        if (own.isPresent()) {
-            var now = accept(own.get(), Optional.of(forwarding()));
+        var active = activeParts();
+        if (active.isPresent()) {
+            var detected = detectForwarding(active.get(), Optional.of(forwarding()));
             synchronized (this) {
-                forwarding = Optional.of(now);
+                forwarding = Optional.of(detected);
             }
-            own.get().table().check();
-            own.get().ipv6().check();
-            own.get().bridges().check();
+            active.get().table().check();
+            active.get().ipv6().check();
+            active.get().bridges().check();
         }
     }
 
     /** Reads all of the host's rules without blocking updates. Both ports are UDP ports. */
     public FirewallFaults faults(int resolverPort, Optional<Integer> tunnelPort) {
-        var own = inUse();
+        var active = activeParts();
         var nft = HostProgram.find("nft");
-        if (own.isEmpty() || nft.isEmpty()) {
+        if (active.isEmpty() || nft.isEmpty()) {
             return FirewallFaults.NONE;
         }
         try {
             return new FirewallFaults(
-                    DroppingChains.in(IncomingFilter.rules(nft.get()), resolverPort, tunnelPort),
-                    own.get().table().closeWait(),
-                    ConnectionTable.refusal());
+                    DroppingChains.find(IncomingFilter.rules(nft.get()), resolverPort, tunnelPort),
+                    active.get().table().closeWait(),
+                    ConnectionTable.accessError());
         } catch (IOException unreadable) {
             LOG.warn("cannot read the host's firewall rules: {}", unreadable.getMessage());
             return FirewallFaults.NONE;
         }
     }
 
-    private synchronized Optional<Parts> inUse() {
-        return first ? Optional.empty() : parts;
+    private synchronized Optional<Parts> activeParts() {
+        return firstApply ? Optional.empty() : parts;
     }
 
     /** Removes the rules when the node leaves the cluster. Keeps the rules that other daemons on this host need. */
     public synchronized void remove() throws IOException {
-        if (isThere()) {
-            var own = parts.orElseThrow();
-            own.table().remove();
-            own.ipv6().remove();
-            join(Map.of());
-            if (own.names().all().isEmpty()) {
-                own.accept().remove();
-                own.ipv6().removeAccepted();
+        if (isAvailable()) {
+            var active = parts.orElseThrow();
+            active.table().remove();
+            active.ipv6().remove();
+            setMacAddresses(Map.of());
+            if (active.names().all().isEmpty()) {
+                active.accept().remove();
+                active.ipv6().removeAcceptRules();
             }
-            first = true;
-            before = Optional.empty();
+            firstApply = true;
+            applied = Optional.empty();
             forwarding = Optional.empty();
         }
     }

@@ -9,27 +9,29 @@ import java.util.function.Supplier;
  * Detects what the engine's firewall allows. The engine briefly removes its rules while it creates a network, so {@code
  * NONE} is trusted only if it persists.
  */
-record ForwardingDetector(Supplier<Forwarding> rules, Duration pause) {
+record ForwardingDetector(Supplier<Forwarding> rules, Duration retryDelay) {
     /** The engine spawns a process for each rule that it restores, which can be slow on a busy host. */
-    static final Duration PAUSE = Duration.ofMillis(250);
+    static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
-    private static final int CHECKS = 8;
+    private static final int MAX_CHECKS = 8;
 
     /** Fewer checks at daemon startup, because the engine may have no firewall at all. */
-    private static final int STARTUP_CHECKS = 3;
+    private static final int MAX_STARTUP_CHECKS = 3;
 
     /** {@code before} is the previous result. */
     Forwarding detect(Optional<Forwarding> before) {
-        int most = before.isPresent() ? CHECKS : STARTUP_CHECKS;
-        var now = rules.get();
+        int maxChecks = before.isPresent() ? MAX_CHECKS : MAX_STARTUP_CHECKS;
+        var current = rules.get();
         try {
-            for (int again = 1; again < most && now == Forwarding.NONE && !before.equals(Optional.of(now)); again++) {
-                TimeUnit.NANOSECONDS.sleep(pause.toNanos());
-                now = rules.get();
+            for (int checks = 1;
+                    checks < maxChecks && current == Forwarding.NONE && !before.equals(Optional.of(current));
+                    checks++) {
+                TimeUnit.NANOSECONDS.sleep(retryDelay.toNanos());
+                current = rules.get();
             }
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
         }
-        return now;
+        return current;
     }
 }

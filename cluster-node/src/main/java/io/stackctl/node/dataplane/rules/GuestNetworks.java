@@ -21,26 +21,26 @@ import java.util.stream.Stream;
 /** Finds the networks that engines have created on this host, by their bridge names. */
 public final class GuestNetworks {
     /** Excludes bridges created by an operator, which may be the host's uplink to other nodes. */
-    private static final Pattern OF_ENGINE = Pattern.compile("docker\\d+|br-[0-9a-f]{12}");
+    private static final Pattern ENGINE_BRIDGE = Pattern.compile("docker\\d+|br-[0-9a-f]{12}");
 
-    private static final int SINGLE = 32;
+    private static final int HOST_PREFIX_LENGTH = 32;
 
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
     private SortedSet<String> bridges = Collections.emptySortedSet();
-    private SortedSet<GuestNetwork> known = Collections.emptySortedSet();
+    private SortedSet<GuestNetwork> cached = Collections.emptySortedSet();
 
     /**
      * Returns the current networks. A host can have very many interfaces, so addresses are read only when the bridge
      * names change.
      */
-    public SortedSet<GuestNetwork> now() {
+    public SortedSet<GuestNetwork> current() {
         var names = names();
         if (!names.equals(bridges)) {
-            known = find();
+            cached = find();
             bridges = names;
         }
-        return known;
+        return cached;
     }
 
     /** Discards the cached result, because a bridge may have received its address after its name was seen. */
@@ -66,7 +66,7 @@ public final class GuestNetworks {
     private static SortedSet<GuestNetwork> find() {
         try {
             return Immutable.sorted(NetworkInterface.networkInterfaces()
-                    .filter(device -> OF_ENGINE.matcher(device.getName()).matches())
+                    .filter(device -> ENGINE_BRIDGE.matcher(device.getName()).matches())
                     .flatMap(device -> device.getInterfaceAddresses().stream()
                             .flatMap(address -> subnet(address).stream())
                             .map(subnet -> new GuestNetwork(device.getName(), subnet)))
@@ -78,7 +78,8 @@ public final class GuestNetworks {
 
     private static Optional<Subnet> subnet(InterfaceAddress address) {
         return Stream.of(address)
-                .filter(found -> found.getAddress() instanceof Inet4Address && found.getNetworkPrefixLength() < SINGLE)
+                .filter(found -> found.getAddress() instanceof Inet4Address
+                        && found.getNetworkPrefixLength() < HOST_PREFIX_LENGTH)
                 .flatMap(found -> Ipv4Address.parse(found.getAddress().getHostAddress()).stream()
                         .map(base -> new Subnet(base, found.getNetworkPrefixLength())))
                 .findFirst();

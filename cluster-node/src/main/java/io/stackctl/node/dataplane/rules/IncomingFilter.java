@@ -24,15 +24,15 @@ public final class IncomingFilter {
      * An empty set cannot occur in a real rule: with --terse, nft 1.0.0 also omits the contents of inline sets, which
      * may include jump targets.
      */
-    private static final Pattern EMPTIED = Pattern.compile("\\{ *}");
+    private static final Pattern EMPTY_SET = Pattern.compile("\\{ *}");
 
     private static final Pattern CHAIN = Pattern.compile("^\\s*chain (\\S+) \\{$");
-    static final Pattern NEXT = Pattern.compile("\\b(?:jump|goto) ([^\\s,}]+)");
+    static final Pattern JUMP = Pattern.compile("\\b(?:jump|goto) ([^\\s,}]+)");
     private static final Pattern REFUSAL =
             Pattern.compile("\\b(drop|reject|queue)\\b|xt target \"(REJECT|DROP|NFQUEUE|TARPIT)");
 
     /** Matches rules that never reject a new connection. */
-    private static final Pattern OF_OLD = Pattern.compile("ct state (\"?invalid\"?)\\s|ctstate INVALID");
+    private static final Pattern INVALID_STATE = Pattern.compile("ct state (\"?invalid\"?)\\s|ctstate INVALID");
 
     private static final Pattern LEGACY = Pattern.compile("^-A (\\S+) (.*?)-j (\\S+)(.*)$");
     private static final Pattern LEGACY_POLICY = Pattern.compile("(?m)^-P INPUT (DROP|REJECT)");
@@ -43,18 +43,18 @@ public final class IncomingFilter {
      * The location of the filter for IPv4 and for IPv6; empty if the host accepts everything. Unreadable rules count as
      * a filter.
      */
-    public record Found(Optional<String> ipv4, Optional<String> ipv6) {}
+    public record Locations(Optional<String> ipv4, Optional<String> ipv6) {}
 
-    public static Found find() {
+    public static Locations find() {
         var nft = HostProgram.find("nft");
         if (nft.isEmpty()) {
             return unknown("nft is not installed");
         }
         try {
             var rules = rules(nft.get());
-            return new Found(
-                    in(rules, "ip").or(() -> inLegacy(AcceptRules.legacy())),
-                    in(rules, "ip6").or(() -> inLegacy(AcceptRules.legacyIpv6())));
+            return new Locations(
+                    findInRuleset(rules, "ip").or(() -> findInLegacy(AcceptRules.legacy())),
+                    findInRuleset(rules, "ip6").or(() -> findInLegacy(AcceptRules.legacyIpv6())));
         } catch (IOException unreadable) {
             return unknown("cannot read the firewall rules: " + unreadable.getMessage());
         }
@@ -63,17 +63,17 @@ public final class IncomingFilter {
     /** Lists the rules without set contents, which are long in a large cluster and irrelevant to what is rejected. */
     static String rules(HostProgram nft) throws IOException {
         var rules = nft.list("--terse", "--stateless", "list", "ruleset");
-        return EMPTIED.matcher(rules).find() ? nft.list("--stateless", "list", "ruleset") : rules;
+        return EMPTY_SET.matcher(rules).find() ? nft.list("--stateless", "list", "ruleset") : rules;
     }
 
-    private static Found unknown(String why) {
-        return new Found(Optional.of(why), Optional.of(why));
+    private static Locations unknown(String reason) {
+        return new Locations(Optional.of(reason), Optional.of(reason));
     }
 
-    private static Optional<String> inLegacy(Optional<HostProgram> iptables) {
+    private static Optional<String> findInLegacy(Optional<HostProgram> iptables) {
         try {
             return iptables.isPresent()
-                    ? inLegacy(iptables.get().run("", "--wait", "5", "-S"))
+                    ? findInLegacy(iptables.get().run("", "--wait", "5", "-S"))
                             .map(chain -> "chain " + chain + " of iptables-legacy")
                     : Optional.empty();
         } catch (IOException unreadable) {
@@ -82,10 +82,12 @@ public final class IncomingFilter {
     }
 
     /** {@code ruleset} is the {@code nft} listing of all tables. Our own tables do not count as a host filter. */
-    static Optional<String> in(String ruleset, String family) {
+    static Optional<String> findInRuleset(String ruleset, String family) {
         return tables(ruleset, family).entrySet().stream()
                 .flatMap(table ->
-                        in(table.getValue()).map(chain -> "chain " + chain + " of table " + table.getKey()).stream())
+                        findInTable(table.getValue())
+                                .map(chain -> "chain " + chain + " of table " + table.getKey())
+                                .stream())
                 .findFirst();
     }
 
@@ -104,9 +106,9 @@ public final class IncomingFilter {
     }
 
     /** Returns the chain that rejects incoming connections, given the output of {@code nft list table}. */
-    static Optional<String> in(String table) {
+    static Optional<String> findInTable(String table) {
         var chains = chains(table);
-        return refusing(hooked(chains), chains);
+        return findRejectingChain(inputChains(chains), chains);
     }
 
     /** Returns the lines of each chain by chain name. */
@@ -125,41 +127,41 @@ public final class IncomingFilter {
     }
 
     /** Returns the chains attached to the input hook. */
-    static List<String> hooked(Map<String, StringBuilder> chains) {
+    static List<String> inputChains(Map<String, StringBuilder> chains) {
         return chains.entrySet().stream()
                 .filter(chain -> chain.getValue().toString().contains("hook input"))
                 .map(Map.Entry::getKey)
                 .toList();
     }
 
-    private static Optional<String> refusing(List<String> hooked, Map<String, StringBuilder> chains) {
-        var waiting = new ArrayDeque<>(hooked);
-        var seen = new HashSet<>(hooked);
-        while (!waiting.isEmpty()) {
-            var name = waiting.remove();
+    private static Optional<String> findRejectingChain(List<String> inputChains, Map<String, StringBuilder> chains) {
+        var queue = new ArrayDeque<>(inputChains);
+        var seen = new HashSet<>(inputChains);
+        while (!queue.isEmpty()) {
+            var name = queue.remove();
             for (var line : String.valueOf(chains.get(name)).split("\n", -1)) {
-                if (REFUSAL.matcher(line).find() && !OF_OLD.matcher(line).find()) {
+                if (REFUSAL.matcher(line).find() && !INVALID_STATE.matcher(line).find()) {
                     return Optional.of(name);
                 }
-                NEXT.matcher(line)
+                JUMP.matcher(line)
                         .results()
                         .map(next -> next.group(1))
                         .filter(seen::add)
-                        .forEach(waiting::add);
+                        .forEach(queue::add);
             }
         }
         return Optional.empty();
     }
 
     /** Returns the chain that rejects incoming connections, given the output of {@code iptables -S}. */
-    static Optional<String> inLegacy(String rules) {
+    static Optional<String> findInLegacy(String rules) {
         if (LEGACY_POLICY.matcher(rules).find()) {
             return Optional.of("INPUT");
         }
         var chains = new LinkedHashMap<String, StringBuilder>();
         for (var line : rules.split("\\R", -1)) {
             var rule = LEGACY.matcher(line);
-            if (rule.matches() && !OF_OLD.matcher(line).find()) {
+            if (rule.matches() && !INVALID_STATE.matcher(line).find()) {
                 var verdict = switch (rule.group(3)) {
                     case "DROP", "REJECT", "NFQUEUE", "TARPIT" -> "drop";
                     default -> "jump " + rule.group(3);
@@ -169,6 +171,6 @@ public final class IncomingFilter {
                         .append('\n');
             }
         }
-        return refusing(List.of("INPUT"), chains);
+        return findRejectingChain(List.of("INPUT"), chains);
     }
 }

@@ -22,13 +22,13 @@ final class Ipv6Bridges {
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
     /** Matches a single-host address in the output of {@code ip -oneline address show}. */
-    private static final Pattern SINGLE = Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet6 (\\S+)/128\\s");
+    private static final Pattern HOST_ADDRESS = Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet6 (\\S+)/128\\s");
 
     private final HostProgram ip;
-    private final Map<String, Known> known = new HashMap<>();
+    private final Map<String, BridgeState> applied = new HashMap<>();
 
     /** The addresses of a bridge. A recreated bridge has a different interface index. */
-    private record Known(String number, SortedSet<Ipv6Address> services) {}
+    private record BridgeState(String ifindex, SortedSet<Ipv6Address> services) {}
 
     Ipv6Bridges(HostProgram ip) {
         this.ip = ip;
@@ -36,56 +36,56 @@ final class Ipv6Bridges {
 
     /** Restores removed addresses. When the engine starts, it removes addresses that it does not know. */
     void restore(List<Ipv6Bridge> bridges) throws IOException {
-        known.clear();
+        applied.clear();
         apply(bridges);
     }
 
     /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
     void apply(List<Ipv6Bridge> bridges) throws IOException {
         var lines = new ArrayList<String>();
-        var next = new HashMap<String, Known>();
-        var there = known.isEmpty() && !bridges.isEmpty() ? read() : Map.<String, SortedSet<Ipv6Address>>of();
+        var next = new HashMap<String, BridgeState>();
+        var existing = applied.isEmpty() && !bridges.isEmpty() ? read() : Map.<String, SortedSet<Ipv6Address>>of();
         for (var bridge : bridges) {
             var directory = INTERFACES.resolve(bridge.name());
             if (Files.isDirectory(directory.resolve("bridge"))) {
-                BridgeFilter.switchOn(ip, directory, "nf_call_ip6tables");
-                next.put(bridge.name(), apply(bridge, directory, there, lines));
+                BridgeFilter.enable(ip, directory, "nf_call_ip6tables");
+                next.put(bridge.name(), apply(bridge, directory, existing, lines));
             }
         }
-        known.clear();
-        ip.doAll(lines);
-        known.putAll(next);
+        applied.clear();
+        ip.runBatch(lines);
+        applied.putAll(next);
     }
 
-    private Known apply(
+    private BridgeState apply(
             Ipv6Bridge bridge, Path directory, Map<String, SortedSet<Ipv6Address>> found, List<String> lines)
             throws IOException {
-        var number = Files.readString(directory.resolve("ifindex"));
-        var same = Optional.ofNullable(known.get(bridge.name()))
-                .filter(before -> before.number().equals(number));
-        var there = same.map(Known::services)
+        var ifindex = Files.readString(directory.resolve("ifindex"));
+        var previous = Optional.ofNullable(applied.get(bridge.name()))
+                .filter(before -> before.ifindex().equals(ifindex));
+        var existing = previous.map(BridgeState::services)
                 .orElseGet(() -> found.getOrDefault(bridge.name(), Collections.emptySortedSet()));
         var wanted = Immutable.<Ipv6Address>sorted(
                 (Collection<Ipv6Address>) bridge.services().keySet());
         for (var address : wanted) {
-            if (!there.contains(address)) {
+            if (!existing.contains(address)) {
                 // Every node has this address, so skip duplicate address detection and never use it as a source
                 // address.
                 lines.add("address replace " + address + "/128 dev " + bridge.name()
                         + " valid_lft forever preferred_lft 0 nodad");
             }
         }
-        for (var address : there) {
+        for (var address : existing) {
             if (!wanted.contains(address)) {
                 lines.add("address del " + address + "/128 dev " + bridge.name());
             }
         }
-        return new Known(number, wanted);
+        return new BridgeState(ifindex, wanted);
     }
 
     private Map<String, SortedSet<Ipv6Address>> read() throws IOException {
         var found = new HashMap<String, SortedSet<Ipv6Address>>();
-        var lines = SINGLE.matcher(ip.run("", "-oneline", "-6", "address", "show"));
+        var lines = HOST_ADDRESS.matcher(ip.run("", "-oneline", "-6", "address", "show"));
         while (lines.find()) {
             var bridge = lines.group(1);
             Ipv6Address.parse(lines.group(2))

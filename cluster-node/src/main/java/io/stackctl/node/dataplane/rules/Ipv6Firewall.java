@@ -9,23 +9,23 @@ final class Ipv6Firewall {
     private final Ipv6Table table;
     private final Ipv6Bridges bridges;
     private final AcceptRules accept = AcceptRules.findIpv6();
-    private Ipv6Rules before = Ipv6Rules.NONE;
+    private Ipv6Rules applied = Ipv6Rules.NONE;
     /** Whether other firewalls allow connections to published ports. */
-    private boolean passes;
+    private boolean forwardingAllowed;
 
-    Ipv6Firewall(HostProgram nft, HostProgram ip, String table, IntUnaryOperator start) {
-        this.table = new Ipv6Table(nft, table, start);
+    Ipv6Firewall(HostProgram nft, HostProgram ip, String table, IntUnaryOperator firstTarget) {
+        this.table = new Ipv6Table(nft, table, firstTarget);
         this.bridges = new Ipv6Bridges(ip);
     }
 
     /** Applies the rules. When this returns, new connections use them. */
     synchronized void apply(Ipv6Rules rules, ConntrackSync connections) throws IOException {
-        if (before.bridges().isEmpty() && !rules.bridges().isEmpty()) {
-            passes = accept.holdForwarded();
+        if (applied.bridges().isEmpty() && !rules.bridges().isEmpty()) {
+            forwardingAllowed = accept.ensureForwarded();
         }
-        table.hold(passes ? rules : rules.withoutPorts());
-        connections.apply(before, rules);
-        before = rules;
+        table.apply(forwardingAllowed ? rules : rules.withoutPorts());
+        connections.apply(applied, rules);
+        applied = rules;
         bridges.apply(rules.bridges());
     }
 
@@ -38,28 +38,28 @@ final class Ipv6Firewall {
         // Runs without the lock: the programs may wait for other processes, and that must not block updates.
         if (isInUse()) {
             table.check();
-            restore(accept.holdForwarded());
+            restore(accept.ensureForwarded());
         }
     }
 
     private synchronized boolean isInUse() {
-        return !before.bridges().isEmpty();
+        return !applied.bridges().isEmpty();
     }
 
     private synchronized void restore(boolean accepted) throws IOException {
         if (isInUse()) {
-            passes = accepted;
-            bridges.restore(before.bridges());
+            forwardingAllowed = accepted;
+            bridges.restore(applied.bridges());
         }
     }
 
     synchronized void remove() throws IOException {
         table.remove();
-        before = Ipv6Rules.NONE;
+        applied = Ipv6Rules.NONE;
     }
 
     /** Separate from {@link #remove}, because other daemons on this host may need the accept rules. */
-    void removeAccepted() {
+    void removeAcceptRules() {
         accept.removeForwarded();
     }
 }

@@ -9,9 +9,9 @@ import java.util.List;
  *
  * @param protocol {@code tcp} or {@code udp}
  * @param tasks at least one
- * @param elsewhere whether the tasks are on other nodes, and so respond to this node instead of the client
+ * @param remote whether the tasks are on other nodes, and so respond to this node instead of the client
  */
-public record Ipv6Port(String protocol, int number, List<Target> tasks, boolean elsewhere) {
+public record Ipv6Port(String protocol, int number, List<Target> tasks, boolean remote) {
     /** The destination of a connection. */
     public record Target(Ipv6Address address, int port) {
         @Override

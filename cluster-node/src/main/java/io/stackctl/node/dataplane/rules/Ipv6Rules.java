@@ -11,7 +11,7 @@ import java.util.SortedSet;
  * @param bridges the cluster's networks on this node that have IPv6 addresses; if empty, there is no table
  * @param guests the interfaces of all engine networks on this node, whether or not stackctl manages them
  * @param tasks the addresses of local tasks
- * @param held the published ports that the daemon has bound, such as {@code tcp . 80}; containers on internal networks
+ * @param boundPorts the published ports that the daemon has bound, such as {@code tcp . 80}; containers on internal networks
  *     cannot reach them
  */
 public record Ipv6Rules(
@@ -19,7 +19,7 @@ public record Ipv6Rules(
         SortedSet<String> guests,
         List<Ipv6Port> ports,
         SortedSet<Ipv6Address> tasks,
-        SortedSet<String> held) {
+        SortedSet<String> boundPorts) {
     public static final Ipv6Rules NONE = new Ipv6Rules(
             List.of(),
             Immutable.sorted(List.<String>of()),
@@ -32,11 +32,11 @@ public record Ipv6Rules(
         guests = Immutable.sorted(guests);
         ports = List.copyOf(ports);
         tasks = Immutable.sorted(tasks);
-        held = Immutable.sorted(held);
+        boundPorts = Immutable.sorted(boundPorts);
     }
 
     /** Returns a copy that leaves published ports to the proxy. */
     Ipv6Rules withoutPorts() {
-        return new Ipv6Rules(bridges, guests, List.of(), tasks, held);
+        return new Ipv6Rules(bridges, guests, List.of(), tasks, boundPorts);
     }
 }

@@ -13,44 +13,44 @@ final class Ipv6Table {
 
     private final HostProgram nft;
     private final String table;
-    private final IntUnaryOperator start;
+    private final IntUnaryOperator firstTarget;
     private final TableCheck tableCheck;
     private boolean longTimeouts = true;
-    private boolean mayBeThere = true;
+    private boolean mayExist = true;
     private boolean stale;
-    private Ipv6Rules wanted = Ipv6Rules.NONE;
-    private Optional<Ruleset> held = Optional.empty();
+    private Ipv6Rules desired = Ipv6Rules.NONE;
+    private Optional<Ruleset> applied = Optional.empty();
 
     /**
      * @param table the table's name
-     * @param start picks the first target of a new rule, given the number of targets
+     * @param firstTarget picks the first target of a new rule, given the number of targets
      */
-    Ipv6Table(HostProgram nft, String table, IntUnaryOperator start) {
+    Ipv6Table(HostProgram nft, String table, IntUnaryOperator firstTarget) {
         this.nft = nft;
         this.table = table;
-        this.start = start;
+        this.firstTarget = firstTarget;
         this.tableCheck = new TableCheck(nft, Ipv6Text.FAMILY, table);
     }
 
     /** Applies the rules. When this returns, new connections use them. */
-    synchronized void hold(Ipv6Rules rules) throws IOException {
-        if (held.isPresent() && rules.equals(wanted)) {
+    synchronized void apply(Ipv6Rules rules) throws IOException {
+        if (applied.isPresent() && rules.equals(desired)) {
             return;
         }
-        wanted = rules;
+        desired = rules;
         if (rules.bridges().isEmpty()) {
             remove();
             return;
         }
         var next = Ipv6Text.of(table, rules, longTimeouts);
-        var changes = held.map(before -> next.since(before, start));
-        mayBeThere = true;
-        if (changes.isEmpty() || !(changes.get().isEmpty() || takes(changes.get()))) {
-            stale |= held.isPresent();
-            held = Optional.empty();
-            held = Optional.of(replace(next));
+        var changes = applied.map(before -> next.updateScript(before, firstTarget));
+        mayExist = true;
+        if (changes.isEmpty() || !(changes.get().isEmpty() || tryApply(changes.get()))) {
+            stale |= applied.isPresent();
+            applied = Optional.empty();
+            applied = Optional.of(replace(next));
         } else {
-            held = Optional.of(next);
+            applied = Optional.of(next);
         }
         stale = false;
     }
@@ -64,27 +64,27 @@ final class Ipv6Table {
     }
 
     /** Returns false if the kernel's table is not as expected, in which case the whole table must be rewritten. */
-    private boolean takes(String changes) {
+    private boolean tryApply(String changes) {
         try {
             nft.change(changes);
             return true;
-        } catch (IOException differs) {
-            LOG.debug("recreating the IPv6 table: {}", differs.getMessage());
+        } catch (IOException mismatch) {
+            LOG.debug("recreating the IPv6 table: {}", mismatch.getMessage());
             return false;
         }
     }
 
     private Ruleset replace(Ruleset next) throws IOException {
         try {
-            WholeTable.load(nft, next, start);
+            TableLoader.load(nft, next, firstTarget);
             return next;
         } catch (IOException failure) {
-            var plain = Ipv6Text.of(table, wanted, false);
-            if (!longTimeouts || !takes(plain.whole(start))) {
+            var withoutTimeouts = Ipv6Text.of(table, desired, false);
+            if (!longTimeouts || !tryApply(withoutTimeouts.replaceScript(firstTarget))) {
                 throw failure;
             }
             longTimeouts = false;
-            return plain;
+            return withoutTimeouts;
         }
     }
 
@@ -93,29 +93,29 @@ final class Ipv6Table {
      * updates.
      */
     void check() throws IOException {
-        if (isHeld() && !tableCheck.isWhole()) {
+        if (isApplied() && !tableCheck.isIntact()) {
             restore();
         }
     }
 
-    private synchronized boolean isHeld() {
-        return held.isPresent();
+    private synchronized boolean isApplied() {
+        return applied.isPresent();
     }
 
     private synchronized void restore() throws IOException {
-        if (held.isPresent()) {
+        if (applied.isPresent()) {
             LOG.warn("another program changed the IPv6 table {}; recreating it", table);
-            held = Optional.empty();
-            hold(wanted);
+            applied = Optional.empty();
+            apply(desired);
         }
     }
 
     /** Removes the table, including a table left by an earlier run of the daemon. */
     synchronized void remove() throws IOException {
-        if (mayBeThere) {
-            held = Optional.empty();
+        if (mayExist) {
+            applied = Optional.empty();
             remove(nft, table);
-            mayBeThere = false;
+            mayExist = false;
             stale = false;
         }
     }
@@ -123,9 +123,9 @@ final class Ipv6Table {
     /** Tolerates a kernel without IPv6, which has no such table. */
     static void remove(HostProgram nft, String table) throws IOException {
         try {
-            var _ = nft.run(Ruleset.removal(Ipv6Text.FAMILY, table), "-f", "-");
-        } catch (HostProgram.Refusal none) {
-            LOG.debug("IPv6 tables are not available: {}", none.getMessage());
+            var _ = nft.run(Ruleset.removeScript(Ipv6Text.FAMILY, table), "-f", "-");
+        } catch (HostProgram.Refusal unsupported) {
+            LOG.debug("IPv6 tables are not available: {}", unsupported.getMessage());
         }
     }
 }

@@ -19,19 +19,20 @@ final class Ipv6Text {
     /** The set of the node's own bridges that have IPv6 addresses. */
     private static final String BRIDGES = TableText.BRIDGES;
 
-    private static final String OURS = ConnectionMark.text(ConnectionMark.OURS);
+    private static final String BASE_MARK = ConnectionMark.text(ConnectionMark.OURS);
 
     /** The mark of connections within a network. */
-    private static final String WITHIN = ConnectionMark.text(ConnectionMark.OURS | 1);
+    private static final String SAME_NETWORK_MARK = ConnectionMark.text(ConnectionMark.OURS | 1);
 
     /**
      * The mark of connections to published ports that are masqueraded with the host's address. This covers connections
      * from containers, because newer engines block traffic to a container from another network, and connections to
      * tasks on other nodes, whose responses must return through this node.
      */
-    private static final String MASKED = ConnectionMark.text(ConnectionMark.OURS | 2);
+    private static final String MASQUERADE_MARK = ConnectionMark.text(ConnectionMark.OURS | 2);
 
-    private static final String FRAME = """
+    private static final String SKELETON =
+            """
              set bridges { type ifname; }
              set within { type ifname . ifname; }
              set internal { type ifname; }
@@ -71,18 +72,18 @@ final class Ipv6Text {
               ct mark %s masquerade
               ip6 saddr @subnets oifname != @bridges masquerade
              }
-            """.formatted(WITHIN, OURS, MASKED, MASKED);
+            """.formatted(SAME_NETWORK_MARK, BASE_MARK, MASQUERADE_MARK, MASQUERADE_MARK);
 
     private static final String LONG_TIMEOUTS = """
              ct timeout patient { protocol tcp; l3proto ip6; policy = { established: 432000, close_wait: 43200, fin_wait: 43200 }; }
             """;
 
-    private final String first;
+    private final String rulePrefix;
     private final TreeMap<String, Table<String, String>> elements = new TreeMap<>();
-    private Table<String, RoundRobinRule> spreads = Table.empty();
+    private Table<String, RoundRobinRule> balancers = Table.empty();
 
     private Ipv6Text(boolean longTimeouts) {
-        this.first = longTimeouts ? "ct timeout set \"patient\"" : "";
+        this.rulePrefix = longTimeouts ? "ct timeout set \"patient\"" : "";
     }
 
     /**
@@ -93,13 +94,14 @@ final class Ipv6Text {
      */
     static Ruleset of(String table, Ipv6Rules rules, boolean longTimeouts) {
         var text = new Ipv6Text(longTimeouts);
-        text.networks(rules);
-        rules.bridges().forEach(text::services);
-        rules.ports().forEach(text::port);
-        return new Ruleset(FAMILY, table, (longTimeouts ? LONG_TIMEOUTS : "") + FRAME, text.spreads, text.elements);
+        text.addNetworks(rules);
+        rules.bridges().forEach(text::addServices);
+        rules.ports().forEach(text::addPort);
+        return new Ruleset(
+                FAMILY, table, (longTimeouts ? LONG_TIMEOUTS : "") + SKELETON, text.balancers, text.elements);
     }
 
-    private void networks(Ipv6Rules rules) {
+    private void addNetworks(Ipv6Rules rules) {
         for (var bridge : rules.bridges()) {
             var name = quoted(bridge.name());
             put(BRIDGES, name, "");
@@ -110,30 +112,31 @@ final class Ipv6Text {
             }
         }
         putAll("containers", rules.guests().stream().map(Ipv6Text::quoted).toList());
-        putAll("held", rules.held());
+        putAll("held", rules.boundPorts());
         putAll("selves", rules.tasks().stream().map(task -> task + " . " + task).toList());
     }
 
-    private void services(Ipv6Bridge bridge) {
+    private void addServices(Ipv6Bridge bridge) {
         bridge.services().forEach((service, tasks) -> {
             put("addresses", service.toString(), "");
-            var spread = tasks.isEmpty()
-                    ? bridge.starting().get(service).map(starting -> starting.spread(FAMILY, first))
-                    : Optional.of(new RoundRobinRule(first, tasks));
-            if (spread.isPresent()) {
+            var balancer = tasks.isEmpty()
+                    ? bridge.starting().get(service).map(starting -> starting.toRule(FAMILY, rulePrefix))
+                    : Optional.of(new RoundRobinRule(rulePrefix, tasks));
+            if (balancer.isPresent()) {
                 put("services", quoted(bridge.name()) + " . " + service, "goto " + chain(service));
-                spreads = spreads.with(chain(service), spread.get());
+                balancers = balancers.with(chain(service), balancer.get());
             }
         });
     }
 
-    private void port(Ipv6Port port) {
+    private void addPort(Ipv6Port port) {
         var chain = "asked-" + port.protocol() + "-" + port.number();
-        var mark = port.elsewhere() ? MASKED : OURS;
+        var mark = port.remote() ? MASQUERADE_MARK : BASE_MARK;
         put("ports", port.protocol() + " . " + port.number(), "goto " + chain);
-        spreads = spreads.with(
+        balancers = balancers.with(
                 chain,
-                new RoundRobinRule(first + " ct mark set " + mark + " meta l4proto " + port.protocol(), port.tasks()));
+                new RoundRobinRule(
+                        rulePrefix + " ct mark set " + mark + " meta l4proto " + port.protocol(), port.tasks()));
     }
 
     private void put(String set, String element, String value) {

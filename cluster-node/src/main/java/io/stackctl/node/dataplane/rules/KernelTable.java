@@ -26,22 +26,22 @@ final class KernelTable {
     private final HostProgram nft;
     private final String table;
     private final String transit;
-    private final IntUnaryOperator start;
+    private final IntUnaryOperator firstTarget;
     private final TableCheck tableCheck;
     private boolean longTimeouts = true;
-    private Optional<NodeRules> wanted = Optional.empty();
-    private Optional<TableContent> held = Optional.empty();
+    private Optional<NodeRules> desired = Optional.empty();
+    private Optional<TableContent> applied = Optional.empty();
 
     /**
      * @param table the table's name, which is unique among the daemons on this host
      * @param transit the interface over which nodes forward connections
-     * @param start picks the first target of a new rule, given the number of targets
+     * @param firstTarget picks the first target of a new rule, given the number of targets
      */
-    KernelTable(HostProgram nft, String table, String transit, IntUnaryOperator start) {
+    KernelTable(HostProgram nft, String table, String transit, IntUnaryOperator firstTarget) {
         this.nft = nft;
         this.table = table;
         this.transit = transit;
-        this.start = start;
+        this.firstTarget = firstTarget;
         this.tableCheck = new TableCheck(nft, "ip", table);
     }
 
@@ -59,55 +59,56 @@ final class KernelTable {
                 1,
                 List.of(new PortRules("tcp", Optional.empty(), 1, true, target, 1, target)),
                 Immutable.sorted(List.<Ipv4Address>of()));
-        var _ = nft.run(TableContent.of(table, transit, rules, false).ruleset().whole(start), "-c", "-f", "-");
+        var _ = nft.run(
+                TableContent.of(table, transit, rules, false).ruleset().replaceScript(firstTarget), "-c", "-f", "-");
     }
 
     /** Whether the table exists in the kernel, possibly from an earlier run of the daemon. */
-    boolean isThere() throws IOException {
-        return tableCheck.isThere();
+    boolean exists() throws IOException {
+        return tableCheck.exists();
     }
 
     /** Applies the rules. When this returns, new connections use them. */
-    synchronized void hold(NodeRules rules) throws IOException {
-        wanted = Optional.of(rules);
-        var next = held.map(known -> known.next(transit, rules))
+    synchronized void apply(NodeRules rules) throws IOException {
+        desired = Optional.of(rules);
+        var next = applied.map(previous -> previous.next(transit, rules))
                 .orElseGet(() -> TableContent.of(table, transit, rules, longTimeouts));
-        if (held.isPresent()
-                && held.get().ruleset().frame().equals(next.ruleset().frame())) {
-            var changes = next.ruleset().since(held.get().ruleset(), start);
-            if (changes.isEmpty() || takes(changes)) {
-                held = Optional.of(next);
+        if (applied.isPresent()
+                && applied.get().ruleset().skeleton().equals(next.ruleset().skeleton())) {
+            var changes = next.ruleset().updateScript(applied.get().ruleset(), firstTarget);
+            if (changes.isEmpty() || tryApply(changes)) {
+                applied = Optional.of(next);
                 return;
             }
         }
-        held = Optional.empty();
-        held = Optional.of(replace(rules, next));
+        applied = Optional.empty();
+        applied = Optional.of(replace(rules, next));
     }
 
     /** Returns false if the kernel's table is not as expected, in which case the whole table must be rewritten. */
-    private boolean takes(String changes) {
+    private boolean tryApply(String changes) {
         try {
             nft.change(changes);
             return true;
-        } catch (IOException differs) {
-            LOG.debug("recreating the nftables table: {}", differs.getMessage());
+        } catch (IOException mismatch) {
+            LOG.debug("recreating the nftables table: {}", mismatch.getMessage());
             return false;
         }
     }
 
     private TableContent replace(NodeRules rules, TableContent next) throws IOException {
         try {
-            WholeTable.load(nft, next.ruleset(), start);
+            TableLoader.load(nft, next.ruleset(), firstTarget);
             return next;
         } catch (IOException failure) {
-            var plain = TableContent.of(table, transit, rules, false);
-            if (!longTimeouts || !takes(plain.ruleset().whole(start))) {
+            var withoutTimeouts = TableContent.of(table, transit, rules, false);
+            if (!longTimeouts || !tryApply(withoutTimeouts.ruleset().replaceScript(firstTarget))) {
                 throw failure;
             }
             LOG.warn("the kernel does not support per-connection timeouts; half-closed connections expire after "
                     + "net.netfilter.nf_conntrack_tcp_timeout_close_wait seconds");
             longTimeouts = false;
-            return plain;
+            return withoutTimeouts;
         }
     }
 
@@ -116,20 +117,20 @@ final class KernelTable {
      * the check does not block updates.
      */
     void check() throws IOException {
-        if (isHeld() && !tableCheck.isWhole()) {
+        if (isApplied() && !tableCheck.isIntact()) {
             restore();
         }
     }
 
-    private synchronized boolean isHeld() {
-        return held.isPresent();
+    private synchronized boolean isApplied() {
+        return applied.isPresent();
     }
 
     private synchronized void restore() throws IOException {
-        if (held.isPresent()) {
+        if (applied.isPresent()) {
             LOG.warn("another program changed the nftables table {}; recreating it", table);
-            held = Optional.empty();
-            hold(wanted.orElseThrow());
+            applied = Optional.empty();
+            apply(desired.orElseThrow());
         }
     }
 
@@ -146,8 +147,8 @@ final class KernelTable {
     }
 
     synchronized void remove() throws IOException {
-        wanted = Optional.empty();
-        held = Optional.empty();
-        var _ = nft.run(Ruleset.removal(table), "-f", "-");
+        desired = Optional.empty();
+        applied = Optional.empty();
+        var _ = nft.run(Ruleset.removeScript(table), "-f", "-");
     }
 }

@@ -22,22 +22,22 @@ final class MacRewriteTable {
         this.table = table;
     }
 
-    /** {@code real} holds each container's MAC address, in upper or lower case. */
-    void hold(Map<Ipv4Address, String> real) throws IOException {
-        var wanted = new TreeMap<String, String>();
-        real.forEach((address, mac) -> {
-            var known = HardwareAddress.of(address);
-            if (!mac.isEmpty() && !mac.equalsIgnoreCase(known)) {
-                wanted.put(known, mac);
+    /** {@code macAddresses} holds each container's MAC address, in upper or lower case. */
+    void apply(Map<Ipv4Address, String> macAddresses) throws IOException {
+        var rewrites = new TreeMap<String, String>();
+        macAddresses.forEach((address, mac) -> {
+            var derivedMac = HardwareAddress.of(address);
+            if (!mac.isEmpty() && !mac.equalsIgnoreCase(derivedMac)) {
+                rewrites.put(derivedMac, mac);
             }
         });
         // A table that is needed is rewritten atomically every time, in case it was flushed.
-        if (removed && wanted.isEmpty()) {
+        if (removed && rewrites.isEmpty()) {
             return;
         }
         // A bridge table adds a lookup for every frame, and most hosts do not need it.
         var text = removal(table)
-                + (wanted.isEmpty()
+                + (rewrites.isEmpty()
                         ? ""
                         : """
                         table bridge %s {
@@ -47,18 +47,18 @@ final class MacRewriteTable {
                         }
                         """.formatted(
                                         table,
-                                        wanted.entrySet().stream()
+                                        rewrites.entrySet().stream()
                                                 .map(entry -> entry.getKey() + " : " + entry.getValue())
                                                 .collect(Collectors.joining(", "))));
         try {
             var _ = nft.run(text, "-f", "-");
         } catch (HostProgram.Refusal refusal) {
             // A kernel without bridge tables has nothing to remove.
-            if (!wanted.isEmpty()) {
+            if (!rewrites.isEmpty()) {
                 throw refusal;
             }
         }
-        removed = wanted.isEmpty();
+        removed = rewrites.isEmpty();
     }
 
     private static String removal(String table) {

@@ -12,19 +12,19 @@ import java.util.SortedSet;
  * @param paths empty if no other node forwards traffic to this node
  * @param guests all engine networks on this node, whether or not stackctl manages them
  * @param bridges the cluster's networks on this node
- * @param resolver the resolver's port, to which port 53 of each gateway is redirected; 0 if the resolver listens on
+ * @param resolverPort the resolver's port, to which port 53 of each gateway is redirected; 0 if the resolver listens on
  *     port 53 itself
  * @param tasks the addresses of local tasks
- * @param marked whether the engine allows only packets with our mark
+ * @param markRequired whether the engine allows only packets with our mark
  */
 public record NodeRules(
         Optional<OverlayPaths> paths,
         SortedSet<GuestNetwork> guests,
         List<BridgeRules> bridges,
-        int resolver,
+        int resolverPort,
         List<PortRules> ports,
         SortedSet<Ipv4Address> tasks,
-        boolean marked) {
+        boolean markRequired) {
     public NodeRules {
         guests = Immutable.sorted(guests);
         bridges = List.copyOf(bridges);
@@ -37,9 +37,9 @@ public record NodeRules(
             Optional<OverlayPaths> paths,
             SortedSet<GuestNetwork> guests,
             List<BridgeRules> bridges,
-            int resolver,
+            int resolverPort,
             List<PortRules> ports,
             SortedSet<Ipv4Address> tasks) {
-        this(paths, guests, bridges, resolver, ports, tasks, false);
+        this(paths, guests, bridges, resolverPort, ports, tasks, false);
     }
 }

@@ -12,20 +12,20 @@ import java.util.SortedSet;
  * The network paths between this node and the other nodes.
  *
  * @param port the UDP port on which every node receives overlay traffic
- * @param own this node's transit address, to which other nodes forward connections to published ports
+ * @param localAddress this node's transit address, to which other nodes forward connections to published ports
  * @param nodes the source address of each node's packets by transit address, including this node
  * @param wireguardPort the UDP port on which every node receives traffic of encrypted networks
  * @param encrypted the VXLAN IDs whose packets are genuine only if they arrive through WireGuard
  */
 public record OverlayPaths(
         int port,
-        Ipv4Address own,
+        Ipv4Address localAddress,
         SortedMap<Ipv4Address, Ipv4Address> nodes,
         int wireguardPort,
         SortedSet<Integer> encrypted) {
     /** Creates paths without encrypted networks. */
-    public OverlayPaths(int port, Ipv4Address own, SortedMap<Ipv4Address, Ipv4Address> nodes) {
-        this(port, own, nodes, ClusterSettings.WIREGUARD_PORT, Collections.emptySortedSet());
+    public OverlayPaths(int port, Ipv4Address localAddress, SortedMap<Ipv4Address, Ipv4Address> nodes) {
+        this(port, localAddress, nodes, ClusterSettings.WIREGUARD_PORT, Collections.emptySortedSet());
     }
 
     public OverlayPaths {

@@ -31,29 +31,29 @@ public final class PacketForwarding {
     /**
      * Describes what could not be repaired.
      *
-     * @param own the cluster's interfaces, which need not exist
+     * @param clusterDevices the cluster's interfaces, which need not exist
      * @param uplink the interface of the default route
      */
-    public Optional<String> problem(Collection<String> own, Optional<String> uplink) throws IOException {
+    public Optional<String> problem(Collection<String> clusterDevices, Optional<String> uplink) throws IOException {
         if (isOff(SETTINGS.resolve("ip_forward"))) {
             return Optional.of("net.ipv4.ip_forward is off" + EFFECT
                     + "run sysctl net.ipv4.ip_forward=1, and correct the file in /etc/sysctl.d that turns it off");
         }
-        for (var device : own) {
+        for (var device : clusterDevices) {
             if (isOff(setting(device))) {
                 LOG.warn("another program turned off forwarding on {}; turning it on again", device);
                 try {
                     Files.writeString(setting(device), "1");
                 } catch (IOException refused) {
-                    return Optional.of(offOn(device));
+                    return Optional.of(disabledMessage(device));
                 }
             }
         }
-        var closed = uplink.filter(device -> isOff(setting(device)));
-        return closed.isPresent() ? closed.map(PacketForwarding::offOn) : droppingChain();
+        var disabledUplink = uplink.filter(device -> isOff(setting(device)));
+        return disabledUplink.isPresent() ? disabledUplink.map(PacketForwarding::disabledMessage) : droppingChain();
     }
 
-    private static String offOn(String device) {
+    private static String disabledMessage(String device) {
         return "forwarding is off on " + device + EFFECT + "run sysctl net/ipv4/conf/" + device + "/forwarding=1";
     }
 

@@ -9,26 +9,26 @@ import java.util.Optional;
  *
  * @param protocol {@code tcp} or {@code udp}
  * @param host the only local address on which the port is open; empty means all addresses
- * @param held whether the daemon has bound the port; if another process has, its traffic is left alone
+ * @param bound whether the daemon has bound the port; if another process has, its traffic is left alone
  * @param destinations the targets for client connections to this node: local tasks, and other nodes once per task. If empty,
  *     connections reach the daemon's socket
- * @param transit the port on this node's transit address to which other nodes forward connections
- * @param passed the targets for connections that other nodes forward: local tasks, or other nodes as in {@code destinations}
- * @param waiting virtual IPs, each with a port, whose connections the daemon's socket holds while they have no task
+ * @param transitPort the port on this node's transit address to which other nodes forward connections
+ * @param transitTargets the targets for connections that other nodes forward: local tasks, or other nodes as in {@code destinations}
+ * @param waitingVips virtual IPs, each with a port, whose connections the daemon's socket holds while they have no task
  */
 public record PortRules(
         String protocol,
         Optional<Ipv4Address> host,
         int number,
-        boolean held,
+        boolean bound,
         List<Target> destinations,
-        int transit,
-        List<Target> passed,
-        List<Target> waiting) {
+        int transitPort,
+        List<Target> transitTargets,
+        List<Target> waitingVips) {
     public PortRules {
-        destinations = held ? List.copyOf(destinations) : List.of();
-        passed = List.copyOf(passed);
-        waiting = held ? List.copyOf(waiting) : List.of();
+        destinations = bound ? List.copyOf(destinations) : List.of();
+        transitTargets = List.copyOf(transitTargets);
+        waitingVips = bound ? List.copyOf(waitingVips) : List.of();
     }
 
     /** Creates rules for a service whose virtual IPs reject connections while no task is serving. */
@@ -36,10 +36,10 @@ public record PortRules(
             String protocol,
             Optional<Ipv4Address> host,
             int number,
-            boolean held,
+            boolean bound,
             List<Target> destinations,
-            int transit,
-            List<Target> passed) {
-        this(protocol, host, number, held, destinations, transit, passed, List.of());
+            int transitPort,
+            List<Target> transitTargets) {
+        this(protocol, host, number, bound, destinations, transitPort, transitTargets, List.of());
     }
 }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 /** The addresses at which external clients reach this host. They are looked up once, on first use. */
 final class PublishedHostAddresses implements Supplier<List<Ipv4Address>> {
     private final List<BridgeRules> bridges;
-    private Optional<List<Ipv4Address>> found = Optional.empty();
+    private Optional<List<Ipv4Address>> cached = Optional.empty();
 
     /** {@code bridges} are our bridges, which are excluded because they carry the virtual IPs. */
     PublishedHostAddresses(List<BridgeRules> bridges) {
@@ -19,20 +19,20 @@ final class PublishedHostAddresses implements Supplier<List<Ipv4Address>> {
 
     @Override
     public List<Ipv4Address> get() {
-        found = found.or(() -> Optional.of(scan()));
-        return found.orElseThrow();
+        cached = cached.or(() -> Optional.of(scan()));
+        return cached.orElseThrow();
     }
 
     private List<Ipv4Address> scan() {
         try {
             return NetworkInterface.networkInterfaces()
-                    .filter(face ->
-                            bridges.stream().noneMatch(bridge -> bridge.name().equals(face.getName())))
+                    .filter(device ->
+                            bridges.stream().noneMatch(bridge -> bridge.name().equals(device.getName())))
                     .flatMap(NetworkInterface::inetAddresses)
                     .filter(address -> !address.isLoopbackAddress())
                     .flatMap(address -> Ipv4Address.parse(address.getHostAddress()).stream())
                     .toList();
-        } catch (SocketException none) {
+        } catch (SocketException unreadable) {
             return List.of();
         }
     }

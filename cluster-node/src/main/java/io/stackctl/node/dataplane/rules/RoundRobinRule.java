@@ -6,10 +6,10 @@ import java.util.function.IntUnaryOperator;
 /**
  * A rule that distributes new connections over its targets in round-robin order.
  *
- * @param first nftables statements that run before the translation
+ * @param prefix nftables statements that run before the translation
  * @param targets at least one, each rendered as nftables text; a target listed twice gets twice the share
  */
-record RoundRobinRule(String first, List<?> targets) {
+record RoundRobinRule(String prefix, List<?> targets) {
     RoundRobinRule {
         targets = List.copyOf(targets);
         if (targets.isEmpty()) {
@@ -20,15 +20,15 @@ record RoundRobinRule(String first, List<?> targets) {
     /**
      * Renders the rule.
      *
-     * @param start picks the first target, given the number of targets; the kernel resets its counter whenever the rule
+     * @param firstTarget picks the first target, given the number of targets; the kernel resets its counter whenever the rule
      *     is replaced, so a fixed order would favor the first target
      */
-    String text(IntUnaryOperator start) {
+    String text(IntUnaryOperator firstTarget) {
         int size = targets.size();
-        var text = new StringBuilder(first + " dnat to numgen inc mod " + size + " map { ");
-        int begin = start.applyAsInt(size);
+        var text = new StringBuilder(prefix + " dnat to numgen inc mod " + size + " map { ");
+        int offset = firstTarget.applyAsInt(size);
         for (int i = 0; i < size; i++) {
-            text.append(i == 0 ? "" : ", ").append(i).append(" : ").append(targets.get((begin + i) % size));
+            text.append(i == 0 ? "" : ", ").append(i).append(" : ").append(targets.get((offset + i) % size));
         }
         return text.append(" }").toString();
     }

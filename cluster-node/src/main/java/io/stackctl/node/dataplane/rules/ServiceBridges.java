@@ -26,14 +26,15 @@ final class ServiceBridges {
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
     /** Matches a single-host address in the output of {@code ip -oneline address show}. */
-    private static final Pattern SINGLE =
+    private static final Pattern HOST_ADDRESS =
             Pattern.compile("(?m)^\\d+: (\\S+)\\s+inet (\\d+\\.\\d+\\.\\d+\\.\\d+)(?:/32)?\\s");
 
     private final HostProgram ip;
-    private final Map<String, Known> known = new HashMap<>();
+    private final Map<String, BridgeState> applied = new HashMap<>();
 
     /** The state of a bridge. A recreated bridge has a different interface index. */
-    private record Known(String number, Table<Ipv4Address, List<Ipv4Address>> services, SortedSet<String> ports) {}
+    private record BridgeState(
+            String ifindex, Table<Ipv4Address, List<Ipv4Address>> services, SortedSet<String> ports) {}
 
     ServiceBridges(HostProgram ip) {
         this.ip = ip;
@@ -42,17 +43,17 @@ final class ServiceBridges {
     /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
     synchronized void apply(List<BridgeRules> bridges) throws IOException {
         var lines = new ArrayList<String>();
-        var next = new HashMap<String, Known>();
+        var next = new HashMap<String, BridgeState>();
         for (var bridge : bridges) {
             var directory = INTERFACES.resolve(bridge.name());
             if (Files.isDirectory(directory.resolve("bridge"))) {
-                BridgeFilter.switchOn(ip, directory, "nf_call_iptables");
+                BridgeFilter.enable(ip, directory, "nf_call_iptables");
                 next.put(bridge.name(), apply(bridge, directory, lines));
             }
         }
-        known.clear();
-        ip.doAll(lines);
-        known.putAll(next);
+        applied.clear();
+        ip.runBatch(lines);
+        applied.putAll(next);
     }
 
     /** Finds bridges that have lost addresses, so that the next {@link #apply} restores them. */
@@ -60,7 +61,8 @@ final class ServiceBridges {
         if (hasAddresses()) {
             // Runs without the lock so that updates are not blocked. A concurrent update only causes its bridge to be
             // read again.
-            forgetIncomplete(SINGLE.matcher(ip.list("-oneline", "-4", "address", "show"))
+            forgetIncomplete(HOST_ADDRESS
+                    .matcher(ip.list("-oneline", "-4", "address", "show"))
                     .results()
                     .map(line -> line.group(1) + " " + line.group(2))
                     .collect(Collectors.toSet()));
@@ -68,38 +70,38 @@ final class ServiceBridges {
     }
 
     private synchronized boolean hasAddresses() {
-        return known.values().stream().anyMatch(bridge -> !bridge.services().isEmpty());
+        return applied.values().stream().anyMatch(bridge -> !bridge.services().isEmpty());
     }
 
-    /** Each element of {@code there} is a bridge name followed by an address. */
-    private synchronized void forgetIncomplete(Set<String> there) {
-        known.entrySet()
+    /** Each element of {@code existing} is a bridge name followed by an address. */
+    private synchronized void forgetIncomplete(Set<String> existing) {
+        applied.entrySet()
                 .removeIf(bridge -> !bridge.getValue()
                         .services()
                         .keys()
-                        .allMatch(address -> there.contains(bridge.getKey() + " " + address)));
+                        .allMatch(address -> existing.contains(bridge.getKey() + " " + address)));
     }
 
-    private Known apply(BridgeRules bridge, Path directory, List<String> lines) throws IOException {
-        var number = Files.readString(directory.resolve("ifindex"));
-        var same = Optional.ofNullable(known.get(bridge.name()))
-                .filter(before -> before.number().equals(number));
-        var there = same.isPresent() ? same.get().services() : read(bridge.name());
-        there.forEachChange(
+    private BridgeState apply(BridgeRules bridge, Path directory, List<String> lines) throws IOException {
+        var ifindex = Files.readString(directory.resolve("ifindex"));
+        var previous = Optional.ofNullable(applied.get(bridge.name()))
+                .filter(before -> before.ifindex().equals(ifindex));
+        var existing = previous.isPresent() ? previous.get().services() : read(bridge.name());
+        existing.forEachChange(
                 bridge.services(),
                 (address, _) -> {
-                    if (!there.contains(address)) {
+                    if (!existing.contains(address)) {
                         lines.add("address replace " + address + "/32 dev " + bridge.name());
                     }
                 },
                 address -> lines.add("address del " + address + "/32 dev " + bridge.name()));
-        var ports = letTasksReachThemselves(directory, same.map(Known::ports).orElse(Collections.emptySortedSet()));
-        return new Known(number, bridge.services(), ports);
+        var ports = enableHairpin(directory, previous.map(BridgeState::ports).orElse(Collections.emptySortedSet()));
+        return new BridgeState(ifindex, bridge.services(), ports);
     }
 
     private Table<Ipv4Address, List<Ipv4Address>> read(String bridge) throws IOException {
         var found = Table.<Ipv4Address, List<Ipv4Address>>empty();
-        var lines = SINGLE.matcher(ip.run("", "-oneline", "-4", "address", "show", "dev", bridge));
+        var lines = HOST_ADDRESS.matcher(ip.run("", "-oneline", "-4", "address", "show", "dev", bridge));
         while (lines.find()) {
             var address = Ipv4Address.parse(lines.group(2));
             found = address.isPresent() ? found.with(address.get(), List.of()) : found;
@@ -111,19 +113,19 @@ final class ServiceBridges {
      * Enables hairpin mode, because traffic from a task to its own service's virtual IP may return through the same
      * bridge port.
      *
-     * @param done the ports already configured; every new port has a random name
+     * @param configured the ports already configured; every new port has a random name
      * @return the current ports
      */
-    private SortedSet<String> letTasksReachThemselves(Path bridge, SortedSet<String> done) throws IOException {
-        var there = new TreeSet<String>();
+    private SortedSet<String> enableHairpin(Path bridge, SortedSet<String> configured) throws IOException {
+        var existing = new TreeSet<String>();
         try (var ports = Files.newDirectoryStream(bridge.resolve("brif"), "veth*")) {
             for (var port : ports) {
                 var name = String.valueOf(port.getFileName());
                 try {
-                    if (!done.contains(name)) {
+                    if (!configured.contains(name)) {
                         BridgeFilter.enableHairpin(ip, port);
                     }
-                    there.add(name);
+                    existing.add(name);
                 } catch (IOException failure) {
                     // The port disappears when its container exits.
                     if (Files.exists(port)) {
@@ -132,6 +134,6 @@ final class ServiceBridges {
                 }
             }
         }
-        return there;
+        return existing;
     }
 }

@@ -24,7 +24,7 @@ import java.util.function.ToIntFunction;
 final class StaleConnections {
     private static final int DNS_PORT = 53;
 
-    private final List<ConnectionSelector> found = new ArrayList<>();
+    private final List<ConnectionSelector> selectors = new ArrayList<>();
 
     private StaleConnections() {}
 
@@ -32,33 +32,34 @@ final class StaleConnections {
         var stale = new StaleConnections();
         for (var bridge : after.bridges()) {
             before.bridges().stream()
-                    .filter(known -> known.name().equals(bridge.name()))
+                    .filter(previous -> previous.name().equals(bridge.name()))
                     .findFirst()
-                    .ifPresent(known -> stale.addServices(known.services(), bridge.services()));
+                    .ifPresent(previous -> stale.addServices(previous.services(), bridge.services()));
         }
         stale.addPorts(
                 ports(before, PortRules::number, PortRules::destinations),
                 ports(after, PortRules::number, PortRules::destinations));
         stale.addPorts(
-                ports(before, PortRules::transit, PortRules::passed),
-                ports(after, PortRules::transit, PortRules::passed));
-        return List.copyOf(stale.found);
+                ports(before, PortRules::transitPort, PortRules::transitTargets),
+                ports(after, PortRules::transitPort, PortRules::transitTargets));
+        return List.copyOf(stale.selectors);
     }
 
     /**
      * Returns the flows that reached the daemon's socket on ports that the table now routes to tasks. A client that
      * reuses its source port would stay with the socket, and be refused while the daemon is down.
      *
-     * @param own the host's addresses; requested only if a port has moved from the proxy to the table
+     * @param hostAddresses the host's addresses; requested only if a port has moved from the proxy to the table
      */
-    static List<ConnectionSelector> leftWithProxy(NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> own) {
+    static List<ConnectionSelector> pinnedToProxy(
+            NodeRules before, NodeRules after, Supplier<List<Ipv4Address>> hostAddresses) {
         var routedBefore = ports(before, PortRules::number, PortRules::destinations);
         return after.ports().stream()
                 .filter(port ->
                         port.protocol().equals("udp") && !port.destinations().isEmpty())
                 .filter(port ->
                         routedBefore.getOrDefault(port.number(), List.of()).isEmpty())
-                .flatMap(port -> port.host().map(List::of).orElseGet(own).stream()
+                .flatMap(port -> port.host().map(List::of).orElseGet(hostAddresses).stream()
                         .map(address -> untranslated(address, port.number())))
                 .toList();
     }
@@ -68,7 +69,7 @@ final class StaleConnections {
      * port and would be refused again.
      */
     static List<ConnectionSelector> unredirectedDnsFlows(NodeRules rules) {
-        return rules.resolver() == 0
+        return rules.resolverPort() == 0
                 ? List.of()
                 : rules.bridges().stream()
                         .map(bridge -> untranslated(bridge.gateway(), DNS_PORT))
@@ -77,11 +78,11 @@ final class StaleConnections {
 
     /** Returns the flows that were not translated and so end at the address itself. */
     private static ConnectionSelector untranslated(Ipv4Address address, int port) {
-        return datagramsOf(address).sentTo(Inet.of(address)).sentToPort(port);
+        return udpServedBy(address).sentTo(Inet.of(address)).sentToPort(port);
     }
 
-    private static ConnectionSelector datagramsOf(Ipv4Address replyAddress) {
-        return ConnectionSelector.datagramsServedBy(Inet.of(replyAddress));
+    private static ConnectionSelector udpServedBy(Ipv4Address replyAddress) {
+        return ConnectionSelector.udpServedBy(Inet.of(replyAddress));
     }
 
     private void addServices(
@@ -93,18 +94,18 @@ final class StaleConnections {
     }
 
     private void addService(Ipv4Address service, List<Ipv4Address> before, List<Ipv4Address> after) {
-        left(before, after).forEach(task -> found.add(datagramsOf(task).sentTo(Inet.of(service))));
+        removed(before, after).forEach(task -> selectors.add(udpServedBy(task).sentTo(Inet.of(service))));
     }
 
     private void addPorts(Map<Integer, List<Ipv4Address>> before, Map<Integer, List<Ipv4Address>> after) {
-        before.forEach((port, targets) -> left(targets, after.getOrDefault(port, List.of()))
-                .forEach(target -> found.add(datagramsOf(target).sentToPort(port))));
+        before.forEach((port, targets) -> removed(targets, after.getOrDefault(port, List.of()))
+                .forEach(target -> selectors.add(udpServedBy(target).sentToPort(port))));
     }
 
-    private static <T extends Comparable<T>> SortedSet<T> left(Collection<T> before, Collection<T> after) {
-        var left = new TreeSet<>(before);
-        after.forEach(left::remove);
-        return left;
+    private static <T extends Comparable<T>> SortedSet<T> removed(Collection<T> before, Collection<T> after) {
+        var removed = new TreeSet<>(before);
+        after.forEach(removed::remove);
+        return removed;
     }
 
     /** {@link #between(NodeRules, NodeRules)} for IPv6. */
@@ -112,21 +113,21 @@ final class StaleConnections {
         var stale = new ArrayList<ConnectionSelector>();
         for (var bridge : before.bridges()) {
             after.bridges().stream()
-                    .filter(now -> now.name().equals(bridge.name()))
-                    .forEach(now -> bridge.services()
-                            .forEach((service, tasks) -> left(
-                                            tasks, now.services().getOrDefault(service, List.of()))
-                                    .forEach(task -> stale.add(datagramsOf(task).sentTo(Inet.of(service))))));
+                    .filter(current -> current.name().equals(bridge.name()))
+                    .forEach(current -> bridge.services()
+                            .forEach((service, tasks) -> removed(
+                                            tasks, current.services().getOrDefault(service, List.of()))
+                                    .forEach(task -> stale.add(udpServedBy(task).sentTo(Inet.of(service))))));
         }
         var ports = ports(after);
         ports(before)
-                .forEach((port, tasks) -> left(tasks, ports.getOrDefault(port, List.of()))
-                        .forEach(task -> stale.add(datagramsOf(task).sentToPort(port))));
+                .forEach((port, tasks) -> removed(tasks, ports.getOrDefault(port, List.of()))
+                        .forEach(task -> stale.add(udpServedBy(task).sentToPort(port))));
         return stale;
     }
 
-    private static ConnectionSelector datagramsOf(Ipv6Address replyAddress) {
-        return ConnectionSelector.datagramsServedBy(Inet.of(replyAddress));
+    private static ConnectionSelector udpServedBy(Ipv6Address replyAddress) {
+        return ConnectionSelector.udpServedBy(Inet.of(replyAddress));
     }
 
     private static Map<Integer, List<Ipv6Address>> ports(Ipv6Rules rules) {

@@ -16,9 +16,9 @@ public record StartingTasks<A>(List<A> clients, List<A> tasks) {
         tasks = List.copyOf(tasks);
     }
 
-    /** {@code family}: {@code ip} or {@code ip6}. {@code first}: statements that precede the translation. */
-    RoundRobinRule spread(String family, String first) {
+    /** {@code family}: {@code ip} or {@code ip6}. {@code prefix}: statements that precede the translation. */
+    RoundRobinRule toRule(String family, String prefix) {
         var sources = clients.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        return new RoundRobinRule(family + " saddr { " + sources + " } " + first, tasks);
+        return new RoundRobinRule(family + " saddr { " + sources + " } " + prefix, tasks);
     }
 }

@@ -8,11 +8,11 @@ import java.util.List;
 
 /** Checks whether one of our tables and its rules are still in the kernel. */
 final class TableCheck {
-    /** Rule checks take at most 1/SHARE of the time, unless that would exceed the longest pause. */
-    private static final long SHARE = 100;
+    /** Rule checks take at most 1/PAUSE_FACTOR of the time, unless that would exceed the longest pause. */
+    private static final long PAUSE_FACTOR = 100;
 
     /** One slow check on a busy host must not leave the node without rules for minutes. */
-    private static final Duration LONGEST_PAUSE = Duration.ofSeconds(25);
+    private static final Duration MAX_PAUSE = Duration.ofSeconds(25);
 
     private final HostProgram nft;
     private final String family;
@@ -20,18 +20,18 @@ final class TableCheck {
     private long checkedAt = System.nanoTime();
     private Duration pause = Duration.ZERO;
 
-    /** {@code table} must have the set {@link TableText#BRIDGES} and masquerade in the chain {@link TableText#LAST}. */
+    /** {@code table} must have the set {@link TableText#BRIDGES} and masquerade in the chain {@link TableText#LAST_CHAIN}. */
     TableCheck(HostProgram nft, String family, String table) {
         this.nft = nft;
         this.family = family;
         this.table = table;
     }
 
-    boolean isThere() throws IOException {
+    boolean exists() throws IOException {
         try {
             var _ = nft.run("", "--terse", "list", "set", family, table, TableText.BRIDGES);
             return true;
-        } catch (HostProgram.Refusal none) {
+        } catch (HostProgram.Refusal missing) {
             return false;
         }
     }
@@ -41,8 +41,8 @@ final class TableCheck {
      * because nft reads the whole table to list one chain, so that check runs less often the longer it takes. Call from
      * one thread at a time.
      */
-    boolean isWhole() throws IOException {
-        if (!isThere()) {
+    boolean isIntact() throws IOException {
+        if (!exists()) {
             return false;
         }
         try {
@@ -50,18 +50,18 @@ final class TableCheck {
             if (startedAt - checkedAt < pause.toNanos()) {
                 return true;
             }
-            boolean filled =
-                    nft.run("", "list", "chain", family, table, TableText.LAST).contains("masquerade");
+            boolean hasRules = nft.run("", "list", "chain", family, table, TableText.LAST_CHAIN)
+                    .contains("masquerade");
             checkedAt = System.nanoTime();
             pause = pauseAfter(Duration.ofNanos(checkedAt - startedAt));
-            return filled;
+            return hasRules;
         } catch (HostProgram.Refusal gone) {
             return false;
         }
     }
 
     /** Returns the pause after a rule check that took the given time. */
-    static Duration pauseAfter(Duration interval) {
-        return Collections.min(List.of(interval.multipliedBy(SHARE), LONGEST_PAUSE));
+    static Duration pauseAfter(Duration elapsed) {
+        return Collections.min(List.of(elapsed.multipliedBy(PAUSE_FACTOR), MAX_PAUSE));
     }
 }

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param longTimeouts whether the kernel supports per-connection timeouts
  */
 record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
-    private static final NodeRules NOTHING = new NodeRules(
+    private static final NodeRules EMPTY = new NodeRules(
             Optional.empty(),
             Immutable.sorted(List.<GuestNetwork>of()),
             List.of(),
@@ -32,26 +32,26 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
      */
     static TableContent of(String table, String transit, NodeRules rules, boolean longTimeouts) {
         var empty = new Ruleset(table, "", Table.empty(), Immutable.emptyMap());
-        return new TableContent(NOTHING, longTimeouts, empty).next(transit, rules);
+        return new TableContent(EMPTY, longTimeouts, empty).next(transit, rules);
     }
 
     TableContent next(String transit, NodeRules after) {
-        boolean framed = !ruleset.frame().isEmpty()
+        boolean sameSkeleton = !ruleset.skeleton().isEmpty()
                 && rules.paths().equals(after.paths())
-                && rules.resolver() == after.resolver()
-                && rules.marked() == after.marked();
+                && rules.resolverPort() == after.resolverPort()
+                && rules.markRequired() == after.markRequired();
         var change = new Change(ruleset);
-        change.bridges(bridges(rules), bridges(after));
-        change.ports(after);
-        change.tasks(after);
-        change.few(after);
+        change.updateBridges(bridges(rules), bridges(after));
+        change.updatePorts(after);
+        change.updateTasks(after);
+        change.updateSmallSets(after);
         return new TableContent(
                 after,
                 longTimeouts,
                 new Ruleset(
                         ruleset.table(),
-                        framed ? ruleset.frame() : TableText.frame(transit, after, longTimeouts),
-                        change.spreads,
+                        sameSkeleton ? ruleset.skeleton() : TableText.skeleton(transit, after, longTimeouts),
+                        change.balancers,
                         change.elements));
     }
 
@@ -63,12 +63,12 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
 
     /** Accumulates changes to chains and sets. */
     private final class Change {
-        private final String first = longTimeouts ? TableText.SET_LONG_TIMEOUTS : "";
+        private final String rulePrefix = longTimeouts ? TableText.SET_LONG_TIMEOUTS : "";
         private final SortedMap<String, Table<String, String>> elements;
-        private Table<String, RoundRobinRule> spreads;
+        private Table<String, RoundRobinRule> balancers;
 
         Change(Ruleset before) {
-            this.spreads = before.spreads();
+            this.balancers = before.balancers();
             this.elements = new TreeMap<>(before.elements());
         }
 
@@ -90,21 +90,21 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             elements.put(set, table);
         }
 
-        void bridges(SortedMap<String, BridgeRules> before, SortedMap<String, BridgeRules> after) {
+        void updateBridges(SortedMap<String, BridgeRules> before, SortedMap<String, BridgeRules> after) {
             before.forEach((name, bridge) -> {
                 if (!after.containsKey(name)) {
                     bridge.services().forEach((address, _) -> removeService(name, address));
                 }
             });
             after.forEach((name, bridge) -> {
-                var known = Optional.ofNullable(before.get(name));
-                known.map(BridgeRules::services)
+                var previous = Optional.ofNullable(before.get(name));
+                previous.map(BridgeRules::services)
                         .orElse(Table.empty())
                         .forEachChange(
                                 bridge.services(),
                                 (address, _) -> putService(bridge, address),
                                 address -> removeService(name, address));
-                known.map(BridgeRules::starting)
+                previous.map(BridgeRules::starting)
                         .orElse(Table.empty())
                         .forEachChange(
                                 bridge.starting(),
@@ -119,35 +119,35 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
                 return;
             }
             put("addresses", address.toString(), "");
-            var spread = tasks.get().isEmpty()
-                    ? bridge.starting().get(address).map(starting -> starting.spread("ip", first))
-                    : Optional.of(new RoundRobinRule(first, tasks.get()));
-            if (spread.isEmpty()) {
+            var balancer = tasks.get().isEmpty()
+                    ? bridge.starting().get(address).map(starting -> starting.toRule("ip", rulePrefix))
+                    : Optional.of(new RoundRobinRule(rulePrefix, tasks.get()));
+            if (balancer.isEmpty()) {
                 remove("services", quoted(bridge.name()) + " . " + address);
-                spreads = spreads.without(service(address));
+                balancers = balancers.without(serviceChain(address));
             } else {
-                put("services", quoted(bridge.name()) + " . " + address, "goto " + service(address));
-                spreads = spreads.with(service(address), spread.get());
+                put("services", quoted(bridge.name()) + " . " + address, "goto " + serviceChain(address));
+                balancers = balancers.with(serviceChain(address), balancer.get());
             }
         }
 
         private void removeService(String bridge, Ipv4Address address) {
             remove("addresses", address.toString());
             remove("services", quoted(bridge) + " . " + address);
-            spreads = spreads.without(service(address));
+            balancers = balancers.without(serviceChain(address));
         }
 
-        void ports(NodeRules after) {
+        void updatePorts(NodeRules after) {
             if (rules.ports().equals(after.ports())) {
                 return;
             }
-            var wanted = spreads(after.ports());
-            for (var name : spreads(rules.ports()).keySet()) {
-                spreads = wanted.containsKey(name) ? spreads : spreads.without(name);
+            var wanted = portBalancers(after.ports());
+            for (var name : portBalancers(rules.ports()).keySet()) {
+                balancers = wanted.containsKey(name) ? balancers : balancers.without(name);
             }
-            wanted.forEach((name, spread) -> {
-                if (!spreads.get(name).equals(Optional.of(spread))) {
-                    spreads = spreads.with(name, spread);
+            wanted.forEach((name, balancer) -> {
+                if (!balancers.get(name).equals(Optional.of(balancer))) {
+                    balancers = balancers.with(name, balancer);
                 }
             });
             replace("held", List.of());
@@ -159,39 +159,39 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             }
         }
 
-        private SortedMap<String, RoundRobinRule> spreads(List<PortRules> ports) {
-            var marked = first + " ct mark set " + ConnectionMark.text(ConnectionMark.OURS);
-            var named = new TreeMap<String, RoundRobinRule>();
+        private SortedMap<String, RoundRobinRule> portBalancers(List<PortRules> ports) {
+            var marked = rulePrefix + " ct mark set " + ConnectionMark.text(ConnectionMark.OURS);
+            var byChain = new TreeMap<String, RoundRobinRule>();
             for (var port : ports) {
                 var protocol = " meta l4proto " + port.protocol();
                 if (!port.destinations().isEmpty()) {
-                    named.put(destinationSetName(port), new RoundRobinRule(marked + protocol, port.destinations()));
+                    byChain.put(portChain(port), new RoundRobinRule(marked + protocol, port.destinations()));
                 }
-                if (!port.passed().isEmpty()) {
-                    named.put(passed(port), new RoundRobinRule(first + protocol, port.passed()));
+                if (!port.transitTargets().isEmpty()) {
+                    byChain.put(transitChain(port), new RoundRobinRule(rulePrefix + protocol, port.transitTargets()));
                 }
             }
-            return named;
+            return byChain;
         }
 
         private void addPort(PortRules port) {
             var key = port.protocol() + " . " + port.number();
-            if (port.held()) {
+            if (port.bound()) {
                 put("held", key, "");
             }
             if (!port.destinations().isEmpty()) {
                 put(
                         port.host().isPresent() ? "bound" : "ports",
                         port.host().map(host -> host + " . ").orElse("") + key,
-                        "goto " + destinationSetName(port));
+                        "goto " + portChain(port));
             }
-            if (!port.passed().isEmpty()) {
-                put("passed", port.protocol() + " . " + port.transit(), "goto " + passed(port));
+            if (!port.transitTargets().isEmpty()) {
+                put("passed", port.protocol() + " . " + port.transitPort(), "goto " + transitChain(port));
             }
-            port.waiting().forEach(service -> put("waiting", service.toString(), Integer.toString(port.number())));
+            port.waitingVips().forEach(service -> put("waiting", service.toString(), Integer.toString(port.number())));
         }
 
-        void tasks(NodeRules after) {
+        void updateTasks(NodeRules after) {
             for (var task : rules.tasks()) {
                 if (!after.tasks().contains(task)) {
                     remove("selves", task + " . " + task);
@@ -204,7 +204,7 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             }
         }
 
-        void few(NodeRules after) {
+        void updateSmallSets(NodeRules after) {
             if (!rules.paths().equals(after.paths())) {
                 var nodes = after.paths().map(OverlayPaths::nodes).orElse(Immutable.emptyMap());
                 replace("nodes", nodes.values());
@@ -221,7 +221,9 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             replace("gateways", bridges.stream().map(BridgeRules::gateway).toList());
             replace(
                     "joined",
-                    bridges.stream().flatMap(bridge -> bridge.joined().stream()).toList());
+                    bridges.stream()
+                            .flatMap(bridge -> bridge.standaloneRange().stream())
+                            .toList());
             replace(
                     "internal",
                     bridges.stream()
@@ -231,17 +233,17 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
         }
     }
 
-    private static String service(Ipv4Address address) {
+    private static String serviceChain(Ipv4Address address) {
         return "service-" + address;
     }
 
-    private static String destinationSetName(PortRules port) {
+    private static String portChain(PortRules port) {
         return "asked-" + port.protocol() + "-" + port.number()
                 + port.host().map(host -> "-" + host).orElse("");
     }
 
-    private static String passed(PortRules port) {
-        return "passed-" + port.protocol() + "-" + port.transit();
+    private static String transitChain(PortRules port) {
+        return "passed-" + port.protocol() + "-" + port.transitPort();
     }
 
     private static String quoted(String device) {

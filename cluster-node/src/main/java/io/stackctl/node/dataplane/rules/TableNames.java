@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /** Names and finds the tables on this host. Every current or former node on the host has its own table. */
 final class TableNames {
     private static final String PREFIX = "stackctl-";
-    private static final int ID_MOST = 12;
+    private static final int MAX_ID_LENGTH = 12;
     private static final Pattern TABLE = Pattern.compile("(?m)^table ip (" + PREFIX + "\\S+)$");
     private static final Pattern QUOTED = Pattern.compile("\"([^\"/]+)\"");
     private static final Path INTERFACES = Path.of("/sys/class/net");
@@ -23,7 +23,8 @@ final class TableNames {
     }
 
     static String of(NodeId node) {
-        return PREFIX + node.value().substring(0, Math.min(ID_MOST, node.value().length()));
+        return PREFIX
+                + node.value().substring(0, Math.min(MAX_ID_LENGTH, node.value().length()));
     }
 
     static boolean isOurs(String table) {
@@ -41,10 +42,10 @@ final class TableNames {
      * Removes the tables of nodes whose bridges are gone, so that rules from before the host lost its disk route no
      * traffic.
      */
-    void removeAbandoned(String own) throws IOException {
+    void removeAbandoned(String ownTable) throws IOException {
         for (var table : all()) {
-            if (!table.equals(own) && !hasBridge(table)) {
-                var _ = nft.run(Ruleset.removal(table), "-f", "-");
+            if (!table.equals(ownTable) && !hasBridge(table)) {
+                var _ = nft.run(Ruleset.removeScript(table), "-f", "-");
                 Ipv6Table.remove(nft, table);
             }
         }

@@ -20,12 +20,12 @@ import java.util.stream.Collectors;
 /** Renders the hooks and sets of a node's table in nftables syntax. */
 final class TableText {
     /** The chain that is created last. */
-    static final String LAST = "answered";
+    static final String LAST_CHAIN = "answered";
 
     /** The set of the node's own bridges. */
     static final String BRIDGES = "bridges";
 
-    private static final String OURS = "ct mark and 0xffff0000 == " + ConnectionMark.text(ConnectionMark.OURS);
+    private static final String HAS_OUR_MARK = "ct mark and 0xffff0000 == " + ConnectionMark.text(ConnectionMark.OURS);
 
     private static final String SETS = """
              set nodes { type ipv4_addr; }
@@ -68,32 +68,32 @@ final class TableText {
     }
 
     /** Renders the hooks and sets. {@link TableContent} adds everything that depends on services and tasks. */
-    static String frame(String transit, NodeRules rules, boolean longTimeouts) {
-        return new TableText(transit, rules, longTimeouts).frame();
+    static String skeleton(String transit, NodeRules rules, boolean longTimeouts) {
+        return new TableText(transit, rules, longTimeouts).skeleton();
     }
 
-    private String frame() {
+    private String skeleton() {
         var paths = rules.paths();
         return (longTimeouts ? LONG_TIMEOUTS : "")
                 + SETS
-                + paths.map(this::between).orElse("")
-                + chain("asked", "nat hook prerouting priority -110", dnsRedirectRules())
-                + chain("refused", "filter hook input priority -10", refused())
+                + paths.map(this::overlayChains).orElse("")
+                + chain("asked", "nat hook prerouting priority -110", dnatRules())
+                + chain("refused", "filter hook input priority -10", rejectRules())
                 + chain("unheard", "filter hook output priority -150", dropUnreachableRules())
-                + (longTimeouts ? chain("proxied", "filter hook output priority -150", proxied()) : "")
+                + (longTimeouts ? chain("proxied", "filter hook output priority -150", proxyTimeoutRules()) : "")
                 + chain(
                         "fitted",
                         "filter hook forward priority -150",
                         List.of(
                                 "oifname @bridges tcp flags syn tcp option maxseg size set rt mtu",
                                 "oifname \"" + transit + "\" tcp flags syn tcp option maxseg size set rt mtu"))
-                + (rules.marked()
+                + (rules.markRequired()
                         ? chain(
                                 "marked",
                                 "filter hook forward priority -120",
-                                List.of(OURS + " meta mark set " + ConnectionMark.text(ConnectionMark.OURS)))
+                                List.of(HAS_OUR_MARK + " meta mark set " + ConnectionMark.text(ConnectionMark.OURS)))
                         : "")
-                + chain(LAST, "nat hook postrouting priority 90", masqueradeRules());
+                + chain(LAST_CHAIN, "nat hook postrouting priority 90", masqueradeRules());
     }
 
     private static String chain(String name, String type, List<String> lines) {
@@ -106,21 +106,24 @@ final class TableText {
      * Renders the chains that guard traffic between nodes and route responses back to the node that the client
      * contacted.
      */
-    private String between(OverlayPaths paths) {
+    private String overlayChains(OverlayPaths paths) {
         var others = paths.nodes().keySet().stream()
-                .filter(node -> !node.equals(paths.own()))
+                .filter(node -> !node.equals(paths.localAddress()))
                 .toList();
         var zone = others.isEmpty()
                 ? List.<String>of()
                 : List.of("iifname \"%s\" ct original zone set ether saddr map { %s }"
                         .formatted(transit, byNode(others, node -> Integer.toString(ConnectionMark.number(node)))));
-        var taken = others.isEmpty()
+        var transitAction = others.isEmpty()
                 ? "drop"
                 : "ip daddr %s ct mark set ether saddr map { %s } accept"
-                        .formatted(paths.own(), byNode(others, node -> ConnectionMark.text(ConnectionMark.of(node))));
-        var back = OURS + " ct mark and " + ConnectionMark.text(~ConnectionMark.MASK) + " != 0 meta mark set ct mark";
+                        .formatted(
+                                paths.localAddress(),
+                                byNode(others, node -> ConnectionMark.text(ConnectionMark.of(node))));
+        var restoreMark = HAS_OUR_MARK + " ct mark and " + ConnectionMark.text(~ConnectionMark.MASK)
+                + " != 0 meta mark set ct mark";
         // Packets of encrypted networks must use WireGuard, whatever happens to the host's interfaces.
-        var open = paths.encrypted().isEmpty()
+        var dropUnencrypted = paths.encrypted().isEmpty()
                 ? ""
                 : "name != \"%s\" udp dport %d @th,96,24 { %s } counter drop"
                         .formatted(
@@ -140,7 +143,7 @@ final class TableText {
                   iifname @containers counter drop
                   fib daddr type != local return
                 """
-                + (open.isEmpty() ? "" : "  iif%s\n".formatted(open))
+                + (dropUnencrypted.isEmpty() ? "" : "  iif%s\n".formatted(dropUnencrypted))
                 + """
                   ip saddr @nodes ct mark set %s accept
                   counter drop
@@ -152,7 +155,7 @@ final class TableText {
                         "filter hook prerouting priority -150",
                         lines(
                                 "ct direction reply accept",
-                                "iifname \"" + transit + "\" " + taken,
+                                "iifname \"" + transit + "\" " + transitAction,
                                 "iifname \"" + transit + "\" counter drop",
                                 "iifname != \"lo\" ip daddr @transits counter drop",
                                 "iifname != \"lo\" ip saddr @transits counter drop",
@@ -168,14 +171,14 @@ final class TableText {
                 + chain(
                         "returned",
                         "filter hook prerouting priority -120",
-                        List.of("iifname \"" + transit + "\" meta mark set 0", "ct direction reply " + back))
-                + chain("back", "route hook output priority -150", List.of("ct direction reply " + back))
+                        List.of("iifname \"" + transit + "\" meta mark set 0", "ct direction reply " + restoreMark))
+                + chain("back", "route hook output priority -150", List.of("ct direction reply " + restoreMark))
                 // Otherwise the mark would route the encapsulated packet into the tunnel again.
                 + chain(
                         "sent",
                         "filter hook postrouting priority 0",
                         lines(
-                                open.isEmpty() ? "" : "fib saddr type local oif" + open,
+                                dropUnencrypted.isEmpty() ? "" : "fib saddr type local oif" + dropUnencrypted,
                                 "oifname \"" + transit + "\" meta mark set 0"));
     }
 
@@ -185,17 +188,17 @@ final class TableText {
                 .collect(Collectors.joining(", "));
     }
 
-    private List<String> dnsRedirectRules() {
-        var resolver = rules.resolver() == 0
+    private List<String> dnatRules() {
+        var resolver = rules.resolverPort() == 0
                 ? ""
                 : "ip daddr @gateways meta l4proto { tcp, udp } th dport 53 ct mark set %s dnat to :%d"
-                        .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolver());
+                        .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolverPort());
         // For standalone containers, the engine resolves local names and forwards other queries on their behalf. Our
         // resolver handles both.
-        var queriesEngine = rules.resolver() == 0
+        var standaloneDns = rules.resolverPort() == 0
                 ? ""
                 : "ip saddr @joined meta l4proto { tcp, udp } th dport 53 ct mark set %s redirect to :%d"
-                        .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolver());
+                        .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolverPort());
         return lines(
                 "iifname \"" + transit + "\" meta l4proto . th dport vmap @passed",
                 "iifname \"" + transit + "\" return",
@@ -205,14 +208,14 @@ final class TableText {
                 "ip daddr @addresses meta l4proto tcp ct mark set " + ConnectionMark.text(ConnectionMark.OURS)
                         + " redirect to :ip daddr . tcp dport map @waiting",
                 resolver,
-                queriesEngine,
+                standaloneDns,
                 "ip daddr @addresses return",
                 "iifname @internal return",
                 "ip daddr . meta l4proto . th dport vmap @bound",
                 "fib daddr type local meta l4proto . th dport vmap @ports");
     }
 
-    private List<String> refused() {
+    private List<String> rejectRules() {
         return lines(
                 "iifname \"" + transit + "\" ct state established,related accept",
                 // The proxy takes these when the engine blocks forwarding to tasks.
@@ -233,7 +236,7 @@ final class TableText {
      * Extends the timeouts of the proxy's own connections, because a late response on an expired entry would be
      * rejected as unsolicited.
      */
-    private List<String> proxied() {
+    private List<String> proxyTimeoutRules() {
         return List.of(
                 "ct state new oifname \"" + transit + "\" " + SET_LONG_TIMEOUTS,
                 "ct state new oifname @bridges " + SET_LONG_TIMEOUTS);
@@ -244,10 +247,10 @@ final class TableText {
      * timeout but gives up if it is refused.
      */
     private List<String> dropUnreachableRules() {
-        return rules.resolver() == 0
+        return rules.resolverPort() == 0
                 ? List.of()
                 : List.of("ip saddr @gateways icmp type destination-unreachable icmp code port-unreachable @th,240,16 "
-                        + rules.resolver() + " drop");
+                        + rules.resolverPort() + " drop");
     }
 
     /** Masquerades connections whose responses would otherwise not return through this node. */

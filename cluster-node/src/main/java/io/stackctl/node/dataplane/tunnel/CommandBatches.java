@@ -13,19 +13,19 @@ final class CommandBatches {
     private static final Pattern FAILED = Pattern.compile("Command failed -:(\\d{1,9})");
 
     /** A batch of this size completes quickly. */
-    private static final int COMMANDS_MOST = 1000;
+    private static final int MAX_BATCH_SIZE = 1000;
 
     private final Coprocess process;
-    private final InterfaceNumbers interfaces;
+    private final InterfaceIndexes interfaces;
 
     /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
-    CommandBatches(List<String> program, Duration limit, Duration idle, InterfaceNumbers interfaces) {
+    CommandBatches(List<String> program, Duration timeout, Duration idleTimeout, InterfaceIndexes interfaces) {
         this.interfaces = interfaces;
         this.process = new Coprocess(
                 Stream.concat(program.stream(), Stream.of("-force", "-batch", "-"))
                         .toList(),
-                limit,
-                idle);
+                timeout,
+                idleTimeout);
     }
 
     /** A failed command and the program's error message. */
@@ -38,36 +38,36 @@ final class CommandBatches {
      */
     synchronized List<Failure> run(List<String> commands) throws IOException {
         var failures = new ArrayList<Failure>();
-        for (int from = 0; from < commands.size(); from += COMMANDS_MOST) {
-            var some = commands.subList(from, Math.min(commands.size(), from + COMMANDS_MOST));
-            if (!interfaces.stayIn(some)) {
+        for (int from = 0; from < commands.size(); from += MAX_BATCH_SIZE) {
+            var batch = commands.subList(from, Math.min(commands.size(), from + MAX_BATCH_SIZE));
+            if (!interfaces.areCurrentFor(batch)) {
                 // The process caches interface indexes and would use stale ones.
-                process.end();
+                process.stop();
             }
-            failures.addAll(failures(some, process.execute(some)));
+            failures.addAll(failures(batch, process.execute(batch)));
         }
         return failures;
     }
 
     /** Gives the next batch a new process, in case a failure came from what this one has cached. */
     void restart() {
-        process.end();
+        process.stop();
     }
 
     private static List<Failure> failures(List<String> commands, List<String> output) throws IOException {
         var failures = new ArrayList<Failure>();
-        var words = new ArrayList<String>();
+        var messageLines = new ArrayList<String>();
         int end = number(output.getLast());
         for (var line : output) {
             int number = number(line);
             if (number == 0) {
-                words.add(line);
+                messageLines.add(line);
             } else {
                 int index = commands.size() - (end - number);
                 if (index >= 0 && index < commands.size()) {
-                    failures.add(new Failure(commands.get(index), String.join("\n", words)));
+                    failures.add(new Failure(commands.get(index), String.join("\n", messageLines)));
                 }
-                words.clear();
+                messageLines.clear();
             }
         }
         return failures;

@@ -21,19 +21,19 @@ import java.util.concurrent.TimeoutException;
  */
 /** A long-running process of a host program that accepts batches of commands. */
 final class Coprocess {
-    private static final String END = "end-of-batch";
+    private static final String END_MARKER = "end-of-batch";
 
     /** Maximum lines of output kept. The rest is discarded. */
-    private static final int LINES_MOST = 10_000;
+    private static final int MAX_LINES = 10_000;
 
-    private static final int LINE_MOST = 500;
+    private static final int MAX_LINE_LENGTH = 500;
 
     /** The process is replaced after this many batches, because some programs keep a history of their input. */
-    private static final int BATCHES_MOST = 1000;
+    private static final int MAX_BATCHES = 1000;
 
     private final List<String> command;
-    private final Duration limit;
-    private final Duration idle;
+    private final Duration timeout;
+    private final Duration idleTimeout;
     private Optional<Running> running = Optional.empty();
     private int batches;
     private long usedAt;
@@ -42,13 +42,13 @@ final class Coprocess {
      * Does not start the process yet.
      *
      * @param command the command line
-     * @param limit the timeout for one batch
-     * @param idle the idle time after which the process is stopped
+     * @param timeout the timeout for one batch
+     * @param idleTimeout the idle time after which the process is stopped
      */
-    Coprocess(List<String> command, Duration limit, Duration idle) {
+    Coprocess(List<String> command, Duration timeout, Duration idleTimeout) {
         this.command = List.copyOf(command);
-        this.limit = limit;
-        this.idle = idle;
+        this.timeout = timeout;
+        this.idleTimeout = idleTimeout;
     }
 
     /**
@@ -58,7 +58,7 @@ final class Coprocess {
      * @throws IOException if the program is missing, exits or hangs; it is then unknown which lines ran
      */
     synchronized List<String> execute(List<String> lines) throws IOException {
-        if (running.filter(Running::isAlive).isEmpty() || batches == BATCHES_MOST) {
+        if (running.filter(Running::isAlive).isEmpty() || batches == MAX_BATCHES) {
             start();
         }
         batches++;
@@ -67,54 +67,54 @@ final class Coprocess {
         Thread.ofVirtual().name("coprocess").start(response);
         boolean responded = false;
         try {
-            var output = response.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            var output = response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             responded = true;
             return output;
-        } catch (TimeoutException late) {
-            throw new IOException("timed out after " + limit.toSeconds() + " s");
+        } catch (TimeoutException timedOut) {
+            throw new IOException("timed out after " + timeout.toSeconds() + " s");
         } catch (ExecutionException failure) {
-            throw failure.getCause() instanceof IOException ended ? ended : new IOException(failure.getCause());
+            throw failure.getCause() instanceof IOException ioFailure ? ioFailure : new IOException(failure.getCause());
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted");
         } finally {
             usedAt = System.nanoTime();
             if (!responded) {
-                end();
+                stop();
             }
         }
     }
 
     private void start() throws IOException {
-        end();
+        stop();
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         // Some programs would write a history file there.
         builder.environment().put("HOME", "/dev/null");
         var started = new Running(builder.start());
         running = Optional.of(started);
         batches = 0;
-        endOnceIdle(started, idle);
+        scheduleIdleStop(started, idleTimeout);
     }
 
     /** Stops the process. The next batch starts a new one. */
-    synchronized void end() {
+    synchronized void stop() {
         running.ifPresent(process -> process.process.destroyForcibly());
         running = Optional.empty();
     }
 
-    private void endOnceIdle(Running process, Duration pause) {
-        CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS).execute(() -> endIfIdle(process));
+    private void scheduleIdleStop(Running process, Duration delay) {
+        CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS).execute(() -> stopIfIdle(process));
     }
 
-    private synchronized void endIfIdle(Running process) {
+    private synchronized void stopIfIdle(Running process) {
         if (!running.equals(Optional.of(process))) {
             return;
         }
-        var left = idle.minusNanos(System.nanoTime() - usedAt);
-        if (left.isPositive()) {
-            endOnceIdle(process, left);
+        var remaining = idleTimeout.minusNanos(System.nanoTime() - usedAt);
+        if (remaining.isPositive()) {
+            scheduleIdleStop(process, remaining);
         } else {
-            end();
+            stop();
         }
     }
 
@@ -134,8 +134,8 @@ final class Coprocess {
             boolean last = false;
             while (!last) {
                 var line = readLine(output);
-                last = line.contains(END);
-                if (last || output.size() < LINES_MOST) {
+                last = line.contains(END_MARKER);
+                if (last || output.size() < MAX_LINES) {
                     output.add(line);
                 }
             }
@@ -148,9 +148,9 @@ final class Coprocess {
             lines.forEach(line -> text.append(line).append('\n'));
             try {
                 var input = process.getOutputStream();
-                input.write(text.append(END).append('\n').toString().getBytes(StandardCharsets.UTF_8));
+                input.write(text.append(END_MARKER).append('\n').toString().getBytes(StandardCharsets.UTF_8));
                 input.flush();
-            } catch (IOException ended) {
+            } catch (IOException ioFailure) {
                 // The reader also notices the exit, and reports the last output.
             }
         }
@@ -160,7 +160,7 @@ final class Coprocess {
             var line = new StringBuilder();
             int next = output.read();
             while (next >= 0 && next != '\n') {
-                if (line.length() < LINE_MOST) {
+                if (line.length() < MAX_LINE_LENGTH) {
                     line.append((char) next);
                 }
                 next = output.read();

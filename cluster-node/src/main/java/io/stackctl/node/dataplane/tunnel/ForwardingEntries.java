@@ -16,21 +16,21 @@ final class ForwardingEntries {
     private final HostProgram fdb;
     private final String device;
     private final boolean bridged;
-    private final String nodeAddress;
+    private final String viaClause;
     private final Optional<Ipv6Subnet> ipv6;
-    private Table<Ipv4Address, String> known;
+    private Table<Ipv4Address, String> applied;
 
     /**
      * @param bridged whether the device is a port of a bridge, which needs the entries too
-     * @param known the entries that an earlier run of the daemon may have left
+     * @param applied the entries that an earlier run of the daemon may have left
      */
     ForwardingEntries(
-            HostProgram ip, HostProgram fdb, String device, boolean bridged, Table<Ipv4Address, String> known) {
-        this(ip, fdb, device, bridged, known, Optional.empty(), Optional.empty());
+            HostProgram ip, HostProgram fdb, String device, boolean bridged, Table<Ipv4Address, String> applied) {
+        this(ip, fdb, device, bridged, applied, Optional.empty(), Optional.empty());
     }
 
     /**
-     * {@code by} is the interface through which all traffic to the nodes is sent. Without it the kernel uses the normal
+     * {@code via} is the interface through which all traffic to the nodes is sent. Without it the kernel uses the normal
      * route, regardless of the device's settings. {@code ipv6} is the subnet of the same containers' IPv6 addresses.
      */
     ForwardingEntries(
@@ -38,72 +38,71 @@ final class ForwardingEntries {
             HostProgram fdb,
             String device,
             boolean bridged,
-            Table<Ipv4Address, String> known,
-            Optional<String> by,
+            Table<Ipv4Address, String> applied,
+            Optional<String> via,
             Optional<Ipv6Subnet> ipv6) {
         this.ipv6 = ipv6;
-        this.nodeAddress = by.map(face -> " via " + face).orElse("");
+        this.viaClause = via.map(name -> " via " + name).orElse("");
         this.ip = ip;
         this.fdb = fdb;
         this.device = device;
         this.bridged = bridged;
-        this.known = known;
+        this.applied = applied;
     }
 
     /** Applies the mapping from address to node. After a failure, the next call rewrites all affected entries. */
     void set(Table<Ipv4Address, String> wanted) throws IOException {
-        var forgotten = new ArrayList<String>();
+        var removals = new ArrayList<String>();
         var forwards = new ArrayList<String>();
         var neighbors = new ArrayList<String>();
         var touched = new ArrayList<Ipv4Address>();
-        known.forEachChange(
+        applied.forEachChange(
                 wanted,
                 (address, node) -> {
                     touched.add(address);
                     forwards.add("fdb replace %s dev %s dst %s%s self permanent"
-                            .formatted(HardwareAddress.of(address), device, node, nodeAddress));
+                            .formatted(HardwareAddress.of(address), device, node, viaClause));
                     if (bridged) {
                         forwards.add(
                                 "fdb replace %s dev %s master static".formatted(HardwareAddress.of(address), device));
                     }
-                    addresses(address).forEach(one -> neighbors.add(neighbor(one, address)));
+                    addresses(address).forEach(neighborAddress -> neighbors.add(neighbor(neighborAddress, address)));
                 },
                 address -> {
                     touched.add(address);
-                    forgotten.add("fdb del %s dev %s self".formatted(HardwareAddress.of(address), device));
+                    removals.add("fdb del %s dev %s self".formatted(HardwareAddress.of(address), device));
                     if (bridged) {
-                        forgotten.add("fdb del %s dev %s master".formatted(HardwareAddress.of(address), device));
+                        removals.add("fdb del %s dev %s master".formatted(HardwareAddress.of(address), device));
                     }
                     // Replace first, because deleting a missing entry would count as a failure.
-                    addresses(address).forEach(one -> {
-                        neighbors.add(neighbor(one, address));
-                        neighbors.add("neigh del %s dev %s".formatted(one, device));
+                    addresses(address).forEach(neighborAddress -> {
+                        neighbors.add(neighbor(neighborAddress, address));
+                        neighbors.add("neigh del %s dev %s".formatted(neighborAddress, device));
                     });
                 });
-        if (!forgotten.isEmpty() || !forwards.isEmpty()) {
+        if (!removals.isEmpty() || !forwards.isEmpty()) {
             try {
-                applyEntries(forgotten, forwards, neighbors);
+                applyEntries(removals, forwards, neighbors);
             } catch (IOException refused) {
                 // The kernel may have applied any subset, so the next call must rewrite or remove each of these
                 // entries.
-                touched.forEach(address -> known = known.with(address, ""));
+                touched.forEach(address -> applied = applied.with(address, ""));
                 throw refused;
             }
         }
-        known = wanted;
+        applied = wanted;
     }
 
-    private void applyEntries(List<String> forgotten, List<String> forwards, List<String> neighbors)
-            throws IOException {
-        var resolved = new FutureTask<>(() -> {
-            ip.doAll(neighbors);
+    private void applyEntries(List<String> removals, List<String> forwards, List<String> neighbors) throws IOException {
+        var neighborUpdate = new FutureTask<>(() -> {
+            ip.runBatch(neighbors);
             return true;
         });
-        Thread.ofVirtual().name("neighbours").start(resolved);
+        Thread.ofVirtual().name("neighbours").start(neighborUpdate);
         try {
-            fdb.doAll(forgotten, forwards);
+            fdb.runBatch(removals, forwards);
         } finally {
-            await(resolved);
+            await(neighborUpdate);
         }
     }
 
@@ -114,13 +113,13 @@ final class ForwardingEntries {
                 .orElseGet(() -> List.of(address.toString()));
     }
 
-    private String neighbor(String address, Ipv4Address of) {
-        return "neigh replace %s lladdr %s dev %s nud permanent".formatted(address, HardwareAddress.of(of), device);
+    private String neighbor(String address, Ipv4Address ipv4) {
+        return "neigh replace %s lladdr %s dev %s nud permanent".formatted(address, HardwareAddress.of(ipv4), device);
     }
 
-    private static void await(FutureTask<Boolean> resolved) throws IOException {
+    private static void await(FutureTask<Boolean> neighborUpdate) throws IOException {
         try {
-            var _ = resolved.get();
+            var _ = neighborUpdate.get();
         } catch (ExecutionException failure) {
             throw failure.getCause() instanceof IOException refused ? refused : new IOException(failure.getCause());
         } catch (InterruptedException _) {
@@ -130,10 +129,11 @@ final class ForwardingEntries {
     }
 
     /** Whether the kernel still has all entries. */
-    boolean areIn(KernelEntries kernel) {
-        return known.keys()
-                .allMatch(address ->
-                        kernel.lead(device, address, known.get(address).orElseThrow() + nodeAddress, bridged)
-                                && addresses(address).stream().allMatch(one -> kernel.knows(device, one, address)));
+    boolean existIn(KernelEntries kernel) {
+        return applied.keys()
+                .allMatch(address -> kernel.hasForwarding(
+                                device, address, applied.get(address).orElseThrow() + viaClause, bridged)
+                        && addresses(address).stream()
+                                .allMatch(neighborAddress -> kernel.hasNeighbor(device, neighborAddress, address)));
     }
 }

@@ -9,13 +9,13 @@ import java.util.HexFormat;
  * advance.
  */
 public final class HardwareAddress {
-    private static final HexFormat TEXT = HexFormat.ofDelimiter(":");
+    private static final HexFormat FORMAT = HexFormat.ofDelimiter(":");
     private static final byte[] PREFIX = {0x02, 0x42};
 
     private HardwareAddress() {}
 
     public static String of(Ipv4Address address) {
-        return TEXT.formatHex(ByteBuffer.allocate(PREFIX.length + Integer.BYTES)
+        return FORMAT.formatHex(ByteBuffer.allocate(PREFIX.length + Integer.BYTES)
                 .put(PREFIX)
                 .putInt(address.bits())
                 .array());

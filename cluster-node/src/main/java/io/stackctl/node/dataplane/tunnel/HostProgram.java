@@ -18,25 +18,25 @@ public final class HostProgram {
     private static final List<String> DIRECTORIES =
             List.of("/usr/sbin", "/sbin", "/usr/bin", "/bin", "/usr/local/sbin");
     private static final Path INTERFACES = Path.of("/sys/class/net");
-    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final int MAX_OUTPUT_LENGTH = 500;
 
     /** A long-running process is stopped after this much time without a change. */
-    private static final Duration IDLE = Duration.ofMinutes(1);
+    private static final Duration IDLE_TIMEOUT = Duration.ofMinutes(1);
 
-    private final List<String> start;
+    private final List<String> commandLine;
     private final CommandBatches batches;
     private final RulesetChanges ruleset;
 
-    private HostProgram(List<String> start) {
-        this.start = List.copyOf(start);
-        this.batches = new CommandBatches(start, LIMIT, IDLE, new InterfaceNumbers(INTERFACES));
-        this.ruleset = new RulesetChanges(start, LIMIT, IDLE);
+    private HostProgram(List<String> commandLine) {
+        this.commandLine = List.copyOf(commandLine);
+        this.batches = new CommandBatches(commandLine, TIMEOUT, IDLE_TIMEOUT, new InterfaceIndexes(INTERFACES));
+        this.ruleset = new RulesetChanges(commandLine, TIMEOUT, IDLE_TIMEOUT);
     }
 
-    /** {@code start} is the command line; its last element is the program itself. */
-    public static HostProgram of(List<String> start) {
-        return new HostProgram(start);
+    /** {@code commandLine} is the command line; its last element is the program itself. */
+    public static HostProgram of(List<String> commandLine) {
+        return new HostProgram(commandLine);
     }
 
     /** Returns empty if the program is not installed. */
@@ -49,24 +49,24 @@ public final class HostProgram {
     }
 
     /** Returns the sibling program whose name has this suffix, such as {@code iptables-restore}. */
-    public HostProgram beside(String ending) {
-        var words = new ArrayList<>(start);
-        words.set(words.size() - 1, start.getLast() + ending);
-        return of(words);
+    public HostProgram withSuffix(String suffix) {
+        var command = new ArrayList<>(commandLine);
+        command.set(command.size() - 1, commandLine.getLast() + suffix);
+        return of(command);
     }
 
     /**
      * Runs {@code ip} or {@code bridge} commands. A failed command does not affect the others, and is thrown
      * afterwards.
      */
-    public void doAll(List<String> lines) throws IOException {
-        doAll(List.of(), lines);
+    public void runBatch(List<String> lines) throws IOException {
+        runBatch(List.of(), lines);
     }
 
     /** Runs {@code ip} or {@code bridge} commands and ignores failures. */
-    void tryAll(List<String> lines) {
+    void tryBatch(List<String> lines) {
         try {
-            doAll(lines, List.of());
+            runBatch(lines, List.of());
         } catch (IOException _) {
             // The objects to remove were already gone.
         }
@@ -76,14 +76,14 @@ public final class HostProgram {
      * Runs {@code ip} or {@code bridge} commands. The {@code removals} may fail, because their targets may already be
      * gone.
      */
-    void doAll(List<String> removals, List<String> lines) throws IOException {
+    void runBatch(List<String> removals, List<String> lines) throws IOException {
         var all = new ArrayList<>(removals);
         all.addAll(lines);
         if (all.isEmpty()) {
             return;
         }
         var mayFail = Set.copyOf(removals);
-        for (var failure : batches(all)) {
+        for (var failure : executeBatch(all)) {
             if (!mayFail.contains(failure.command())) {
                 batches.restart();
                 throw refusal(failure.text(), failure.command());
@@ -91,7 +91,7 @@ public final class HostProgram {
         }
     }
 
-    private List<CommandBatches.Failure> batches(List<String> lines) throws IOException {
+    private List<CommandBatches.Failure> executeBatch(List<String> lines) throws IOException {
         try {
             return batches.run(lines);
         } catch (IOException failure) {
@@ -101,17 +101,17 @@ public final class HostProgram {
 
     /** Changes the firewall atomically, given one statement per line. Only for {@code nft}. */
     public void change(String statements) throws IOException {
-        if (!ruleset.take(statements)) {
+        if (!ruleset.canApply(statements)) {
             var _ = run(statements, "-f", "-");
             return;
         }
-        var invalid = changes(statements);
-        if (!invalid.isEmpty()) {
-            throw refusal(String.join("\n", invalid), "-i");
+        var errors = applyChanges(statements);
+        if (!errors.isEmpty()) {
+            throw refusal(String.join("\n", errors), "-i");
         }
     }
 
-    private List<String> changes(String statements) throws IOException {
+    private List<String> applyChanges(String statements) throws IOException {
         try {
             return ruleset.apply(statements);
         } catch (IOException failure) {
@@ -147,20 +147,20 @@ public final class HostProgram {
      * @throws IOException if it fails or times out; the message includes its output
      */
     public String run(String input, String... arguments) throws IOException {
-        return ended(input, arguments).allOutput();
+        return executeChecked(input, arguments).allOutput();
     }
 
     /** Like {@link #run}, but returns only standard output, so that warnings cannot corrupt a long listing. */
     public String list(String... arguments) throws IOException {
-        return ended("", arguments).output();
+        return executeChecked("", arguments).output();
     }
 
-    private Ended ended(String input, String... arguments) throws IOException {
-        var ended = end(input, arguments);
-        if (ended.code() != 0) {
-            throw refusal(ended.allOutput(), String.join(" ", arguments));
+    private Result executeChecked(String input, String... arguments) throws IOException {
+        var result = execute(input, arguments);
+        if (result.code() != 0) {
+            throw refusal(result.allOutput(), String.join(" ", arguments));
         }
-        return ended;
+        return result;
     }
 
     private Refusal refusal(String text, String command) {
@@ -169,26 +169,26 @@ public final class HostProgram {
                 + output.substring(0, Math.min(output.length(), MAX_OUTPUT_LENGTH)));
     }
 
-    private record Ended(int code, String output, String errorOutput) {
+    private record Result(int code, String output, String errorOutput) {
         String allOutput() {
             return output + errorOutput;
         }
     }
 
-    private Ended end(String input, String... arguments) throws IOException {
-        var command = new ArrayList<>(start);
+    private Result execute(String input, String... arguments) throws IOException {
+        var command = new ArrayList<>(commandLine);
         command.addAll(List.of(arguments));
         var process = new ProcessBuilder(command).start();
         // Use all pipes concurrently, because a full pipe would block the other side.
         Thread.startVirtualThread(() -> write(process, input));
-        var output = reading(process.getInputStream());
-        var errorOutput = reading(process.getErrorStream());
+        var output = readAsync(process.getInputStream());
+        var errorOutput = readAsync(process.getErrorStream());
         try {
-            if (!process.waitFor(LIMIT.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (!process.waitFor(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 process.destroyForcibly();
-                throw new IOException(name() + " timed out after " + LIMIT.toSeconds() + " s");
+                throw new IOException(name() + " timed out after " + TIMEOUT.toSeconds() + " s");
             }
-            return new Ended(process.exitValue(), output.join(), errorOutput.join());
+            return new Result(process.exitValue(), output.join(), errorOutput.join());
         } catch (InterruptedException _) {
             process.destroyForcibly();
             Thread.currentThread().interrupt();
@@ -204,21 +204,21 @@ public final class HostProgram {
         }
     }
 
-    private static CompletableFuture<String> reading(InputStream from) {
+    private static CompletableFuture<String> readAsync(InputStream stream) {
         var text = new CompletableFuture<String>();
-        Thread.startVirtualThread(() -> text.complete(read(from)));
+        Thread.startVirtualThread(() -> text.complete(read(stream)));
         return text;
     }
 
-    private static String read(InputStream from) {
-        try (from) {
-            return new String(from.readAllBytes(), StandardCharsets.UTF_8);
-        } catch (IOException cut) {
-            return String.valueOf(cut.getMessage());
+    private static String read(InputStream stream) {
+        try (stream) {
+            return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException failure) {
+            return String.valueOf(failure.getMessage());
         }
     }
 
     private String name() {
-        return String.valueOf(Path.of(start.getLast()).getFileName());
+        return String.valueOf(Path.of(commandLine.getLast()).getFileName());
     }
 }

@@ -17,7 +17,7 @@ final class KernelEntries {
     /** {@code 02:42:0a:00:00:03 dev vx-1 dst 192.0.2.2 self permanent}, with {@code via} before {@code self}, and the same with {@code master br-1 static}. */
     private static final Pattern FORWARD = Pattern.compile("(?m)^(\\S+) dev (\\S+) (dst \\S+(?: via \\S+)?|master) ");
 
-    private final Set<String> there = new HashSet<>();
+    private final Set<String> keys = new HashSet<>();
 
     private KernelEntries() {}
 
@@ -28,25 +28,25 @@ final class KernelEntries {
         return entries;
     }
 
-    private void add(Pattern pattern, String message) {
-        var lines = pattern.matcher(message);
+    private void add(Pattern pattern, String output) {
+        var lines = pattern.matcher(output);
         while (lines.find()) {
-            there.add(lines.group(2) + " " + lines.group(1) + " " + lines.group(3));
+            keys.add(lines.group(2) + " " + lines.group(1) + " " + lines.group(3));
         }
     }
 
-    /** Whether the device resolves {@code address} to the MAC address derived from {@code of}. */
-    boolean knows(String device, String address, Ipv4Address of) {
-        return there.contains(device + " " + address + " " + HardwareAddress.of(of));
+    /** Whether the device resolves {@code address} to the MAC address derived from {@code ipv4}. */
+    boolean hasNeighbor(String device, String address, Ipv4Address ipv4) {
+        return keys.contains(device + " " + address + " " + HardwareAddress.of(ipv4));
     }
 
     /**
      * Whether the device forwards packets for the address's MAC address to the node ({@code ADDRESS} or {@code ADDRESS
      * via INTERFACE}) and, if the device is a bridge port, the bridge forwards them to the device.
      */
-    boolean lead(String device, Ipv4Address address, String node, boolean bridged) {
+    boolean hasForwarding(String device, Ipv4Address address, String node, boolean bridged) {
         var mac = HardwareAddress.of(address);
-        return there.contains(device + " " + mac + " dst " + node)
-                && (!bridged || there.contains(device + " " + mac + " master"));
+        return keys.contains(device + " " + mac + " dst " + node)
+                && (!bridged || keys.contains(device + " " + mac + " master"));
     }
 }

@@ -10,37 +10,37 @@ import java.util.Optional;
  * incrementally from one desired node state to the next.
  *
  * @param all the node of each address, as published by the managers
- * @param here this node's address, as it appears in {@code all}
- * @param foreign the entries that are on other nodes
+ * @param localNode this node's address, as it appears in {@code all}
+ * @param remote the entries that are on other nodes
  */
-record RemoteAddresses(Table<Ipv4Address, String> all, Optional<String> here, Table<Ipv4Address, String> foreign) {
+record RemoteAddresses(Table<Ipv4Address, String> all, Optional<String> localNode, Table<Ipv4Address, String> remote) {
     static final RemoteAddresses NONE = new RemoteAddresses(Table.empty(), Optional.empty(), Table.empty());
 
     RemoteAddresses next(Table<Ipv4Address, String> endpoints, Optional<String> node) {
-        var known = here.equals(node) ? this : NONE;
+        var previous = localNode.equals(node) ? this : NONE;
         var changes = new Object() {
-            Table<Ipv4Address, String> left = known.foreign;
+            Table<Ipv4Address, String> result = previous.remote;
         };
-        known.all.forEachChange(
+        previous.all.forEachChange(
                 endpoints,
-                (address, nodeAddress) -> changes.left = node.equals(Optional.of(nodeAddress))
-                        ? changes.left.without(address)
-                        : changes.left.with(address, nodeAddress),
-                address -> changes.left = changes.left.without(address));
-        return new RemoteAddresses(endpoints, node, changes.left);
+                (address, nodeAddress) -> changes.result = node.equals(Optional.of(nodeAddress))
+                        ? changes.result.without(address)
+                        : changes.result.with(address, nodeAddress),
+                address -> changes.result = changes.result.without(address));
+        return new RemoteAddresses(endpoints, node, changes.result);
     }
 
     /**
-     * Returns the addresses on other nodes. {@code own} lists the local addresses, which are excluded while this node's
+     * Returns the addresses on other nodes. {@code localAddresses} lists the local addresses, which are excluded while this node's
      * own address is unknown.
      */
-    Table<Ipv4Address, String> besides(Collection<Ipv4Address> own) {
-        var left = foreign;
-        if (here.isEmpty()) {
-            for (var address : own) {
-                left = left.without(address);
+    Table<Ipv4Address, String> excluding(Collection<Ipv4Address> localAddresses) {
+        var result = remote;
+        if (localNode.isEmpty()) {
+            for (var address : localAddresses) {
+                result = result.without(address);
             }
         }
-        return left;
+        return result;
     }
 }

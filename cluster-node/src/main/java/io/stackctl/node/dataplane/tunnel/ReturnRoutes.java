@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
  */
 /** Routes responses on forwarded connections back to the forwarding node, wherever the client is. */
 public final class ReturnRoutes {
-    private static final int PAST = 4153;
-    private static final int NODES = 4154;
-    private static final int END = 4155;
+    private static final int SKIP_PRIORITY = 4153;
+    private static final int NODE_PRIORITY = 4154;
+    private static final int END_PRIORITY = 4155;
 
     private static final Pattern RULE = Pattern.compile("(?m)^(\\d+):.*?(?:fwmark 0x([0-9a-f]+) lookup.*)?$");
 
@@ -45,41 +45,41 @@ public final class ReturnRoutes {
         if (wanted.equals(applied)) {
             return;
         }
-        var there = new TreeSet<Integer>();
-        var priorities = read(there);
+        var existingMarks = new TreeSet<Integer>();
+        var priorities = read(existingMarks);
         var lines = new ArrayList<String>();
-        if (!priorities.contains(END)) {
-            lines.add(ADD + "pref " + END + " nop");
+        if (!priorities.contains(END_PRIORITY)) {
+            lines.add(ADD + "pref " + END_PRIORITY + " nop");
         }
         for (var node : nodes) {
             int mark = ConnectionMark.of(node);
             lines.add("route replace default via " + node + " dev " + device + " table " + mark);
-            if (!there.remove(mark)) {
+            if (!existingMarks.remove(mark)) {
                 lines.add(ADD + rule(mark));
             }
         }
-        if (!priorities.contains(PAST)) {
+        if (!priorities.contains(SKIP_PRIORITY)) {
             lines.add(ADD
                     + "pref %d not fwmark %s/%s goto %d"
                             .formatted(
-                                    PAST,
+                                    SKIP_PRIORITY,
                                     ConnectionMark.text(ConnectionMark.OURS),
                                     ConnectionMark.text(ConnectionMark.MASK),
-                                    END));
+                                    END_PRIORITY));
         }
-        there.forEach(mark -> lines.add("rule del " + rule(mark)));
-        ip.doAll(lines);
+        existingMarks.forEach(mark -> lines.add("rule del " + rule(mark)));
+        ip.runBatch(lines);
         applied.clear();
         applied.addAll(wanted);
     }
 
     /** Whether the kernel has accepted any route. */
-    boolean wereTaken() {
+    boolean hasApplied() {
         return !applied.isEmpty();
     }
 
     /** Whether the kernel still has all rules and routes. */
-    boolean areThere() throws IOException {
+    boolean isIntact() throws IOException {
         if (applied.isEmpty()) {
             return true;
         }
@@ -89,14 +89,14 @@ public final class ReturnRoutes {
                 .results()
                 .map(route -> route.group(1) + " " + route.group(2))
                 .collect(Collectors.toSet());
-        return priorities.containsAll(List.of(PAST, END))
+        return priorities.containsAll(List.of(SKIP_PRIORITY, END_PRIORITY))
                 && applied.stream()
                         .allMatch(node -> marks.contains(ConnectionMark.of(node))
                                 && routes.contains(node + " " + ConnectionMark.of(node)));
     }
 
     private static String rule(int mark) {
-        return "pref " + NODES + " fwmark " + ConnectionMark.text(mark) + " lookup " + mark;
+        return "pref " + NODE_PRIORITY + " fwmark " + ConnectionMark.text(mark) + " lookup " + mark;
     }
 
     /** Adds the marks that have a rule to {@code marks}, and returns the priorities of all rules. */
@@ -106,7 +106,7 @@ public final class ReturnRoutes {
         while (lines.find()) {
             int priority = Integer.parseUnsignedInt(lines.group(1));
             priorities.add(priority);
-            if (priority == NODES && lines.group(2) != null) {
+            if (priority == NODE_PRIORITY && lines.group(2) != null) {
                 marks.add(Integer.parseUnsignedInt(lines.group(2), 16));
             }
         }
@@ -118,13 +118,13 @@ public final class ReturnRoutes {
         var marks = new TreeSet<Integer>();
         var priorities = new ReturnRoutes(ip, "").read(marks);
         var lines = new ArrayList<String>();
-        if (priorities.contains(PAST)) {
-            lines.add("rule del pref " + PAST);
+        if (priorities.contains(SKIP_PRIORITY)) {
+            lines.add("rule del pref " + SKIP_PRIORITY);
         }
         marks.forEach(mark -> lines.add("rule del " + rule(mark)));
-        if (priorities.contains(END)) {
-            lines.add("rule del pref " + END);
+        if (priorities.contains(END_PRIORITY)) {
+            lines.add("rule del pref " + END_PRIORITY);
         }
-        ip.tryAll(lines);
+        ip.tryBatch(lines);
     }
 }

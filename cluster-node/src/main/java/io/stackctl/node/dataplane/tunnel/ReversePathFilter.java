@@ -9,7 +9,7 @@ import java.nio.file.Path;
  * response.
  */
 final class ReversePathFilter {
-    private static final Path SOURCES = Path.of("/proc/sys/net/ipv4/conf");
+    private static final Path IPV4_CONF = Path.of("/proc/sys/net/ipv4/conf");
 
     private ReversePathFilter() {}
 
@@ -18,11 +18,11 @@ final class ReversePathFilter {
      * an operator can change at any time.
      */
     static void loosen(String device) throws IOException {
-        var host = Files.readString(SOURCES.resolve("all/rp_filter")).strip();
-        var own = SOURCES.resolve(device).resolve("rp_filter");
+        var host = Files.readString(IPV4_CONF.resolve("all/rp_filter")).strip();
+        var deviceSetting = IPV4_CONF.resolve(device).resolve("rp_filter");
         var wanted = host.equals("0") ? "0" : "2";
-        if (!Files.readString(own).strip().equals(wanted)) {
-            Files.writeString(own, wanted);
+        if (!Files.readString(deviceSetting).strip().equals(wanted)) {
+            Files.writeString(deviceSetting, wanted);
         }
     }
 }

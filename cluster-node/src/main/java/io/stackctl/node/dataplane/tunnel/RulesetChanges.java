@@ -12,38 +12,38 @@ import java.util.stream.Stream;
 /** Applies small nftables changes atomically through a long-running {@code nft} process. */
 final class RulesetChanges {
     /** Interactive mode reads its input one character at a time. */
-    private static final int TEXT_MOST = 8 << 10;
+    private static final int MAX_SCRIPT_LENGTH = 8 << 10;
 
     /** Lines in an error: the message, the input line, and a position marker. */
     private static final int ERROR_LINES = 3;
 
     private final Coprocess process;
     private boolean usable = true;
-    private boolean tried;
+    private boolean probed;
 
     /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
-    RulesetChanges(List<String> program, Duration limit, Duration idle) {
+    RulesetChanges(List<String> program, Duration timeout, Duration idleTimeout) {
         this.process =
-                new Coprocess(Stream.concat(program.stream(), Stream.of("-i")).toList(), limit, idle);
+                new Coprocess(Stream.concat(program.stream(), Stream.of("-i")).toList(), timeout, idleTimeout);
     }
 
     /** Whether the long-running process can apply this change. Otherwise it needs a separate process. */
-    synchronized boolean take(String statements) {
-        if (usable && !tried) {
-            tried = true;
+    synchronized boolean canApply(String statements) {
+        if (usable && !probed) {
+            probed = true;
             usable = isQuiet();
         }
-        return usable && statements.length() <= TEXT_MOST;
+        return usable && statements.length() <= MAX_SCRIPT_LENGTH;
     }
 
     private boolean isQuiet() {
         try {
             boolean quiet = process.execute(List.of()).size() == ERROR_LINES;
             if (!quiet) {
-                process.end();
+                process.stop();
             }
             return quiet;
-        } catch (IOException cannot) {
+        } catch (IOException unsupported) {
             return false;
         }
     }

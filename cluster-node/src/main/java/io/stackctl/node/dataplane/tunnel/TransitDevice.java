@@ -30,9 +30,9 @@ final class TransitDevice {
 
     /** The configuration applied to the kernel for this node and the other nodes. */
     private record AppliedConfiguration(
-            Ipv4Address own, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
-        boolean isOf(Transit transit) {
-            return own.equals(transit.own()) && port == transit.port() && prefix == transit.prefix();
+            Ipv4Address localAddress, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
+        boolean belongsTo(Transit transit) {
+            return localAddress.equals(transit.own()) && port == transit.port() && prefix == transit.prefix();
         }
     }
 
@@ -47,7 +47,7 @@ final class TransitDevice {
     }
 
     /** Whether the device belongs to {@code owner}. A device left by a former node on this host does not. */
-    private static boolean isOf(String owner) throws IOException {
+    private static boolean belongsTo(String owner) throws IOException {
         var alias = INTERFACES.resolve(NAME).resolve("ifalias");
         return Files.exists(alias) && Files.readString(alias).strip().equals(owner);
     }
@@ -60,54 +60,55 @@ final class TransitDevice {
     }
 
     /** Whether the device is still configured correctly. If not, the next {@link #apply} sets it up again. */
-    boolean isWhole(Transit transit, String owner, KernelEntries kernel) throws IOException {
-        var face = Optional.ofNullable(NetworkInterface.getByName(NAME));
-        boolean whole = isOf(owner)
-                && face.isPresent()
-                && face.get().isUp()
-                && face.get()
+    boolean isIntact(Transit transit, String owner, KernelEntries kernel) throws IOException {
+        var device = Optional.ofNullable(NetworkInterface.getByName(NAME));
+        boolean intact = belongsTo(owner)
+                && device.isPresent()
+                && device.get().isUp()
+                && device.get()
                         .inetAddresses()
                         .anyMatch(address ->
                                 address.getHostAddress().equals(transit.own().toString()))
-                && applied.map(known -> known.entries().areIn(kernel)).orElse(false)
-                && applied.orElseThrow().routes().areThere();
-        applied = whole ? applied : Optional.empty();
-        if (whole) {
-            letClientsThrough();
+                && applied.map(configuration -> configuration.entries().existIn(kernel))
+                        .orElse(false)
+                && applied.orElseThrow().routes().isIntact();
+        applied = intact ? applied : Optional.empty();
+        if (intact) {
+            loosenReversePathFilter();
         }
-        return whole;
+        return intact;
     }
 
     /** An earlier run of the daemon may have created the device with another address or port. */
-    private boolean fits(Transit transit) throws IOException {
-        var face = NetworkInterface.getByName(NAME);
-        return face != null
+    private boolean deviceMatches(Transit transit) throws IOException {
+        var device = NetworkInterface.getByName(NAME);
+        return device != null
                 && ip.hasTunnel(NAME, transit.port())
                 && ip.run("", "link", "show", NAME).contains(HardwareAddress.of(transit.own()))
-                && face.getInterfaceAddresses().stream()
+                && device.getInterfaceAddresses().stream()
                         .filter(address -> address.getAddress() instanceof Inet4Address)
                         .allMatch(address -> address.getNetworkPrefixLength() == transit.prefix());
     }
 
     /** {@code underlayMtu}: called only when the interface is set up, because it lists all interfaces of the host. */
     void apply(Transit transit, String owner, IntSupplier underlayMtu) throws IOException {
-        if (applied.isPresent() && lastApplied.equals(Optional.of(transit)) && isOf(owner)) {
+        if (applied.isPresent() && lastApplied.equals(Optional.of(transit)) && belongsTo(owner)) {
             return;
         }
         lastApplied = Optional.empty();
         stale = false;
-        if (applied.filter(before -> before.isOf(transit)).isEmpty() && isOf(owner)) {
+        if (applied.filter(before -> before.belongsTo(transit)).isEmpty() && belongsTo(owner)) {
             applied = Optional.empty();
-            if (!fits(transit)) {
+            if (!deviceMatches(transit)) {
                 remove();
             }
         }
-        if (!isOf(owner)) {
+        if (!belongsTo(owner)) {
             if (applied.isPresent() && Files.exists(INTERFACES.resolve(NAME))) {
                 throw new IOException("another daemon on this host owns the interface " + NAME);
             }
             remove();
-            ip.doAll(List.of(
+            ip.runBatch(List.of(
                     "link add %s address %s type vxlan id %d dstport %d nolearning"
                             .formatted(NAME, HardwareAddress.of(transit.own()), Vxlan.TRANSIT, transit.port()),
                     "link set %s alias %s".formatted(NAME, owner)));
@@ -116,10 +117,10 @@ final class TransitDevice {
         if (applied.isEmpty()) {
             // Also on an existing device: an earlier daemon may have set another MTU.
             int mtu = Math.max(Vxlan.LEAST_MTU, underlayMtu.getAsInt() - Vxlan.OVERHEAD);
-            ip.doAll(List.of(
+            ip.runBatch(List.of(
                     "link set " + NAME + " mtu " + mtu + " up",
                     "address replace " + transit.own() + "/" + transit.prefix() + " dev " + NAME));
-            letClientsThrough();
+            loosenReversePathFilter();
             applied = Optional.of(new AppliedConfiguration(
                     transit.own(),
                     transit.port(),
@@ -134,7 +135,7 @@ final class TransitDevice {
         stale = true;
         applied.get().entries().set(others);
         // A kernel without routing rules rejects them from the start, and its networks still work.
-        stale = applied.get().routes().wereTaken();
+        stale = applied.get().routes().hasApplied();
         applied.get().routes().set(others.keys().toList());
         stale = false;
         lastApplied = Optional.of(transit);
@@ -146,7 +147,7 @@ final class TransitDevice {
     }
 
     /** Forwarded client traffic arrives on a different interface than this node's route to the client. */
-    private static void letClientsThrough() throws IOException {
+    private static void loosenReversePathFilter() throws IOException {
         ReversePathFilter.loosen(NAME);
     }
 }

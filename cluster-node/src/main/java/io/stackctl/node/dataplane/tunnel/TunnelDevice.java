@@ -27,13 +27,13 @@ final class TunnelDevice {
     private static final Path IPV6 = Path.of("/proc/sys/net/ipv6/conf");
 
     /** Matches names built with {@link Bridge#hash}. Other software may have devices with the same prefix. */
-    private static final Pattern OURS = Pattern.compile(PREFIX + "[0-9a-f]{12}");
+    private static final Pattern DEVICE_NAME = Pattern.compile(PREFIX + "[0-9a-f]{12}");
 
     /** Captures the address at the start of each line of {@code ip neigh show}. */
     private static final Pattern NEIGHBOR = Pattern.compile("(?m)^(\\d+\\.\\d+\\.\\d+\\.\\d+)\\s");
 
     /** The kernel's IFF_UP interface flag. */
-    private static final int IS_UP = 1;
+    private static final int IFF_UP = 1;
 
     private final HostProgram ip;
     private final HostProgram fdb;
@@ -70,7 +70,7 @@ final class TunnelDevice {
     }
 
     /** Whether the device exists, is up and is attached to the bridge. */
-    boolean joins() {
+    boolean isAttached() {
         return hasBridge()
                 && Files.exists(INTERFACES.resolve(bridge).resolve("brif").resolve(name))
                 && isUp();
@@ -80,7 +80,7 @@ final class TunnelDevice {
         try {
             return (Integer.decode(Files.readString(INTERFACES.resolve(name).resolve("flags"))
                                     .strip())
-                            & IS_UP)
+                            & IFF_UP)
                     != 0;
         } catch (IOException gone) {
             return false;
@@ -88,7 +88,7 @@ final class TunnelDevice {
     }
 
     /** Gives the bridge the MAC address that other nodes expect. */
-    void nameBridge(Ipv4Address gateway) throws IOException {
+    void setBridgeMac(Ipv4Address gateway) throws IOException {
         var wanted = HardwareAddress.of(gateway);
         if (!Files.readString(INTERFACES.resolve(bridge).resolve("address"))
                 .strip()
@@ -108,30 +108,30 @@ final class TunnelDevice {
      *
      * @param address this node's address for an encrypted network; otherwise empty
      */
-    void join(Tunnel tunnel, Optional<String> address) throws IOException {
-        var nodeAddress = address.map(own -> " local " + own + " dev " + WireguardDevice.NAME + " ");
+    void attach(Tunnel tunnel, Optional<String> address) throws IOException {
+        var localClause = address.map(local -> " local " + local + " dev " + WireguardDevice.NAME + " ");
         var lines = new ArrayList<String>();
-        if (Files.exists(INTERFACES.resolve(name)) && !ip.hasTunnel(name, tunnel.port(), nodeAddress.orElse(""))) {
+        if (Files.exists(INTERFACES.resolve(name)) && !ip.hasTunnel(name, tunnel.port(), localClause.orElse(""))) {
             ip.run("", "link", "del", name);
         }
         if (!Files.exists(INTERFACES.resolve(name))) {
             removeAbandoned();
             lines.add("link add " + name + " type vxlan id " + tunnel.vxlan().id() + " dstport " + tunnel.port()
-                    + nodeAddress.orElse(" ") + "nolearning proxy");
+                    + localClause.orElse(" ") + "nolearning proxy");
         }
         lines.add("link set " + name + " mtu " + mtu() + " master " + bridge + " alias " + owner + " up");
-        ip.doAll(lines);
+        ip.runBatch(lines);
     }
 
     /** Removes devices whose bridge disappeared with its engine or node, because their VXLAN IDs may be reused. */
     private void removeAbandoned() throws IOException {
         try (var found = Files.newDirectoryStream(INTERFACES, PREFIX + "*")) {
             for (var path : found) {
-                var left = String.valueOf(path.getFileName());
-                if (OURS.matcher(left).matches()
+                var device = String.valueOf(path.getFileName());
+                if (DEVICE_NAME.matcher(device).matches()
                         && !Files.readString(path.resolve("ifalias")).isBlank()
                         && !Files.exists(path.resolve("master"))) {
-                    ip.run("", "link", "del", left);
+                    ip.run("", "link", "del", device);
                 }
             }
         }
@@ -141,37 +141,37 @@ final class TunnelDevice {
      * Whether the device can handle IPv6 addresses. It cannot if the host has IPv6 disabled or the MTU is too small for
      * IPv6.
      */
-    private boolean takesIpv6() {
-        var off = IPV6.resolve(name).resolve("disable_ipv6");
+    private boolean tryEnableIpv6() {
+        var disableSetting = IPV6.resolve(name).resolve("disable_ipv6");
         try {
             if (!Files.readString(IPV6.resolve("all/disable_ipv6")).strip().equals("0")) {
                 return false;
             }
-            if (!Files.readString(off).strip().equals("0")) {
-                Files.writeString(off, "0");
+            if (!Files.readString(disableSetting).strip().equals("0")) {
+                Files.writeString(disableSetting, "0");
             }
             return true;
-        } catch (IOException none) {
+        } catch (IOException unsupported) {
             return false;
         }
     }
 
     /** Returns the device's entries, including any that an earlier run of the daemon left. */
     ForwardingEntries entries(boolean encrypted, Optional<Ipv6Subnet> ipv6) throws IOException {
-        var known = Table.<Ipv4Address, String>empty();
+        var existing = Table.<Ipv4Address, String>empty();
         var lines = NEIGHBOR.matcher(ip.run("", "neigh", "show", "dev", name, "nud", "permanent"));
         while (lines.find()) {
             var address = Ipv4Address.parse(lines.group(1));
-            known = address.isPresent() ? known.with(address.get(), "") : known;
+            existing = address.isPresent() ? existing.with(address.get(), "") : existing;
         }
         return new ForwardingEntries(
                 ip,
                 fdb,
                 name,
                 true,
-                known,
+                existing,
                 encrypted ? Optional.of(WireguardDevice.NAME) : Optional.empty(),
-                ipv6.filter(_ -> takesIpv6()));
+                ipv6.filter(_ -> tryEnableIpv6()));
     }
 
     /** Returns the names of all devices that this node created, including those of networks that it has left. */

@@ -46,10 +46,10 @@ public final class Tunnels implements NetworkJoiner {
     private Optional<DataPath> path = Optional.empty();
 
     private final Map<NetworkId, ForwardingEntries> joined = new HashMap<>();
-    private final Map<NetworkId, RemoteAddresses> foreign = new HashMap<>();
+    private final Map<NetworkId, RemoteAddresses> remoteAddresses = new HashMap<>();
     private Optional<NodePicture> latest = Optional.empty();
     /** True until a manager has confirmed that {@link #latest} is still current. */
-    private boolean kept;
+    private boolean unconfirmed;
 
     /** Whether a tunnel failed to apply the address locations in {@link #latest}. */
     private boolean stale;
@@ -71,11 +71,11 @@ public final class Tunnels implements NetworkJoiner {
         this.node = node;
         this.address = address;
         this.wireguard = new WireguardDevice(node.value());
-        find();
+        findPrograms();
     }
 
     /** The package can be installed without restarting the daemon. */
-    private void find() {
+    private void findPrograms() {
         ip = ip.or(() -> HostProgram.find("ip"));
         fdb = fdb.or(() -> HostProgram.find("bridge"));
     }
@@ -85,8 +85,8 @@ public final class Tunnels implements NetworkJoiner {
      * support them.
      */
     public synchronized Optional<DataPath> describe() {
-        find();
-        path = ip.isPresent() && fdb.isPresent() && vxlan.isThere(ip.get())
+        findPrograms();
+        path = ip.isPresent() && fdb.isPresent() && vxlan.isAvailable(ip.get())
                 ? Underlay.path(address, clusterHosts.get())
                         .map(found -> found.withWireguardKey(
                                 wireguard.publicKey(ip.orElseThrow()).orElse("")))
@@ -102,13 +102,13 @@ public final class Tunnels implements NetworkJoiner {
             // The network's tasks still start as assigned.
             return;
         }
-        lead(network);
+        ensureTunnel(network);
         if (isEncrypted(network) && joined.containsKey(network.id())) {
-            reachPeers();
+            updateWireguardPeers();
         }
     }
 
-    private void lead(NetworkAssignment network) throws IOException {
+    private void ensureTunnel(NetworkAssignment network) throws IOException {
         if (network.tunnel().isEmpty() || ip.isEmpty() || fdb.isEmpty()) {
             return;
         }
@@ -121,22 +121,24 @@ public final class Tunnels implements NetworkJoiner {
             // This node's address is not known yet, or there are no other nodes.
             return;
         }
-        if (!device.joins() || !joined.containsKey(network.id())) {
+        if (!device.isAttached() || !joined.containsKey(network.id())) {
             if (encrypted) {
                 var transit = transitNetwork().orElseThrow();
                 if (awaitsAddress()) {
-                    throw new IOException("no interface has " + own(transit)
+                    throw new IOException("no interface has " + underlayAddress(transit)
                             + ", this node's last known address; encrypted networks are unavailable until that address "
                             + "returns or a manager is reachable");
                 }
                 int mtu = WireguardDevice.mtu(underlayMtu(), device.mtu());
-                wireguard.hold(ip.get(), own(transit), transit.wireguardPort(), mtu);
+                wireguard.ensure(ip.get(), underlayAddress(transit), transit.wireguardPort(), mtu);
             }
-            device.join(network.tunnel().get(), encrypted ? transitNetwork().map(Tunnels::own) : Optional.empty());
+            device.attach(
+                    network.tunnel().get(),
+                    encrypted ? transitNetwork().map(Tunnels::underlayAddress) : Optional.empty());
             joined.put(network.id(), device.entries(encrypted, network.ipv6()));
         }
         if (network.ipv6().isPresent()) {
-            device.nameBridge(network.gateway());
+            device.setBridgeMac(network.gateway());
         }
         if (latest.isPresent()) {
             applyForwarding(network.id(), latest.get());
@@ -149,10 +151,12 @@ public final class Tunnels implements NetworkJoiner {
      * unreachable if this node claimed it.
      */
     private boolean awaitsAddress() throws IOException {
-        var own = transitNetwork().map(Tunnels::own).filter(known -> kept && !known.equals(address));
-        return own.isPresent()
-                && Underlay.having(own.get()).isEmpty()
-                && !(ip.isPresent() && wireguard.has(ip.get(), own.get()));
+        var savedAddress = transitNetwork()
+                .map(Tunnels::underlayAddress)
+                .filter(candidate -> unconfirmed && !candidate.equals(address));
+        return savedAddress.isPresent()
+                && Underlay.findInterface(savedAddress.get()).isEmpty()
+                && !(ip.isPresent() && wireguard.hasAddress(ip.get(), savedAddress.get()));
     }
 
     /** Returns the transit network, which exists once there are several nodes. */
@@ -161,7 +165,7 @@ public final class Tunnels implements NetworkJoiner {
                 .filter(transit -> transit.nodes().containsKey(transit.own()));
     }
 
-    private static String own(Transit transit) {
+    private static String underlayAddress(Transit transit) {
         return Optional.ofNullable(transit.nodes().get(transit.own())).orElseThrow();
     }
 
@@ -169,11 +173,12 @@ public final class Tunnels implements NetworkJoiner {
      * Configures as peers only the nodes with tasks on this node's encrypted networks, so that no other node can send
      * traffic into them.
      */
-    private void reachPeers() throws IOException {
+    private void updateWireguardPeers() throws IOException {
         var nodeAddresses = new TreeSet<String>();
-        for (var network : encrypted()) {
-            foreign.getOrDefault(network, RemoteAddresses.NONE)
-                    .foreign()
+        for (var network : encryptedNetworks()) {
+            remoteAddresses
+                    .getOrDefault(network, RemoteAddresses.NONE)
+                    .remote()
                     .values()
                     .forEach(nodeAddresses::add);
         }
@@ -187,7 +192,7 @@ public final class Tunnels implements NetworkJoiner {
                     }
                 }));
         try {
-            wireguard.reach(peers);
+            wireguard.setPeers(peers);
         } catch (IOException refused) {
             stale = true;
             throw refused;
@@ -195,7 +200,7 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /** Returns the encrypted networks that are connected to other nodes. */
-    private List<NetworkId> encrypted() {
+    private List<NetworkId> encryptedNetworks() {
         return latest.stream()
                 .flatMap(nodeState -> nodeState.networks().values().stream())
                 .filter(Tunnels::isEncrypted)
@@ -228,7 +233,7 @@ public final class Tunnels implements NetworkJoiner {
      * @throws IOException if a step failed; all other steps are still applied
      */
     public synchronized void apply(NodePicture nodeState) throws IOException {
-        kept = false;
+        unconfirmed = false;
         applyAll(nodeState);
     }
 
@@ -237,7 +242,7 @@ public final class Tunnels implements NetworkJoiner {
      * address since then.
      */
     public synchronized void resume(NodePicture nodeState) throws IOException {
-        kept = true;
+        unconfirmed = true;
         applyAll(nodeState);
     }
 
@@ -252,28 +257,28 @@ public final class Tunnels implements NetworkJoiner {
         stale = false;
         var failures = new FailureCollector();
         for (var network : nodeState.networks().values()) {
-            failures.collect(() -> lead(network));
+            failures.collect(() -> ensureTunnel(network));
         }
         failures.collect(() -> applyTransit(nodeState));
-        for (var left : new HashSet<>(joined.keySet())) {
-            var network = Optional.ofNullable(nodeState.networks().get(left));
+        for (var networkId : new HashSet<>(joined.keySet())) {
+            var network = Optional.ofNullable(nodeState.networks().get(networkId));
             if (network.flatMap(NetworkAssignment::tunnel).isEmpty()) {
-                leave(left);
+                leave(networkId);
             }
         }
         failures.collect(() -> {
-            if (!encrypted().isEmpty()) {
-                reachPeers();
+            if (!encryptedNetworks().isEmpty()) {
+                updateWireguardPeers();
             } else if (nodeState.networks().values().stream().noneMatch(Tunnels::isEncrypted)) {
                 wireguard.remove(ip);
             }
         });
         if (first) {
-            var staying = new ArrayList<>(List.of(TRANSIT, WIREGUARD));
+            var retained = new ArrayList<>(List.of(TRANSIT, WIREGUARD));
             nodeState.networks().values().stream()
                     .filter(network -> network.tunnel().isPresent())
-                    .forEach(network -> staying.add(TunnelDevice.name(network.id())));
-            sweep(staying);
+                    .forEach(network -> retained.add(TunnelDevice.name(network.id())));
+            removeAllExcept(retained);
         }
         failures.throwFirst();
     }
@@ -304,7 +309,7 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /** Whether there are nodes on other hosts; empty until the managers have sent that information. */
-    public synchronized Optional<Boolean> leadAnywhere() {
+    public synchronized Optional<Boolean> hasRemoteHosts() {
         return latest.flatMap(NodePicture::transit).map(TransitDevice::hasRemoteHosts);
     }
 
@@ -318,24 +323,25 @@ public final class Tunnels implements NetworkJoiner {
         }
         try {
             var kernel = KernelEntries.read(ip.orElseThrow(), fdb.orElseThrow());
-            boolean whole = transit.isEmpty()
+            boolean intact = transit.isEmpty()
                     || latest.get().transit().isEmpty()
-                    || transit.get().isWhole(latest.get().transit().get(), node.value(), kernel);
-            if (!encrypted().isEmpty() && !wireguard.isWhole()) {
-                joined.keySet().removeAll(encrypted());
-                whole = false;
+                    || transit.get().isIntact(latest.get().transit().get(), node.value(), kernel);
+            if (!encryptedNetworks().isEmpty() && !wireguard.isIntact()) {
+                joined.keySet().removeAll(encryptedNetworks());
+                intact = false;
             }
             for (var network : Set.copyOf(joined.keySet())) {
                 var device = new TunnelDevice(ip.get(), fdb.get(), network, node);
                 var entries = Optional.ofNullable(joined.get(network));
                 if (device.hasBridge()
-                        && !(device.joins()
-                                && entries.map(applied -> applied.areIn(kernel)).orElse(false))) {
+                        && !(device.isAttached()
+                                && entries.map(applied -> applied.existIn(kernel))
+                                        .orElse(false))) {
                     joined.remove(network);
-                    whole = false;
+                    intact = false;
                 }
             }
-            if (!whole) {
+            if (!intact) {
                 LOG.warn("another program changed the overlay network interfaces; restoring them");
                 applyAll(latest.get());
             }
@@ -347,23 +353,26 @@ public final class Tunnels implements NetworkJoiner {
     /** Removes all of the node's tunnels from the host when the node leaves the cluster. */
     public synchronized void removeAll() {
         joined.clear();
-        sweep(List.of());
+        removeAllExcept(List.of());
     }
 
     private void applyForwarding(NetworkId network, NodePicture nodeState) throws IOException {
-        var here = nodeState.transit().map(transit -> transit.nodes().get(transit.own()));
-        var next = foreign.getOrDefault(network, RemoteAddresses.NONE)
-                .next(nodeState.endpoints().getOrDefault(network, Table.empty()), here);
-        foreign.put(network, next);
+        var localNode = nodeState.transit().map(transit -> transit.nodes().get(transit.own()));
+        var next = remoteAddresses
+                .getOrDefault(network, RemoteAddresses.NONE)
+                .next(nodeState.endpoints().getOrDefault(network, Table.empty()), localNode);
+        remoteAddresses.put(network, next);
         try {
-            Optional.ofNullable(joined.get(network)).orElseThrow().set(next.besides(own(network, nodeState)));
+            Optional.ofNullable(joined.get(network))
+                    .orElseThrow()
+                    .set(next.excluding(localAddresses(network, nodeState)));
         } catch (IOException refused) {
             stale = true;
             throw refused;
         }
     }
 
-    private static List<Ipv4Address> own(NetworkId network, NodePicture nodeState) {
+    private static List<Ipv4Address> localAddresses(NetworkId network, NodePicture nodeState) {
         return nodeState.transit().isPresent()
                 ? List.of()
                 : Stream.concat(
@@ -371,13 +380,13 @@ public final class Tunnels implements NetworkJoiner {
                                         .map(NetworkAssignment::gateway),
                                 nodeState.tasks().values().stream()
                                         .flatMap(task -> task.addresses().stream())
-                                        .filter(given -> given.network().equals(network))
-                                        .map(given -> given.address()))
+                                        .filter(assigned -> assigned.network().equals(network))
+                                        .map(assigned -> assigned.address()))
                         .toList();
     }
 
     private void leave(NetworkId network) {
-        foreign.remove(network);
+        remoteAddresses.remove(network);
         if (joined.remove(network) != null) {
             remove(TunnelDevice.name(network));
         }
@@ -398,13 +407,13 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /** Removes devices that an earlier run of the daemon left for networks that the node is no longer on. */
-    private void sweep(List<String> staying) {
+    private void removeAllExcept(List<String> retained) {
         try {
-            var left = new ArrayList<>(TunnelDevice.all(node));
-            left.removeAll(staying);
+            var leftovers = new ArrayList<>(TunnelDevice.all(node));
+            leftovers.removeAll(retained);
             // Remove WireGuard last, because the kernel also removes the devices that send through it.
-            left.sort(Comparator.comparing(WIREGUARD::equals));
-            left.forEach(this::remove);
+            leftovers.sort(Comparator.comparing(WIREGUARD::equals));
+            leftovers.forEach(this::remove);
         } catch (IOException failure) {
             LOG.warn("cannot list leftover interfaces: {}", failure.getMessage());
         }

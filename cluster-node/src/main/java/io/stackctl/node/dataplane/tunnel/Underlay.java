@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 /** Inspects the host network that carries container traffic to other nodes. */
 public final class Underlay {
     private static final Path ROUTES = Path.of("/proc/net/route");
-    private static final String EVERYWHERE = "00000000";
+    private static final String ANY_ADDRESS = "00000000";
     private static final int DESTINATION = 1;
     private static final int MASK = 7;
-    private static final int USUAL_MTU = 1500;
+    private static final int DEFAULT_MTU = 1500;
 
     /** Any port serves to look up a route. */
     private static final int DISCARD_PORT = 9;
@@ -28,12 +28,12 @@ public final class Underlay {
     private Underlay() {}
 
     /** Returns the data path on which overlay traffic arrives; empty while the specified interface has no address. */
-    static Optional<DataPath> path(String message, List<String> clusterHosts) {
+    static Optional<DataPath> path(String addressOrInterface, List<String> clusterHosts) {
         try {
-            var named = message.isEmpty() ? null : NetworkInterface.getByName(message);
-            return named == null
-                    ? Optional.of(new DataPath(message, mtu(message, clusterHosts)))
-                    : named.inetAddresses()
+            var device = addressOrInterface.isEmpty() ? null : NetworkInterface.getByName(addressOrInterface);
+            return device == null
+                    ? Optional.of(new DataPath(addressOrInterface, mtu(addressOrInterface, clusterHosts)))
+                    : device.inetAddresses()
                             .filter(Inet4Address.class::isInstance)
                             .findFirst()
                             .map(address -> new DataPath(
@@ -51,22 +51,22 @@ public final class Underlay {
      */
     static int mtu(String address, List<String> clusterHosts) {
         try {
-            var face = address.isEmpty() ? ofCluster(clusterHosts) : having(address);
-            return face.isPresent() ? face.get().getMTU() : USUAL_MTU;
+            var device = address.isEmpty() ? clusterInterface(clusterHosts) : findInterface(address);
+            return device.isPresent() ? device.get().getMTU() : DEFAULT_MTU;
         } catch (SocketException gone) {
-            return USUAL_MTU;
+            return DEFAULT_MTU;
         }
     }
 
-    private static Optional<NetworkInterface> ofCluster(List<String> hosts) throws SocketException {
+    private static Optional<NetworkInterface> clusterInterface(List<String> hosts) throws SocketException {
         for (var host : hosts) {
             var source = sourceAddressFor(host);
-            var face = source.isPresent() ? having(source.get()) : Optional.<NetworkInterface>empty();
-            if (face.isPresent() && !face.get().isLoopback()) {
-                return face;
+            var device = source.isPresent() ? findInterface(source.get()) : Optional.<NetworkInterface>empty();
+            if (device.isPresent() && !device.get().isLoopback()) {
+                return device;
             }
         }
-        return outward();
+        return defaultRouteInterface();
     }
 
     /** The local address from which the kernel would send to that IP address; for a local address, that address. Sends nothing. */
@@ -80,22 +80,22 @@ public final class Underlay {
     }
 
     /** Returns the interface with this name or address, excluding our own tunnel interfaces. */
-    static Optional<NetworkInterface> having(String address) throws SocketException {
+    static Optional<NetworkInterface> findInterface(String address) throws SocketException {
         return NetworkInterface.networkInterfaces()
-                .filter(face -> !face.getName().startsWith(TunnelDevice.PREFIX))
-                .filter(face -> face.getName().equals(address)
-                        || face.inetAddresses()
-                                .anyMatch(own -> own.getHostAddress().equals(address)))
+                .filter(device -> !device.getName().startsWith(TunnelDevice.PREFIX))
+                .filter(device -> device.getName().equals(address)
+                        || device.inetAddresses()
+                                .anyMatch(local -> local.getHostAddress().equals(address)))
                 .findFirst();
     }
 
     /** Returns the interface of the host's default route. */
-    public static Optional<NetworkInterface> outward() throws SocketException {
+    public static Optional<NetworkInterface> defaultRouteInterface() throws SocketException {
         try (Stream<String> lines = Files.lines(ROUTES)) {
             var name = lines.map(line -> line.strip().split("\\s+", -1))
                     .filter(route -> route.length > MASK
-                            && route[DESTINATION].equals(EVERYWHERE)
-                            && route[MASK].equals(EVERYWHERE))
+                            && route[DESTINATION].equals(ANY_ADDRESS)
+                            && route[MASK].equals(ANY_ADDRESS))
                     .map(route -> route[0])
                     .findFirst();
             return name.isPresent() ? Optional.ofNullable(NetworkInterface.getByName(name.get())) : Optional.empty();

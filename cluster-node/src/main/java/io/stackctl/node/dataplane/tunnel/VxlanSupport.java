@@ -9,26 +9,26 @@ import org.slf4j.LoggerFactory;
 final class VxlanSupport {
     private static final Logger LOG = LoggerFactory.getLogger(VxlanSupport.class);
 
-    private boolean found;
-    private String obstacle = "";
+    private boolean supported;
+    private String lastError = "";
 
-    boolean isThere(HostProgram ip) {
-        found = found || probe(ip);
-        return found;
+    boolean isAvailable(HostProgram ip) {
+        supported = supported || probe(ip);
+        return supported;
     }
 
     private boolean probe(HostProgram ip) {
-        long number = ProcessHandle.current().pid();
-        var device = TunnelDevice.PREFIX + "probe" + number % 100_000;
+        long pid = ProcessHandle.current().pid();
+        var device = TunnelDevice.PREFIX + "probe" + pid % 100_000;
         try {
-            ip.doAll(List.of(
-                    "link add " + device + " type vxlan id " + (1 + number) + " dstport 1", "link del " + device));
+            ip.runBatch(
+                    List.of("link add " + device + " type vxlan id " + (1 + pid) + " dstport 1", "link del " + device));
             return true;
-        } catch (IOException cannot) {
-            var text = String.valueOf(cannot.getMessage());
-            if (!text.equals(obstacle)) {
+        } catch (IOException failure) {
+            var text = String.valueOf(failure.getMessage());
+            if (!text.equals(lastError)) {
                 LOG.warn("containers on this node cannot reach containers on other nodes: {}", text);
-                obstacle = text;
+                lastError = text;
             }
             return false;
         }

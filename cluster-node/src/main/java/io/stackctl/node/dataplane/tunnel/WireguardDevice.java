@@ -35,7 +35,7 @@ final class WireguardDevice {
     /**
      * wg reads the private key from standard input, never from disk or from its arguments, which every user can see.
      */
-    private static final String INPUT = "/proc/self/fd/0";
+    private static final String STDIN = "/proc/self/fd/0";
 
     /**
      * The IPv4 dummy address (RFC 7600). With reverse path filtering, the kernel drops all traffic from an interface
@@ -44,13 +44,13 @@ final class WireguardDevice {
     private static final String DUMMY = "192.0.0.8";
 
     /** Peers changed per call, to stay within the command line limit. */
-    private static final int PEERS_AT_ONCE = 200;
+    private static final int MAX_PEERS_PER_CALL = 200;
 
     /** In seconds. Keeps firewalls and NAT open for responses, and shows whether the network path works. */
     private static final String KEEP_ALIVE = "25";
 
     /** WireGuard rekeys with each peer after two minutes and discards the old keys after three. */
-    private static final Duration FRESH = Duration.ofMinutes(3);
+    private static final Duration MAX_HANDSHAKE_AGE = Duration.ofMinutes(3);
 
     /** {@code KEY TIME}, in seconds since 1970. */
     private static final Pattern HANDSHAKE = Pattern.compile("(?m)^(\\S+)\\s+(\\d+)$");
@@ -64,7 +64,7 @@ final class WireguardDevice {
     private final String owner;
     private Optional<HostProgram> wg = Optional.empty();
     private Optional<WireguardKey> key = Optional.empty();
-    private String obstacle = "";
+    private String lastError = "";
     private int port;
     private long nextCheck = System.nanoTime();
 
@@ -81,25 +81,25 @@ final class WireguardDevice {
         if (key.isEmpty() && System.nanoTime() - nextCheck >= 0) {
             wg = wg.or(() -> HostProgram.find("wg"));
             try {
-                var before = wg.isPresent() && isOurs() ? kept(wg.get()) : Optional.<WireguardKey>empty();
-                key = wg.isEmpty() || before.isPresent() ? before : Optional.of(first(ip));
-            } catch (IOException cannot) {
+                var existing = wg.isPresent() && isOurs() ? readExistingKey(wg.get()) : Optional.<WireguardKey>empty();
+                key = wg.isEmpty() || existing.isPresent() ? existing : Optional.of(generateKey(ip));
+            } catch (IOException failure) {
                 nextCheck = System.nanoTime() + PollIntervals.WIREGUARD.toNanos();
-                logFailure("this node cannot join encrypted networks: " + cannot.getMessage());
+                logFailure("this node cannot join encrypted networks: " + failure.getMessage());
             }
         }
-        return key.map(WireguardKey::open);
+        return key.map(WireguardKey::publicKey);
     }
 
     private void logFailure(String problem) {
-        if (!problem.equals(obstacle)) {
+        if (!problem.equals(lastError)) {
             LOG.info("{}", problem);
-            obstacle = problem;
+            lastError = problem;
         }
     }
 
     /** Returns the key that an earlier run of the daemon left on the device. */
-    private static Optional<WireguardKey> kept(HostProgram wg) throws IOException {
+    private static Optional<WireguardKey> readExistingKey(HostProgram wg) throws IOException {
         var secret = wg.run("", "show", NAME, "private-key").strip();
         // That daemon may have exited before setting a key.
         return WireguardKey.isKey(secret)
@@ -109,9 +109,9 @@ final class WireguardDevice {
     }
 
     /** Generates the first key, after checking that the kernel supports WireGuard devices. */
-    private static WireguardKey first(HostProgram ip) throws IOException {
+    private static WireguardKey generateKey(HostProgram ip) throws IOException {
         var probe = TunnelDevice.PREFIX + "wg" + ProcessHandle.current().pid() % 1_000_000;
-        ip.doAll(List.of("link add " + probe + " type wireguard", "link del " + probe));
+        ip.runBatch(List.of("link add " + probe + " type wireguard", "link del " + probe));
         return WireguardKey.generate();
     }
 
@@ -124,35 +124,35 @@ final class WireguardDevice {
      * Creates the device or repairs its configuration.
      *
      * @param address the address by which other nodes know this node
-     * @param listen the UDP port for traffic from other nodes
+     * @param listenPort the UDP port for traffic from other nodes
      * @param mtu the size of a tunnel's largest packet; packets too large for the network path are fragmented
      */
-    void hold(HostProgram ip, String address, int listen, int mtu) throws IOException {
+    void ensure(HostProgram ip, String address, int listenPort, int mtu) throws IOException {
         // A starting daemon applies its saved state before it describes itself, so the key may not be loaded yet.
         var _ = publicKey(ip);
         var program = wg.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
-        var own = key.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
+        var keyPair = key.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
         if (!isOurs()) {
             if (Files.exists(INTERFACES.resolve(NAME))) {
                 throw new IOException("another daemon on this host owns the interface " + NAME);
             }
-            ip.doAll(List.of("link add " + NAME + " type wireguard", "link set " + NAME + " alias " + owner));
+            ip.runBatch(List.of("link add " + NAME + " type wireguard", "link set " + NAME + " alias " + owner));
             peers = Optional.empty();
             port = 0;
         }
-        if (port != listen) {
-            give(program, own, listen);
-            port = listen;
+        if (port != listenPort) {
+            setKeyAndPort(program, keyPair, listenPort);
+            port = listenPort;
             // All nodes use the same port, so the peers' endpoints change too.
             peers = Optional.empty();
         }
-        var face = NetworkInterface.getByName(NAME);
-        if (face == null || !face.isUp() || face.getMTU() < mtu) {
-            start(ip, listen, mtu);
+        var device = NetworkInterface.getByName(NAME);
+        if (device == null || !device.isUp() || device.getMTU() < mtu) {
+            start(ip, listenPort, mtu);
         }
         // Behind NAT no other interface has the address, and the kernel sends only from local addresses.
-        var any = Underlay.having(address).isEmpty() ? address : DUMMY;
-        setAddress(ip, NAME, any);
+        var localAddress = Underlay.findInterface(address).isEmpty() ? address : DUMMY;
+        setAddress(ip, NAME, localAddress);
         ReversePathFilter.loosen(NAME);
     }
 
@@ -167,7 +167,7 @@ final class WireguardDevice {
                 .filter(other -> !other.equals(wanted))
                 .forEach(other -> lines.add("address del " + other + " dev " + device));
         lines.add("address replace " + wanted + " dev " + device);
-        ip.doAll(lines);
+        ip.runBatch(lines);
     }
 
     private static List<String> addresses(HostProgram ip, String device) throws IOException {
@@ -178,50 +178,51 @@ final class WireguardDevice {
     }
 
     /** Whether the device already has the address from an earlier run of the daemon. */
-    boolean has(HostProgram ip, String address) throws IOException {
+    boolean hasAddress(HostProgram ip, String address) throws IOException {
         return isOurs() && addresses(ip, NAME).contains(address + "/32");
     }
 
     /** While the device is down the kernel accepts any port; it binds the port only now. */
-    private static void start(HostProgram ip, int listen, int mtu) throws IOException {
+    private static void start(HostProgram ip, int listenPort, int mtu) throws IOException {
         try {
-            ip.doAll(List.of("link set " + NAME + " mtu " + mtu + " up"));
+            ip.runBatch(List.of("link set " + NAME + " mtu " + mtu + " up"));
         } catch (HostProgram.Refusal refused) {
-            throw String.valueOf(refused.getMessage()).contains(IN_USE) ? taken(listen) : refused;
+            throw String.valueOf(refused.getMessage()).contains(IN_USE) ? portInUse(listenPort) : refused;
         }
     }
 
-    private static IOException taken(int listen) {
-        return new IOException("cannot bind UDP port " + listen
+    private static IOException portInUse(int listenPort) {
+        return new IOException("cannot bind UDP port " + listenPort
                 + " for encrypted networks; another program on this host may be using it. Choose another port "
                 + "for all nodes with \"stackctl swarm update --wireguard-port\"");
     }
 
-    private static void give(HostProgram wg, WireguardKey key, int listen) throws IOException {
+    private static void setKeyAndPort(HostProgram wg, WireguardKey key, int listenPort) throws IOException {
         try {
-            var _ = wg.run(key.secret(), "set", NAME, "listen-port", Integer.toString(listen), "private-key", INPUT);
+            var _ = wg.run(
+                    key.privateKey(), "set", NAME, "listen-port", Integer.toString(listenPort), "private-key", STDIN);
         } catch (HostProgram.Refusal refused) {
             // Discard the error message, which may contain the private key.
-            throw taken(listen);
+            throw portInUse(listenPort);
         }
     }
 
     /** Sets the peers: the nodes that share an encrypted network with this node, as addresses by public key. */
-    void reach(Map<String, String> wanted) throws IOException {
+    void setPeers(Map<String, String> wanted) throws IOException {
         var program = wg.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
         if (peers.equals(Optional.of(wanted))) {
             return;
         }
-        var known = peers.isPresent() ? peers.get() : found(program);
+        var existing = peers.isPresent() ? peers.get() : readPeers(program);
         var changes = new ArrayList<List<String>>();
-        known.keySet().stream()
-                .filter(other -> !wanted.containsKey(other))
-                .forEach(other -> changes.add(List.of("peer", other, "remove")));
-        wanted.forEach((other, address) -> {
-            if (!address.equals(known.get(other))) {
+        existing.keySet().stream()
+                .filter(peerKey -> !wanted.containsKey(peerKey))
+                .forEach(peerKey -> changes.add(List.of("peer", peerKey, "remove")));
+        wanted.forEach((peerKey, address) -> {
+            if (!address.equals(existing.get(peerKey))) {
                 changes.add(List.of(
                         "peer",
-                        other,
+                        peerKey,
                         "endpoint",
                         address + ":" + port,
                         "persistent-keepalive",
@@ -231,11 +232,11 @@ final class WireguardDevice {
             }
         });
         peers = Optional.empty();
-        for (int from = 0; from < changes.size(); from += PEERS_AT_ONCE) {
-            var words = new ArrayList<>(List.of("set", NAME));
-            changes.subList(from, Math.min(changes.size(), from + PEERS_AT_ONCE))
-                    .forEach(words::addAll);
-            var _ = program.run("", words.toArray(String[]::new));
+        for (int from = 0; from < changes.size(); from += MAX_PEERS_PER_CALL) {
+            var arguments = new ArrayList<>(List.of("set", NAME));
+            changes.subList(from, Math.min(changes.size(), from + MAX_PEERS_PER_CALL))
+                    .forEach(arguments::addAll);
+            var _ = program.run("", arguments.toArray(String[]::new));
         }
         peers = Optional.of(Map.copyOf(wanted));
     }
@@ -244,45 +245,46 @@ final class WireguardDevice {
      * Returns the peers that an earlier run of the daemon may have added, without addresses so that those are set
      * again.
      */
-    private static Map<String, String> found(HostProgram wg) throws IOException {
+    private static Map<String, String> readPeers(HostProgram wg) throws IOException {
         var found = new TreeMap<String, String>();
-        wg.run("", "show", NAME, "peers").lines().forEach(other -> found.put(other.strip(), ""));
+        wg.run("", "show", NAME, "peers").lines().forEach(peerKey -> found.put(peerKey.strip(), ""));
         return found;
     }
 
     /** Whether the node responds; empty if it is not a peer of this node. */
-    Optional<Boolean> responds(String other, Instant now) throws IOException {
-        if (wg.isEmpty() || !peers.orElse(Map.of()).containsKey(other)) {
+    Optional<Boolean> responds(String peerKey, Instant now) throws IOException {
+        if (wg.isEmpty() || !peers.orElse(Map.of()).containsKey(peerKey)) {
             return Optional.empty();
         }
         return HANDSHAKE
                 .matcher(wg.get().run("", "show", NAME, "latest-handshakes"))
                 .results()
-                .filter(line -> line.group(1).equals(other))
+                .filter(line -> line.group(1).equals(peerKey))
                 .map(line -> Instant.ofEpochSecond(Long.parseLong(line.group(2)))
-                        .plus(FRESH)
+                        .plus(MAX_HANDSHAKE_AGE)
                         .isAfter(now))
                 .findFirst();
     }
 
-    /** Whether the device is still configured correctly. If not, the next {@link #hold} repairs it. */
-    boolean isWhole() throws IOException {
-        var face = NetworkInterface.getByName(NAME);
-        boolean whole = isOurs()
-                && face != null
-                && face.isUp()
-                && face.getInterfaceAddresses().stream().anyMatch(own -> own.getAddress() instanceof Inet4Address);
-        if (!whole) {
+    /** Whether the device is still configured correctly. If not, the next {@link #ensure} repairs it. */
+    boolean isIntact() throws IOException {
+        var device = NetworkInterface.getByName(NAME);
+        boolean intact = isOurs()
+                && device != null
+                && device.isUp()
+                && device.getInterfaceAddresses().stream()
+                        .anyMatch(address -> address.getAddress() instanceof Inet4Address);
+        if (!intact) {
             peers = Optional.empty();
             port = 0;
         }
-        return whole;
+        return intact;
     }
 
     /** Removes the device when no network needs it, which closes the port. The key is kept. */
     void remove(Optional<HostProgram> ip) throws IOException {
         if (ip.isPresent() && isOurs()) {
-            ip.get().doAll(List.of("link del " + NAME));
+            ip.get().runBatch(List.of("link del " + NAME));
         }
         peers = Optional.empty();
     }

@@ -15,15 +15,15 @@ final class WireguardKey {
     private static final int BYTES = 32;
 
     /** 32 bytes in base64. */
-    private static final Pattern TEXT = Pattern.compile("[A-Za-z0-9+/]{43}=");
+    private static final Pattern KEY_PATTERN = Pattern.compile("[A-Za-z0-9+/]{43}=");
 
-    private final String secret;
-    private final String open;
+    private final String privateKey;
+    private final String publicKey;
 
     /** Both keys are in the format that {@code wg} prints. */
-    WireguardKey(String secret, String open) {
-        this.secret = secret;
-        this.open = open;
+    WireguardKey(String privateKey, String publicKey) {
+        this.privateKey = privateKey;
+        this.publicKey = publicKey;
     }
 
     static WireguardKey generate() {
@@ -33,8 +33,8 @@ final class WireguardKey {
             var number = ((XECPublicKey) pair.getPublic()).getU().toByteArray();
             // The number is big-endian, and the key is little-endian.
             var point = new byte[BYTES];
-            for (int at = 0; at < Math.min(BYTES, number.length); at++) {
-                point[at] = number[number.length - 1 - at];
+            for (int i = 0; i < Math.min(BYTES, number.length); i++) {
+                point[i] = number[number.length - 1 - i];
             }
             return new WireguardKey(
                     Base64.getEncoder().encodeToString(scalar),
@@ -46,16 +46,16 @@ final class WireguardKey {
 
     /** Whether the text is a well-formed key that is safe to pass to a program. */
     static boolean isKey(String text) {
-        return TEXT.matcher(text).matches();
+        return KEY_PATTERN.matcher(text).matches();
     }
 
     /** The private key, to be passed only to the kernel. */
-    String secret() {
-        return secret;
+    String privateKey() {
+        return privateKey;
     }
 
     /** The public key. */
-    String open() {
-        return open;
+    String publicKey() {
+        return publicKey;
     }
 }

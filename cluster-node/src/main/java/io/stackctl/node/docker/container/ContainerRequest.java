@@ -29,23 +29,23 @@ import tools.jackson.databind.node.ObjectNode;
 public final class ContainerRequest {
     private ContainerRequest() {}
 
-    public static ObjectNode of(ContainerDefinition order, EngineTraits engine) {
-        var spec = order.spec().container();
+    public static ObjectNode of(ContainerDefinition definition, EngineTraits engine) {
+        var spec = definition.spec().container();
         var body = object();
         body.put("Image", StoredReference.inEngine(spec.image()));
         command(body, spec.command());
-        strings(body, "Env", order.environment());
-        order.hostname().ifPresent(name -> body.put("Hostname", name));
+        putStrings(body, "Env", definition.environment());
+        definition.hostname().ifPresent(name -> body.put("Hostname", name));
         spec.naming().domain().ifPresent(domain -> body.put("Domainname", domain));
         spec.stopSignal().ifPresent(signal -> body.put("StopSignal", signal));
         body.put("StopTimeout", seconds(spec.stopGrace()));
-        body.set("Labels", map(order.labels()));
+        body.set("Labels", map(definition.labels()));
         spec.healthcheck().ifPresent(check -> body.set("Healthcheck", healthcheck(check)));
-        ports(body, order);
-        body.set("HostConfig", host(order, engine));
-        if (order.networking() instanceof Networking.Own own) {
+        ports(body, definition);
+        body.set("HostConfig", hostConfig(definition, engine));
+        if (definition.networking() instanceof Networking.ClusterNetworks networks) {
             var config = body.putObject("NetworkingConfig").putObject("EndpointsConfig");
-            atCreation(own, engine).forEach(place -> config.set(place.network(), endpoint(place)));
+            initialEndpoints(networks, engine).forEach(endpoint -> config.set(endpoint.network(), endpoint(endpoint)));
         }
         return body;
     }
@@ -54,15 +54,15 @@ public final class ContainerRequest {
      * Returns the endpoints to include in the create request. Older engines accept only one. Newer engines before API
      * 1.54 give endpoints connected later their own MAC addresses, which other nodes do not know.
      */
-    public static List<Endpoint> atCreation(Networking.Own own, EngineTraits engine) {
+    public static List<Endpoint> initialEndpoints(Networking.ClusterNetworks networks, EngineTraits engine) {
         return engine.api().compareTo(ApiVersion.ALL_NETWORKS) >= 0
-                ? own.endpoints()
-                : own.endpoints().subList(0, 1);
+                ? networks.endpoints()
+                : networks.endpoints().subList(0, 1);
     }
 
-    /** Returns the lowest API version that can express the order. */
-    public static ApiVersion needs(ContainerDefinition order) {
-        return order.mounts().stream()
+    /** Returns the lowest API version that can express the definition. */
+    public static ApiVersion minApiVersion(ContainerDefinition definition) {
+        return definition.mounts().stream()
                         .anyMatch(mount -> mount instanceof MountSpec.Volume volume
                                 && volume.subpath().isPresent())
                 ? ApiVersion.VOLUME_SUBPATH
@@ -70,9 +70,10 @@ public final class ContainerRequest {
     }
 
     /** Returns warnings for what an engine with this API version, or with SELinux, would silently ignore. */
-    public static List<String> ignoredSettings(ContainerDefinition order, ApiVersion engine, boolean labels) {
+    public static List<String> ignoredSettings(ContainerDefinition definition, ApiVersion engine, boolean selinux) {
         var ignored = new ArrayList<String>();
-        boolean startInterval = order.spec()
+        boolean startInterval = definition
+                .spec()
                 .container()
                 .healthcheck()
                 .flatMap(Healthcheck::startInterval)
@@ -80,8 +81,8 @@ public final class ContainerRequest {
         if (startInterval && engine.compareTo(ApiVersion.START_INTERVAL) < 0) {
             ignored.add("the health check's start_interval is ignored because it requires Docker Engine 25 or later");
         }
-        order.files().stream()
-                .filter(file -> labels && !MountRequest.labeled(file))
+        definition.files().stream()
+                .filter(file -> selinux && !MountRequest.canRelabel(file))
                 .forEach(file -> ignored.add("the container may be unable to read " + file.target()
                         + ": the engine cannot set an SELinux label on a file whose path contains a colon"));
         return ignored;
@@ -101,8 +102,8 @@ public final class ContainerRequest {
     }
 
     private static void command(ObjectNode body, Command command) {
-        strings(body, "Entrypoint", command.entrypoint());
-        strings(body, "Cmd", command.arguments());
+        putStrings(body, "Entrypoint", command.entrypoint());
+        putStrings(body, "Cmd", command.arguments());
         command.workingDirectory().ifPresent(directory -> body.put("WorkingDir", directory));
         command.user().ifPresent(user -> body.put("User", user));
         body.put("Tty", command.tty());
@@ -111,7 +112,7 @@ public final class ContainerRequest {
 
     private static ObjectNode healthcheck(Healthcheck check) {
         var body = object();
-        strings(body, "Test", check.test());
+        putStrings(body, "Test", check.test());
         check.interval().ifPresent(time -> body.put("Interval", time.toNanos()));
         check.timeout().ifPresent(time -> body.put("Timeout", time.toNanos()));
         check.startPeriod().ifPresent(time -> body.put("StartPeriod", time.toNanos()));
@@ -121,18 +122,18 @@ public final class ContainerRequest {
     }
 
     /** Exposes the service's ports. Only host-mode ports are also bound; routing mesh ports need no binding. */
-    private static void ports(ObjectNode body, ContainerDefinition order) {
+    private static void ports(ObjectNode body, ContainerDefinition definition) {
         var exposed = object();
-        order.spec().ports().forEach(port -> exposed.putObject(name(port)));
-        ExposedPorts.of(order.spec()).forEach(exposed::putObject);
+        definition.spec().ports().forEach(port -> exposed.putObject(name(port)));
+        ExposedPorts.of(definition.spec()).forEach(exposed::putObject);
         if (!exposed.isEmpty()) {
             body.set("ExposedPorts", exposed);
         }
     }
 
-    private static ObjectNode bindings(ContainerDefinition order) {
+    private static ObjectNode bindings(ContainerDefinition definition) {
         var bindings = object();
-        for (var port : order.spec().ports()) {
+        for (var port : definition.spec().ports()) {
             if (port.mode() == PortSpec.PublishMode.HOST) {
                 bindings.withArrayProperty(name(port))
                         .addObject()
@@ -147,15 +148,15 @@ public final class ContainerRequest {
         return port.target() + "/" + port.protocol().text();
     }
 
-    private static ObjectNode host(ContainerDefinition order, EngineTraits engine) {
-        var spec = order.spec().container();
+    private static ObjectNode hostConfig(ContainerDefinition definition, EngineTraits engine) {
+        var spec = definition.spec().container();
         var host = object();
         // The managers decide on restarts. A restart by the engine would hide the exit.
         host.putObject("RestartPolicy").put("Name", "no");
-        networking(host, order);
-        host.set("PortBindings", bindings(order));
-        MountRequest.add(host, order, engine.labels());
-        strings(host, "VolumesFrom", order.mountsOf().stream().toList());
+        networking(host, definition);
+        host.set("PortBindings", bindings(definition));
+        MountRequest.add(host, definition, engine.selinux());
+        putStrings(host, "VolumesFrom", definition.volumesFrom().stream().toList());
         privileges(host, spec.privileges());
         addAccess(host, spec.access());
         for (var option : ContainerOption.all()) {
@@ -167,9 +168,9 @@ public final class ContainerRequest {
                 }
             });
         }
-        strings(host, "GroupAdd", spec.command().groups());
+        putStrings(host, "GroupAdd", spec.command().groups());
         spec.command().init().ifPresent(init -> host.put("Init", init));
-        strings(
+        putStrings(
                 host,
                 "ExtraHosts",
                 spec.naming().hosts().stream()
@@ -178,42 +179,42 @@ public final class ContainerRequest {
         spec.logDriver()
                 .ifPresent(driver ->
                         host.putObject("LogConfig").put("Type", driver.name()).set("Config", map(driver.options())));
-        var limit = order.spec().resources().limit();
-        positive(host, "NanoCpus", limit.nanoCpus());
-        positive(host, "Memory", limit.memoryBytes());
-        positive(host, "PidsLimit", limit.pids());
+        var limit = definition.spec().resources().limit();
+        putIfPositive(host, "NanoCpus", limit.nanoCpus());
+        putIfPositive(host, "Memory", limit.memoryBytes());
+        putIfPositive(host, "PidsLimit", limit.pids());
         return host;
     }
 
     /** On cluster networks the daemon supplies resolv.conf. Elsewhere the engine writes it. */
-    private static void networking(ObjectNode host, ContainerDefinition order) {
-        switch (order.networking()) {
-            case Networking.Own(var endpoints) -> {
+    private static void networking(ObjectNode host, ContainerDefinition definition) {
+        switch (definition.networking()) {
+            case Networking.ClusterNetworks(var endpoints) -> {
                 host.put("NetworkMode", endpoints.getFirst().network());
                 endpoints.getFirst().nameServer().ifPresent(server -> embeddedResolver(host, server));
             }
             case Networking.Predefined(var mode) -> {
                 host.put("NetworkMode", mode);
-                var naming = order.spec().container().naming();
-                strings(host, "Dns", naming.servers());
-                strings(host, "DnsSearch", naming.search());
-                strings(host, "DnsOptions", naming.options());
+                var naming = definition.spec().container().naming();
+                putStrings(host, "Dns", naming.servers());
+                putStrings(host, "DnsSearch", naming.search());
+                putStrings(host, "DnsOptions", naming.options());
             }
         }
     }
 
     /** Makes the engine's resolver at 127.0.0.11, which nginx and HAProxy configurations name, forward to the node's. */
     private static void embeddedResolver(ObjectNode host, Ipv4Address server) {
-        strings(host, "Dns", List.of(server.toString()));
+        putStrings(host, "Dns", List.of(server.toString()));
         // Any option replaces those of the host. With the host's ndots, the engine would not forward single-label
         // names.
-        strings(host, "DnsOptions", List.of("attempts:5"));
+        putStrings(host, "DnsOptions", List.of("attempts:5"));
     }
 
     private static void privileges(ObjectNode host, Privileges privileges) {
-        strings(host, "CapAdd", privileges.capabilitiesAdded());
-        strings(host, "CapDrop", privileges.capabilitiesDropped());
-        strings(host, "SecurityOpt", privileges.securityOptions());
+        putStrings(host, "CapAdd", privileges.capabilitiesAdded());
+        putStrings(host, "CapDrop", privileges.capabilitiesDropped());
+        putStrings(host, "SecurityOpt", privileges.securityOptions());
         if (!privileges.sysctls().isEmpty()) {
             host.set("Sysctls", map(privileges.sysctls()));
         }
@@ -230,13 +231,13 @@ public final class ContainerRequest {
         privileges.isolation().ifPresent(isolation -> host.put("Isolation", isolation));
     }
 
-    private static void positive(ObjectNode body, String name, long value) {
+    private static void putIfPositive(ObjectNode body, String name, long value) {
         if (value > 0) {
             body.put(name, value);
         }
     }
 
-    public static void strings(ObjectNode body, String name, List<String> values) {
+    public static void putStrings(ObjectNode body, String name, List<String> values) {
         if (!values.isEmpty()) {
             ArrayNode array = body.putArray(name);
             values.forEach(array::add);
@@ -267,13 +268,13 @@ public final class ContainerRequest {
                     .put("PathInContainer", device.target())
                     .put("CgroupPermissions", device.permissions());
         }
-        strings(host, "DeviceCgroupRules", access.deviceRules());
+        putStrings(host, "DeviceCgroupRules", access.deviceRules());
         for (var request : access.deviceRequests()) {
             var body = host.withArrayProperty("DeviceRequests")
                     .addObject()
                     .put("Driver", request.driver())
                     .put("Count", request.count());
-            strings(body, "DeviceIDs", request.ids());
+            putStrings(body, "DeviceIDs", request.ids());
             // The outer list holds alternatives; a driver must have all capabilities of the inner list.
             if (!request.capabilities().isEmpty()) {
                 request.capabilities().forEach(body.putArray("Capabilities").addArray()::add);

@@ -10,10 +10,10 @@ import tools.jackson.databind.node.ObjectNode;
 final class MountRequest {
     private MountRequest() {}
 
-    /** {@code labels} means that the container can read only files that have its SELinux label. */
-    static void add(ObjectNode host, ContainerDefinition order, boolean labels) {
+    /** {@code selinux} means that the container can read only files that have its SELinux label. */
+    static void add(ObjectNode host, ContainerDefinition definition, boolean selinux) {
         var mounts = host.putArray("Mounts");
-        for (var mount : order.mounts()) {
+        for (var mount : definition.mounts()) {
             switch (mount) {
                 case MountSpec.Bind bind -> bind(host, mounts, bind);
                 case MountSpec.Volume volume -> volume(mounts, volume);
@@ -21,8 +21,8 @@ final class MountRequest {
                 case MountSpec.NamedPipe pipe -> mount(mounts, "npipe", pipe).put("Source", pipe.source());
             }
         }
-        for (var file : order.files()) {
-            if (labels && labeled(file)) {
+        for (var file : definition.files()) {
+            if (selinux && canRelabel(file)) {
                 // Only the short syntax can make the engine apply a private SELinux label.
                 host.withArrayProperty("Binds")
                         .add(file.source() + ":" + file.target() + (file.readOnly() ? ":ro,Z" : ":rw,Z"));
@@ -37,7 +37,7 @@ final class MountRequest {
     }
 
     /** The short syntax cannot express a path that contains a colon. */
-    static boolean labeled(FileBind file) {
+    static boolean canRelabel(FileBind file) {
         return !file.source().toString().contains(":") && !file.target().contains(":");
     }
 

@@ -68,15 +68,15 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** A {@link ContainerRuntime} backed by the socket of a Docker Engine 20.10 or later. */
 public final class DockerRuntime implements ContainerRuntime {
-    private static final String LOGIN = "X-Registry-Auth";
+    private static final String AUTH_HEADER = "X-Registry-Auth";
 
     private final EngineHttp http;
 
     /** A log stream holds its connection for as long as the client follows it. */
-    private final EngineHttp forClients;
+    private final EngineHttp clientHttp;
 
     /** A stop holds its connection for the whole grace period. */
-    private final EngineHttp forStops;
+    private final EngineHttp stopHttp;
 
     private final SharedVolumes sharedVolumes;
     private final Owner owner;
@@ -89,8 +89,8 @@ public final class DockerRuntime implements ContainerRuntime {
     /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
     public DockerRuntime(URI address, Owner owner) {
         this.http = new EngineHttp(address);
-        this.forClients = http.separatePool(EngineLimits.FOLLOWERS);
-        this.forStops = http.separatePool(EngineLimits.FOLLOWERS);
+        this.clientHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
+        this.stopHttp = http.separatePool(EngineLimits.MAX_LONG_CALLS);
         this.sharedVolumes = new SharedVolumes(http);
         this.owner = owner;
         this.networks = new EngineNetworks(http, owner);
@@ -99,7 +99,7 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public EngineDescription describe() throws RuntimeFailure {
-        var info = http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
+        var info = http.call(EngineCall.get("info").withTimeout(EngineLimits.DESCRIBE_TIMEOUT));
         resolver.refresh(info);
         return EngineReader.read(info, http.apiVersion(), sharedVolumes.names());
     }
@@ -145,19 +145,19 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public void pull(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
-        pull(reference, login, _ -> {});
+    public void pull(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure {
+        pull(reference, credentials, _ -> {});
     }
 
     @Override
-    public void pull(String reference, Optional<RegistryLogin> login, Consumer<PullEvent> progress)
+    public void pull(String reference, Optional<RegistryLogin> credentials, Consumer<PullEvent> progress)
             throws RuntimeFailure {
         var image = ImageName.parse(reference);
         var call = EngineCall.post("images", "create")
                 .with("fromImage", image.repository())
                 .with("tag", image.version());
-        if (login.isPresent()) {
-            call = call.header(LOGIN, login.get().encoded());
+        if (credentials.isPresent()) {
+            call = call.header(AUTH_HEADER, credentials.get().encoded());
         }
         try {
             pull(call, progress);
@@ -182,23 +182,24 @@ public final class DockerRuntime implements ContainerRuntime {
                         line.path("progressDetail").path("total").asLong(0)));
             }
         } catch (JacksonException failure) {
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 
     /** The engine queries the registry as it would for a pull. */
     @Override
-    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> login) throws RuntimeFailure {
+    public Optional<RegistryImage> lookUp(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure {
         if (ImageName.isId(reference)) {
             return Optional.empty();
         }
-        var call = EngineCall.get("distribution", reference, "json").within(RegistryLimits.RESPONSE_TIMEOUT);
+        var call = EngineCall.get("distribution", reference, "json").withTimeout(RegistryLimits.RESPONSE_TIMEOUT);
         JsonNode found;
         try {
-            found = http.call(
-                    login.map(known -> call.header(LOGIN, known.encoded())).orElse(call));
+            found = http.call(credentials
+                    .map(auth -> call.header(AUTH_HEADER, auth.encoded()))
+                    .orElse(call));
         } catch (RuntimeFailure failure) {
-            throw failure.late()
+            throw failure.isTimeout()
                     ? new RuntimeFailure(
                             Kind.BROKEN, "no response within " + RegistryLimits.RESPONSE_TIMEOUT.toSeconds() + " s")
                     : RegistryAccess.classify(failure);
@@ -223,7 +224,7 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public List<TaskInterface> oddInterfaces() throws RuntimeFailure {
+    public List<TaskInterface> legacyMacInterfaces() throws RuntimeFailure {
         return interfaces.find();
     }
 
@@ -233,8 +234,8 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Optional<String> ipv6Obstacle() {
-        return networks.ipv6Obstacle();
+    public Optional<String> ipv6Problem() {
+        return networks.ipv6Problem();
     }
 
     @Override
@@ -249,42 +250,43 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public List<StandaloneAttachment> joined() throws RuntimeFailure {
-        return networks.joined();
+    public List<StandaloneAttachment> standaloneAttachments() throws RuntimeFailure {
+        return networks.standaloneAttachments();
     }
 
     @Override
-    public Created create(ContainerDefinition ordered) throws RuntimeFailure {
-        var order = ordered.with(networks.name(ordered.networking()));
+    public Created create(ContainerDefinition requested) throws RuntimeFailure {
+        var definition = requested.with(networks.withEngineNames(requested.networking()));
         var call = EngineCall.post("containers", "create")
-                .with("name", order.name())
-                .since(ContainerRequest.needs(order));
-        var engine = new EngineTraits(http.apiVersionFor(call), EngineReader.confinedBy(http.info(), "selinux"));
+                .with("name", definition.name())
+                .withMinVersion(ContainerRequest.minApiVersion(definition));
+        var engine = new EngineTraits(http.apiVersionFor(call), EngineReader.hasSecurityOption(http.info(), "selinux"));
         try {
-            var created = http.call(call.sending(rotation.apply(ContainerRequest.of(order, engine), http.info())));
+            var created =
+                    http.call(call.withBody(rotation.apply(ContainerRequest.of(definition, engine), http.info())));
             var id = created.path("Id").asString("");
-            connect(id, order, connected(order, engine));
+            connect(id, definition, initialNetworks(definition, engine));
             var warnings = new ArrayList<String>();
             created.path("Warnings").forEach(warning -> warnings.add(warning.asString("")));
-            warnings.addAll(ContainerRequest.ignoredSettings(order, http.apiVersion(), engine.labels()));
-            warnings.addAll(ExistingVolumes.warnings(http, order.mounts()));
+            warnings.addAll(ContainerRequest.ignoredSettings(definition, http.apiVersion(), engine.selinux()));
+            warnings.addAll(ExistingVolumes.warnings(http, definition.mounts()));
             return new Created(id, warnings);
         } catch (RuntimeFailure failure) {
             if (failure.kind() != Kind.CONFLICT) {
                 throw failure;
             }
-            var there = inspect(order.name())
-                    .filter(container -> container.label(Labels.TASK).equals(Optional.of(order.task())))
+            var existing = inspect(definition.name())
+                    .filter(container -> container.label(Labels.TASK).equals(Optional.of(definition.task())))
                     .orElseThrow(() -> failure);
-            connect(there.container(), order, there.networks());
-            return new Created(there.container(), List.of());
+            connect(existing.container(), definition, existing.networks());
+            return new Created(existing.container(), List.of());
         }
     }
 
-    private static List<String> connected(ContainerDefinition order, EngineTraits engine) {
-        return switch (order.networking()) {
-            case Networking.Own own ->
-                ContainerRequest.atCreation(own, engine).stream()
+    private static List<String> initialNetworks(ContainerDefinition definition, EngineTraits engine) {
+        return switch (definition.networking()) {
+            case Networking.ClusterNetworks clusterNetworks ->
+                ContainerRequest.initialEndpoints(clusterNetworks, engine).stream()
                         .map(Endpoint::network)
                         .toList();
             case Networking.Predefined(var mode) -> List.of(mode);
@@ -292,14 +294,15 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     /** Connects the networks that were not included in the create request. */
-    private void connect(String container, ContainerDefinition order, List<String> connected) throws RuntimeFailure {
-        if (order.networking() instanceof Networking.Own(var endpoints)) {
+    private void connect(String container, ContainerDefinition definition, List<String> connected)
+            throws RuntimeFailure {
+        if (definition.networking() instanceof Networking.ClusterNetworks(var endpoints)) {
             for (Endpoint endpoint : endpoints) {
                 if (!connected.contains(endpoint.network())) {
                     var body = ContainerRequest.object().put("Container", container);
                     body.set("EndpointConfig", ContainerRequest.endpoint(endpoint));
                     http.call(EngineCall.post("networks", endpoint.network(), "connect")
-                            .sending(body));
+                            .withBody(body));
                 }
             }
         }
@@ -317,21 +320,22 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public void stop(String container, Duration grace) throws RuntimeFailure {
-        forStops.call(EngineCall.post("containers", container, "stop")
+        stopHttp.call(EngineCall.post("containers", container, "stop")
                 .with("t", Long.toString(ContainerRequest.seconds(grace)))
-                .within(grace.plus(EngineLimits.KILL)));
+                .withTimeout(grace.plus(EngineLimits.KILL_TIMEOUT)));
     }
 
     @Override
     public void disconnect(String container, String network) throws RuntimeFailure {
         var body = ContainerRequest.object().put("Container", container).put("Force", true);
-        http.call(
-                EngineCall.post("networks", network, "disconnect").sending(body).within(EngineLimits.KILL));
+        http.call(EngineCall.post("networks", network, "disconnect")
+                .withBody(body)
+                .withTimeout(EngineLimits.KILL_TIMEOUT));
     }
 
     @Override
     public Pause pause(List<String> containers, Duration limit) throws RuntimeFailure {
-        return GuardedPause.begin(forStops, paused, containers, limit);
+        return GuardedPause.begin(stopHttp, paused, containers, limit);
     }
 
     @Override
@@ -368,11 +372,11 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public List<OwnContainer> containers() throws RuntimeFailure {
-        var call = EngineCall.get("containers", "json").with("all", true).with("filters", ours(filters()));
-        var found = new ArrayList<OwnContainer>();
+    public List<ContainerSummary> containers() throws RuntimeFailure {
+        var call = EngineCall.get("containers", "json").with("all", true).with("filters", withOwnerFilter(filters()));
+        var found = new ArrayList<ContainerSummary>();
         for (var container : http.call(call)) {
-            found.add(new OwnContainer(
+            found.add(new ContainerSummary(
                     container.path("Id").asString(""),
                     container.path("Names").path(0).asString("").replaceFirst("^/", ""),
                     container.path("Labels").path(Labels.TASK).asString(""),
@@ -425,12 +429,12 @@ public final class DockerRuntime implements ContainerRuntime {
     public LogStream logs(String container, LogQuery query) throws RuntimeFailure {
         var state = inspect(container)
                 .orElseThrow(() -> new RuntimeFailure(Kind.NOT_FOUND, "No such container: " + container));
-        return new ContainerLogs(forClients, state).open(query);
+        return new ContainerLogs(clientHttp, state).open(query);
     }
 
     @Override
-    public ContainerOperations uses(String container) {
-        return new EngineContainerOperations(forClients, container);
+    public ContainerOperations operations(String container) {
+        return new EngineContainerOperations(clientHttp, container);
     }
 
     @Override
@@ -442,7 +446,7 @@ public final class DockerRuntime implements ContainerRuntime {
         return ContainerRequest.object();
     }
 
-    private String ours(ObjectNode filters) {
+    private String withOwnerFilter(ObjectNode filters) {
         return Labels.filter(filters, owner);
     }
 
@@ -452,8 +456,8 @@ public final class DockerRuntime implements ContainerRuntime {
 
     @Override
     public void close() {
-        forClients.close();
-        forStops.close();
+        clientHttp.close();
+        stopHttp.close();
         http.close();
     }
 }

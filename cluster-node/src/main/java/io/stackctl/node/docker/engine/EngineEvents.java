@@ -44,7 +44,7 @@ final class EngineEvents implements EventStream {
             if (closed) {
                 return Optional.empty();
             }
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 

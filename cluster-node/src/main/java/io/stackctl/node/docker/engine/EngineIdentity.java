@@ -41,7 +41,7 @@ final class EngineIdentity {
 
     void remember() {
         try {
-            version = Optional.of(http.call(EngineCall.get("version").within(EngineLimits.DESCRIBE)));
+            version = Optional.of(http.call(EngineCall.get("version").withTimeout(EngineLimits.DESCRIBE_TIMEOUT)));
         } catch (RuntimeFailure down) {
             // Keep the last known version.
         }
@@ -53,7 +53,7 @@ final class EngineIdentity {
         var unknown = EngineHttp.JSON
                 .createObjectNode()
                 .put("Version", "unknown")
-                .put("ApiVersion", ApiVersion.OURS.toString())
+                .put("ApiVersion", ApiVersion.PREFERRED.toString())
                 .put("MinAPIVersion", OLDEST_CLIENT)
                 .put("Os", "linux");
         unknown.putObject("Platform").put("Name", "");
@@ -66,7 +66,7 @@ final class EngineIdentity {
 
     Map<String, String> pingHeaders() {
         try {
-            var current = http.within(EngineLimits.DESCRIBE, "GET /_ping", ping::headers);
+            var current = http.callWithTimeout(EngineLimits.DESCRIBE_TIMEOUT, "GET /_ping", ping::headers);
             headers = current;
             if (current.containsKey(API_VERSION) && !apiVersion().equals(current.get(API_VERSION))) {
                 // The engine was upgraded.
@@ -85,7 +85,7 @@ final class EngineIdentity {
             return true;
         }
         return (placeholderUsed && covers(placeholder(), wanted))
-                || http.within(EngineLimits.DESCRIBE, "GET /version", () -> http.offers(wanted));
+                || http.callWithTimeout(EngineLimits.DESCRIBE_TIMEOUT, "GET /version", () -> http.supports(wanted));
     }
 
     private static boolean covers(JsonNode version, ApiVersion wanted) throws RuntimeFailure {

@@ -17,41 +17,41 @@ import java.util.concurrent.TimeUnit;
 /** Pauses containers, with a guard process that resumes them if the daemon does not. Used by one thread. */
 final class GuardedPause implements ContainerRuntime.Pause {
     /** The daemon's death closes the pipe. The delay lets the engine finish a pause that was just requested. */
-    private static final String GUARD =
+    private static final String GUARD_SCRIPT =
             "trap '' HUP INT TERM; [ \"$(timeout -s KILL \"$0\" cat)\" = resumed ] || { sleep 1; exec \"$@\"; }";
 
     private static final Duration GRACE = Duration.ofSeconds(5);
-    private static final Duration CALL = Duration.ofSeconds(10);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(10);
     private static final int GUARD_ATTEMPTS = 300;
 
     private final EngineHttp http;
-    private final Set<String> held;
+    private final Set<String> paused;
     private final Process guard;
     private final List<String> requested = new ArrayList<>();
     private boolean needsGuard;
 
-    private GuardedPause(EngineHttp http, Set<String> held, Process guard) {
+    private GuardedPause(EngineHttp http, Set<String> paused, Process guard) {
         this.http = http;
-        this.held = held;
+        this.paused = paused;
         this.guard = guard;
     }
 
-    /** {@code held} contains the containers while they are paused. */
-    static GuardedPause begin(EngineHttp http, Set<String> held, List<String> containers, Duration limit)
+    /** {@code paused} contains the containers while they are paused. */
+    static GuardedPause begin(EngineHttp http, Set<String> paused, List<String> containers, Duration limit)
             throws RuntimeFailure {
-        var pause = new GuardedPause(http, held, startGuard(http.address(), containers, limit));
+        var pause = new GuardedPause(http, paused, startGuard(http.address(), containers, limit));
         try {
             for (var container : containers) {
                 pause.requested.add(container);
-                held.add(container);
-                http.call(EngineCall.post("containers", container, "pause").within(CALL));
+                paused.add(container);
+                http.call(EngineCall.post("containers", container, "pause").withTimeout(CALL_TIMEOUT));
             }
             return pause;
         } catch (RuntimeFailure failure) {
             // Without a response, the pause may still take effect.
             pause.needsGuard = failure.unreachable() || Thread.currentThread().isInterrupted();
             if (failure.kind() == RuntimeFailure.Kind.CONFLICT) {
-                held.remove(pause.requested.removeLast());
+                paused.remove(pause.requested.removeLast());
             }
             pause.close();
             throw failure;
@@ -69,7 +69,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
                     "setsid",
                     "sh",
                     "-c",
-                    GUARD,
+                    GUARD_SCRIPT,
                     Long.toString(limit.plus(GRACE).toSeconds()),
                     System.getProperty("java.home") + "/bin/java",
                     "-Xmx64m",
@@ -96,7 +96,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
         boolean interrupted = Thread.interrupted();
         for (var container : requested) {
             needsGuard |= !resume(http, container);
-            held.remove(container);
+            paused.remove(container);
         }
         requested.clear();
         try (var pipe = guard.getOutputStream()) {
@@ -114,10 +114,10 @@ final class GuardedPause implements ContainerRuntime.Pause {
     /** Returns whether the container is known to be no longer paused. */
     private static boolean resume(EngineHttp http, String container) {
         try {
-            if (http.find(EngineCall.get("containers", container, "json").within(CALL))
+            if (http.find(EngineCall.get("containers", container, "json").withTimeout(CALL_TIMEOUT))
                     .filter(json -> json.path("State").path("Paused").asBoolean(false))
                     .isPresent()) {
-                http.call(EngineCall.post("containers", container, "unpause").within(CALL));
+                http.call(EngineCall.post("containers", container, "unpause").withTimeout(CALL_TIMEOUT));
             }
             return true;
         } catch (RuntimeFailure _) {

@@ -24,20 +24,20 @@ public final class LocalEngine implements AutoCloseable {
     private final EngineHttp http;
 
     /** A separate pool for calls that last as long as their client waits, so that they do not block other calls. */
-    private final EngineHttp followers;
+    private final EngineHttp streamingHttp;
 
     private final EngineIdentity identity;
 
     /** {@code address} is a URI such as {@code unix:///var/run/docker.sock}. Does not contact the engine. */
     public LocalEngine(URI address) {
         this.http = new EngineHttp(address);
-        this.followers = new EngineHttp(address, EngineLimits.FOLLOWERS);
-        this.identity = new EngineIdentity(http, new EnginePing(http, followers));
+        this.streamingHttp = new EngineHttp(address, EngineLimits.MAX_LONG_CALLS);
+        this.identity = new EngineIdentity(http, new EnginePing(http, streamingHttp));
     }
 
     /** Returns the engine's {@code /info} response. */
     public ObjectNode info() throws RuntimeFailure {
-        return http.call(EngineCall.get("info").within(EngineLimits.DESCRIBE)) instanceof ObjectNode info
+        return http.call(EngineCall.get("info").withTimeout(EngineLimits.DESCRIBE_TIMEOUT)) instanceof ObjectNode info
                 ? info
                 : EngineHttp.JSON.createObjectNode();
     }
@@ -72,7 +72,7 @@ public final class LocalEngine implements AutoCloseable {
      * @param filters the filters as JSON; empty for none
      */
     public List<JsonNode> networks(String filters) throws RuntimeFailure {
-        var call = EngineCall.get("networks").within(EngineLimits.DESCRIBE);
+        var call = EngineCall.get("networks").withTimeout(EngineLimits.DESCRIBE_TIMEOUT);
         return http.call(filters.isEmpty() ? call : call.with("filters", filters))
                 .valueStream()
                 .toList();
@@ -86,7 +86,7 @@ public final class LocalEngine implements AutoCloseable {
 
     /** Inspects a network by the name or ID that it has in the engine. */
     public Optional<JsonNode> network(String nameOrId) throws RuntimeFailure {
-        return http.find(EngineCall.get("networks", nameOrId).within(EngineLimits.DESCRIBE));
+        return http.find(EngineCall.get("networks", nameOrId).withTimeout(EngineLimits.DESCRIBE_TIMEOUT));
     }
 
     public void removeNetwork(String id) throws RuntimeFailure {
@@ -98,47 +98,47 @@ public final class LocalEngine implements AutoCloseable {
      *
      * @param version the client's API version; empty for the engine's newest
      * @return the edited objects as JSON
-     * @throws RuntimeFailure also if the response exceeds {@link EngineLimits#EDITED_CHARS}
+     * @throws RuntimeFailure also if the response exceeds {@link EngineLimits#MAX_EDITED_CHARS}
      */
-    public List<String> edited(
+    public List<String> getAndEdit(
             Optional<String> version, List<String> path, Map<String, String> query, Consumer<ObjectNode> edit)
             throws RuntimeFailure {
         var call = EngineCall.get(path.toArray(String[]::new));
         for (var parameter : query.entrySet()) {
             call = call.with(parameter.getKey(), parameter.getValue());
         }
-        var apiVersion = version.isPresent() ? ApiVersion.parse(version.get()) : followers.apiVersion();
+        var apiVersion = version.isPresent() ? ApiVersion.parse(version.get()) : streamingHttp.apiVersion();
         var edited = new ArrayList<String>();
         long size = 0;
-        try (var response = followers.open(call, apiVersion);
+        try (var response = streamingHttp.open(call, apiVersion);
                 var objects = EngineHttp.JSON.readerFor(ObjectNode.class).<ObjectNode>readValues(response.getBody())) {
             while (objects.hasNextValue()) {
                 var object = objects.nextValue();
                 edit.accept(object);
                 edited.add(object.toString());
                 size += edited.getLast().length();
-                if (size > EngineLimits.EDITED_CHARS) {
+                if (size > EngineLimits.MAX_EDITED_CHARS) {
                     throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "the response to " + call + " is too large");
                 }
             }
         } catch (JacksonException failure) {
-            throw followers.lost(failure);
+            throw streamingHttp.connectionLost(failure);
         }
         return edited;
     }
 
     /** Opens the event stream with the client's parameters. Empty parameters are omitted. */
     public LocalEvents events(String since, String until, String filters) throws RuntimeFailure {
-        var call = EngineCall.get("events").within(Duration.ZERO);
+        var call = EngineCall.get("events").withTimeout(Duration.ZERO);
         call = since.isEmpty() ? call : call.with("since", since);
         call = until.isEmpty() ? call : call.with("until", until);
         call = filters.isEmpty() ? call : call.with("filters", filters);
-        return new LocalEvents(followers, followers.open(call));
+        return new LocalEvents(streamingHttp, streamingHttp.open(call));
     }
 
     @Override
     public void close() {
         http.close();
-        followers.close();
+        streamingHttp.close();
     }
 }

@@ -32,7 +32,7 @@ public final class LocalEvents implements AutoCloseable {
             if (closed) {
                 return Optional.empty();
             }
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 

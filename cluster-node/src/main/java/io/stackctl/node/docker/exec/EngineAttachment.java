@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** An attachment to a container's main process, which keeps running after the client detaches. */
-record EngineAttachment(EngineHttp http, String container) implements EngineProcessStream.Partner {
+record EngineAttachment(EngineHttp http, String container) implements EngineProcessStream.RemoteProcess {
     static ContainerCommand start(EngineHttp http, String container, boolean input) throws RuntimeFailure {
         boolean terminal = http.call(EngineCall.get("containers", container, "json"))
                 .path("Config")
@@ -24,12 +24,12 @@ record EngineAttachment(EngineHttp http, String container) implements EngineProc
             var stream = EngineStream.open(http.address(), call.target(http.apiVersionFor(call)), "");
             return new EngineProcessStream(http, new EngineAttachment(http, container), terminal, stream);
         } catch (IOException failure) {
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 
     @Override
-    public EngineCall resizing() {
+    public EngineCall resizeCall() {
         return EngineCall.post("containers", container, "resize");
     }
 

@@ -12,47 +12,47 @@ import java.io.IOException;
 import java.util.Optional;
 
 /** An exec instance in a container. */
-record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.Partner {
-    static ContainerCommand start(EngineHttp http, String container, ContainerCommand.Order order)
+record EngineCommand(EngineHttp http, String id) implements EngineProcessStream.RemoteProcess {
+    static ContainerCommand start(EngineHttp http, String container, ContainerCommand.ExecConfig config)
             throws RuntimeFailure {
         var body = ContainerRequest.object();
-        body.put("AttachStdin", order.input());
+        body.put("AttachStdin", config.input());
         body.put("AttachStdout", true);
         body.put("AttachStderr", true);
-        body.put("Tty", order.terminal().isPresent());
-        body.put("Privileged", order.privileged());
-        body.put("User", order.user());
-        body.put("WorkingDir", order.directory());
-        ContainerRequest.strings(body, "Env", order.environment());
-        ContainerRequest.strings(body, "Cmd", order.command());
+        body.put("Tty", config.terminal().isPresent());
+        body.put("Privileged", config.privileged());
+        body.put("User", config.user());
+        body.put("WorkingDir", config.directory());
+        ContainerRequest.putStrings(body, "Env", config.environment());
+        ContainerRequest.putStrings(body, "Cmd", config.command());
         var create = EngineCall.post("containers", container, "exec");
-        boolean sized = http.apiVersion().compareTo(ApiVersion.CONSOLE_SIZE) >= 0;
-        if (sized && order.terminal().isPresent()) {
-            create = create.since(ApiVersion.CONSOLE_SIZE);
-            var size = order.terminal().get();
+        boolean supportsConsoleSize = http.apiVersion().compareTo(ApiVersion.CONSOLE_SIZE) >= 0;
+        if (supportsConsoleSize && config.terminal().isPresent()) {
+            create = create.withMinVersion(ApiVersion.CONSOLE_SIZE);
+            var size = config.terminal().get();
             body.putArray("ConsoleSize").add(size.rows()).add(size.columns());
         }
-        var id = http.call(create.sending(body)).path("Id").asString("");
+        var id = http.call(create.withBody(body)).path("Id").asString("");
         var start = ContainerRequest.object()
                 .put("Detach", false)
-                .put("Tty", order.terminal().isPresent());
+                .put("Tty", config.terminal().isPresent());
         var call = EngineCall.post("exec", id, "start");
         try {
             var stream = EngineStream.open(http.address(), call.target(http.apiVersionFor(call)), start.toString());
             var command = new EngineProcessStream(
-                    http, new EngineCommand(http, id), order.terminal().isPresent(), stream);
-            if (!sized && order.terminal().isPresent()) {
+                    http, new EngineCommand(http, id), config.terminal().isPresent(), stream);
+            if (!supportsConsoleSize && config.terminal().isPresent()) {
                 // Older engines accept the size only after the command has started.
-                command.resize(order.terminal().get());
+                command.resize(config.terminal().get());
             }
             return command;
         } catch (IOException failure) {
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 
     @Override
-    public EngineCall resizing() {
+    public EngineCall resizeCall() {
         return EngineCall.post("exec", id, "resize");
     }
 

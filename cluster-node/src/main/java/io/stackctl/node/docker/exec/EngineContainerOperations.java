@@ -11,8 +11,8 @@ import java.util.Optional;
 /** Implements {@link ContainerOperations} with the Docker Engine API. */
 public record EngineContainerOperations(EngineHttp http, String container) implements ContainerOperations {
     @Override
-    public ContainerCommand exec(ContainerCommand.Order order) throws RuntimeFailure {
-        return EngineCommand.start(http, container, order);
+    public ContainerCommand exec(ContainerCommand.ExecConfig config) throws RuntimeFailure {
+        return EngineCommand.start(http, container, config);
     }
 
     @Override
@@ -30,13 +30,13 @@ public record EngineContainerOperations(EngineHttp http, String container) imple
     }
 
     @Override
-    public ContainerCommand take(String path) throws RuntimeFailure {
-        return files().take(path);
+    public ContainerCommand getArchive(String path) throws RuntimeFailure {
+        return files().getArchive(path);
     }
 
     @Override
-    public ContainerCommand put(String directory) throws RuntimeFailure {
-        return files().put(directory);
+    public ContainerCommand putArchive(String directory) throws RuntimeFailure {
+        return files().putArchive(directory);
     }
 
     @Override

@@ -29,9 +29,9 @@ record EngineFiles(EngineHttp http, String container) {
     }
 
     Optional<ContainerOperations.Kind> fileKind(String path) throws RuntimeFailure {
-        var there = path;
-        for (int link = 0; link <= EngineLimits.LINKS; link++) {
-            try (var response = http.open(archive(EngineCall.head("containers", container, "archive"), there))) {
+        var current = path;
+        for (int link = 0; link <= EngineLimits.MAX_SYMLINKS; link++) {
+            try (var response = http.open(archive(EngineCall.head("containers", container, "archive"), current))) {
                 var header = Optional.ofNullable(response.getHeader(STAT)).orElse("");
                 var stat = EngineHttp.JSON.readTree(
                         new String(Base64.getDecoder().decode(header), StandardCharsets.UTF_8));
@@ -42,7 +42,7 @@ record EngineFiles(EngineHttp http, String container) {
                                     ? ContainerOperations.Kind.FILE
                                     : ContainerOperations.Kind.DIRECTORY);
                 }
-                there = stat.path("linkTarget").asString("");
+                current = stat.path("linkTarget").asString("");
             } catch (RuntimeFailure failure) {
                 if (failure.kind() == RuntimeFailure.Kind.NOT_FOUND) {
                     return Optional.empty();
@@ -56,17 +56,17 @@ record EngineFiles(EngineHttp http, String container) {
         throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "too many levels of symbolic links: " + path);
     }
 
-    ContainerCommand take(String path) throws RuntimeFailure {
+    ContainerCommand getArchive(String path) throws RuntimeFailure {
         return new Archive(http, http.open(archive(EngineCall.get("containers", container, "archive"), path)));
     }
 
-    ContainerCommand put(String directory) throws RuntimeFailure {
+    ContainerCommand putArchive(String directory) throws RuntimeFailure {
         var call = archive(EngineCall.put("containers", container, "archive"), directory)
                 .with("noOverwriteDirNonDir", true);
         try {
             return new Unpacking(http, EngineStream.upload(http.address(), call.target(http.apiVersionFor(call))));
         } catch (IOException failure) {
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 
@@ -77,7 +77,7 @@ record EngineFiles(EngineHttp http, String container) {
                 var bytes = response.getBody().readNBytes(EngineLimits.STREAM_BYTES);
                 return bytes.length == 0 ? Optional.empty() : Optional.of(new Output(false, Bytes.of(bytes)));
             } catch (IOException failure) {
-                throw http.lost(failure);
+                throw http.connectionLost(failure);
             }
         }
 
@@ -111,10 +111,10 @@ record EngineFiles(EngineHttp http, String container) {
         @Override
         public Optional<Output> next() throws RuntimeFailure {
             try {
-                stream.requireAgreement();
+                stream.requireSuccess();
                 return Optional.empty();
             } catch (IOException failure) {
-                throw http.lost(failure);
+                throw http.connectionLost(failure);
             }
         }
 

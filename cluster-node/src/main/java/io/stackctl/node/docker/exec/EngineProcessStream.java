@@ -16,19 +16,19 @@ final class EngineProcessStream implements ContainerCommand {
     private static final int STDERR = 2;
 
     private final EngineHttp http;
-    private final Partner partner;
+    private final RemoteProcess remote;
     private final boolean terminal;
     private final EngineStream stream;
     /** The bytes remaining in the current frame. */
-    private int left;
+    private int remaining;
 
     private boolean stderr;
     private volatile boolean closed;
 
     /** The process at the other end of the stream. */
-    interface Partner {
+    interface RemoteProcess {
         /** Returns the resize request, without the size parameters. */
-        EngineCall resizing();
+        EngineCall resizeCall();
 
         /** {@code exitCode} is 0 while the process runs. */
         record State(boolean running, int exitCode, Optional<MainProcess> process) {}
@@ -40,9 +40,9 @@ final class EngineProcessStream implements ContainerCommand {
     }
 
     /** With {@code terminal}, stdout and stderr are one stream without frames. */
-    EngineProcessStream(EngineHttp http, Partner partner, boolean terminal, EngineStream stream) {
+    EngineProcessStream(EngineHttp http, RemoteProcess remote, boolean terminal, EngineStream stream) {
         this.http = http;
-        this.partner = partner;
+        this.remote = remote;
         this.terminal = terminal;
         this.stream = stream;
     }
@@ -50,27 +50,27 @@ final class EngineProcessStream implements ContainerCommand {
     @Override
     public Optional<Output> next() throws RuntimeFailure {
         try {
-            while (!terminal && left == 0) {
+            while (!terminal && remaining == 0) {
                 int kind = stream.read();
                 if (kind < 0) {
                     return Optional.empty();
                 }
                 stderr = kind == STDERR;
-                left = length();
+                remaining = readFrameLength();
             }
-            var bytes = stream.read(terminal ? EngineLimits.STREAM_BYTES : left);
-            left -= terminal ? 0 : bytes.length;
+            var bytes = stream.read(terminal ? EngineLimits.STREAM_BYTES : remaining);
+            remaining -= terminal ? 0 : bytes.length;
             return bytes.length == 0 ? Optional.empty() : Optional.of(new Output(stderr, Bytes.of(bytes)));
         } catch (IOException failure) {
             if (closed) {
                 return Optional.empty();
             }
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 
     /** Reads the rest of a frame header: three padding bytes and a four-byte length. */
-    private int length() throws IOException {
+    private int readFrameLength() throws IOException {
         long length = 0;
         for (int i = 0; i < 7; i++) {
             int next = stream.read();
@@ -96,7 +96,7 @@ final class EngineProcessStream implements ContainerCommand {
 
     @Override
     public void endInput() {
-        if (!partner.supportsHalfClose()) {
+        if (!remote.supportsHalfClose()) {
             return;
         }
         try {
@@ -109,12 +109,12 @@ final class EngineProcessStream implements ContainerCommand {
     @Override
     public void resize(Size size) throws RuntimeFailure {
         try {
-            var _ = http.call(partner.resizing()
+            var _ = http.call(remote.resizeCall()
                     .with("h", Integer.toString(size.rows()))
                     .with("w", Integer.toString(size.columns())));
-        } catch (RuntimeFailure ended) {
-            if (ended.kind() == RuntimeFailure.Kind.UNREACHABLE) {
-                throw ended;
+        } catch (RuntimeFailure failure) {
+            if (failure.kind() == RuntimeFailure.Kind.UNREACHABLE) {
+                throw failure;
             }
         }
     }
@@ -122,23 +122,23 @@ final class EngineProcessStream implements ContainerCommand {
     /** Polls, because the engine may close the stream shortly before it knows the exit code. */
     @Override
     public int exitCode() throws RuntimeFailure, InterruptedException {
-        long end = System.nanoTime() + EngineLimits.EXIT_CODE.toNanos();
+        long deadline = System.nanoTime() + EngineLimits.EXIT_CODE_TIMEOUT.toNanos();
         while (true) {
-            var state = partner.state();
+            var state = remote.state();
             if (!state.running()) {
                 return state.exitCode();
             }
-            if (System.nanoTime() - end > 0) {
+            if (System.nanoTime() - deadline > 0) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.BROKEN, "the process closed its output but is still running");
             }
-            TimeUnit.NANOSECONDS.sleep(EngineLimits.EXIT_CODE_POLL.toNanos());
+            TimeUnit.NANOSECONDS.sleep(EngineLimits.EXIT_CODE_POLL_INTERVAL.toNanos());
         }
     }
 
     @Override
     public Optional<MainProcess> process() throws RuntimeFailure {
-        return partner.state().process();
+        return remote.state().process();
     }
 
     @Override

@@ -17,8 +17,8 @@ public record EngineCall(
         Map<String, String> query,
         Map<String, String> headers,
         Optional<JsonNode> body,
-        ApiVersion least,
-        Duration limit) {
+        ApiVersion minVersion,
+        Duration timeout) {
     public static EngineCall get(String... path) {
         return of("GET", path);
     }
@@ -42,7 +42,13 @@ public record EngineCall(
 
     private static EngineCall of(String method, String... path) {
         return new EngineCall(
-                method, encoded(path), Map.of(), Map.of(), Optional.empty(), ApiVersion.OLDEST, EngineLimits.CALL);
+                method,
+                encoded(path),
+                Map.of(),
+                Map.of(),
+                Optional.empty(),
+                ApiVersion.OLDEST,
+                EngineLimits.CALL_TIMEOUT);
     }
 
     /** Image names contain slashes, which the engine expects unescaped. */
@@ -59,9 +65,9 @@ public record EngineCall(
     }
 
     public EngineCall with(String key, String value) {
-        var more = new TreeMap<>(query);
-        more.put(key, value);
-        return new EngineCall(method, path, more, headers, body, least, limit);
+        var updated = new TreeMap<>(query);
+        updated.put(key, value);
+        return new EngineCall(method, path, updated, headers, body, minVersion, timeout);
     }
 
     public EngineCall with(String key, boolean value) {
@@ -69,22 +75,22 @@ public record EngineCall(
     }
 
     public EngineCall header(String key, String value) {
-        var more = new TreeMap<>(headers);
-        more.put(key, value);
-        return new EngineCall(method, path, query, more, body, least, limit);
+        var updated = new TreeMap<>(headers);
+        updated.put(key, value);
+        return new EngineCall(method, path, query, updated, body, minVersion, timeout);
     }
 
-    public EngineCall sending(JsonNode json) {
-        return new EngineCall(method, path, query, headers, Optional.of(json), least, limit);
+    public EngineCall withBody(JsonNode json) {
+        return new EngineCall(method, path, query, headers, Optional.of(json), minVersion, timeout);
     }
 
     /** Sets the minimum API version for the request. */
-    public EngineCall since(ApiVersion version) {
-        return new EngineCall(method, path, query, headers, body, version, limit);
+    public EngineCall withMinVersion(ApiVersion version) {
+        return new EngineCall(method, path, query, headers, body, version, timeout);
     }
 
-    public EngineCall within(Duration longer) {
-        return new EngineCall(method, path, query, headers, body, least, longer);
+    public EngineCall withTimeout(Duration newTimeout) {
+        return new EngineCall(method, path, query, headers, body, minVersion, newTimeout);
     }
 
     /** Returns the path and query for this API version. */

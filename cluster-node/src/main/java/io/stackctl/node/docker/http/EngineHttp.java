@@ -42,7 +42,7 @@ public final class EngineHttp implements AutoCloseable {
     private final String address;
     private final DockerHttpClient client;
     /** The engine's API versions. Queried again after an outage, because the engine may have been replaced. */
-    private final AtomicReference<Optional<Offer>> offered;
+    private final AtomicReference<Optional<VersionRange>> cachedVersions;
 
     /** The engine's {@code /info} response, cached until an outage. */
     private final AtomicReference<Optional<JsonNode>> info;
@@ -50,10 +50,10 @@ public final class EngineHttp implements AutoCloseable {
     private volatile boolean closed;
 
     /** The range of API versions that an engine supports. */
-    private record Offer(ApiVersion oldest, ApiVersion newest) {}
+    private record VersionRange(ApiVersion oldest, ApiVersion newest) {}
 
     public EngineHttp(URI address) {
-        this(address, EngineLimits.CONNECTIONS);
+        this(address, EngineLimits.MAX_CONNECTIONS);
     }
 
     /** {@code connections} limits concurrent connections; further calls wait for a free connection. */
@@ -64,22 +64,22 @@ public final class EngineHttp implements AutoCloseable {
     private EngineHttp(
             URI address,
             int connections,
-            AtomicReference<Optional<Offer>> offered,
+            AtomicReference<Optional<VersionRange>> cachedVersions,
             AtomicReference<Optional<JsonNode>> info) {
-        this.offered = offered;
+        this.cachedVersions = cachedVersions;
         this.info = info;
         this.engine = address;
         this.address = address.toString();
         this.client = new ZerodepDockerHttpClient.Builder()
                 .dockerHost(address)
                 .maxConnections(connections)
-                .connectionTimeout(EngineLimits.CONNECT)
+                .connectionTimeout(EngineLimits.CONNECT_TIMEOUT)
                 .build();
     }
 
     /** Returns a client with its own connections, for calls that must not starve this client's. The caller closes it. */
     public EngineHttp separatePool(int connections) {
-        return new EngineHttp(engine, connections, offered, info);
+        return new EngineHttp(engine, connections, cachedVersions, info);
     }
 
     public URI address() {
@@ -100,28 +100,31 @@ public final class EngineHttp implements AutoCloseable {
 
     /** Returns the JSON response, or a missing node if it has no body. */
     public JsonNode call(EngineCall call) throws RuntimeFailure {
-        return call.limit().isZero() ? readJson(call) : within(call.limit(), call.toString(), () -> readJson(call));
+        return call.timeout().isZero()
+                ? readJson(call)
+                : callWithTimeout(call.timeout(), call.toString(), () -> readJson(call));
     }
 
     /**
      * The engine's socket has no timeout, so the call runs on another thread that is abandoned if it takes too long.
      */
-    public <T> T within(Duration limit, String description, Callable<T> call) throws RuntimeFailure {
+    public <T> T callWithTimeout(Duration timeout, String description, Callable<T> call) throws RuntimeFailure {
         var response = new FutureTask<>(call);
         var thread = Thread.ofVirtual().name("engine-call").start(response);
         try {
-            return response.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            return response.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
         } catch (ExecutionException failure) {
-            if (failure.getCause() instanceof RuntimeFailure ofEngine) {
-                throw ofEngine;
+            if (failure.getCause() instanceof RuntimeFailure engineFailure) {
+                throw engineFailure;
             }
             throw new IllegalStateException(failure.getCause());
-        } catch (TimeoutException late) {
+        } catch (TimeoutException timedOut) {
             thread.interrupt();
-            forget();
+            clearCache();
             throw RuntimeFailure.unreachable(
                     address,
-                    new IOException("no response to " + description + " within " + limit.toSeconds() + " s", late));
+                    new IOException(
+                            "no response to " + description + " within " + timeout.toSeconds() + " s", timedOut));
         } catch (InterruptedException interrupted) {
             thread.interrupt();
             Thread.currentThread().interrupt();
@@ -134,7 +137,7 @@ public final class EngineHttp implements AutoCloseable {
             var bytes = response.getBody().readAllBytes();
             return bytes.length == 0 ? MissingNode.getInstance() : JSON.readTree(bytes);
         } catch (IOException | JacksonException failure) {
-            throw lost(failure);
+            throw connectionLost(failure);
         }
     }
 
@@ -165,53 +168,53 @@ public final class EngineHttp implements AutoCloseable {
 
     /** Returns the API version to use for this call. */
     public ApiVersion apiVersionFor(EngineCall call) throws RuntimeFailure {
-        var offer = offer();
-        var engine = offer.newest;
-        if (engine.compareTo(call.least()) < 0) {
+        var versions = supportedVersions();
+        var engine = versions.newest;
+        if (engine.compareTo(call.minVersion()) < 0) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
-                    "Docker Engine API version " + call.least() + " is required, but the engine at " + address
+                    "Docker Engine API version " + call.minVersion() + " is required, but the engine at " + address
                             + " supports only " + engine);
         }
-        return ApiVersion.OURS.orNewer(call.least()).orNewer(offer.oldest).orOlder(engine);
+        return ApiVersion.PREFERRED.max(call.minVersion()).max(versions.oldest).min(engine);
     }
 
     /** The newest API version that the engine supports. */
     public ApiVersion apiVersion() throws RuntimeFailure {
-        return offer().newest;
+        return supportedVersions().newest;
     }
 
-    public boolean offers(ApiVersion version) throws RuntimeFailure {
-        var offer = offer();
-        return version.compareTo(offer.oldest) >= 0 && version.compareTo(offer.newest) <= 0;
+    public boolean supports(ApiVersion version) throws RuntimeFailure {
+        var versions = supportedVersions();
+        return version.compareTo(versions.oldest) >= 0 && version.compareTo(versions.newest) <= 0;
     }
 
     /** Returns the cached {@code /info} response. Its counters may be outdated. */
     public JsonNode info() throws RuntimeFailure {
-        var known = info.get();
-        if (known.isPresent()) {
-            return known.get();
+        var cached = info.get();
+        if (cached.isPresent()) {
+            return cached.get();
         }
-        var read = call(EngineCall.get("info").within(EngineLimits.DESCRIBE));
-        info.set(Optional.of(read));
-        return read;
+        var response = call(EngineCall.get("info").withTimeout(EngineLimits.DESCRIBE_TIMEOUT));
+        info.set(Optional.of(response));
+        return response;
     }
 
-    private Offer offer() throws RuntimeFailure {
-        var known = offered.get();
-        if (known.isPresent()) {
-            return known.get();
+    private VersionRange supportedVersions() throws RuntimeFailure {
+        var cached = cachedVersions.get();
+        if (cached.isPresent()) {
+            return cached.get();
         }
         try (var response =
                 execute(Request.builder().method("GET").path("/version").build())) {
             var version = JSON.readTree(response.getBody());
             var newest = ApiVersion.parse(version.path("ApiVersion").asString(""));
             var oldest = version.path("MinAPIVersion").asString("");
-            var offer = new Offer(oldest.isEmpty() ? ApiVersion.OLDEST : ApiVersion.parse(oldest), newest);
-            offered.set(Optional.of(offer));
-            return offer;
+            var versions = new VersionRange(oldest.isEmpty() ? ApiVersion.OLDEST : ApiVersion.parse(oldest), newest);
+            cachedVersions.set(Optional.of(versions));
+            return versions;
         } catch (JacksonException failure) {
-            throw lost(failure);
+            throw connectionLost(failure);
         }
     }
 
@@ -219,29 +222,29 @@ public final class EngineHttp implements AutoCloseable {
         try {
             return client.execute(request);
         } catch (UncheckedIOException | CancellationException failure) {
-            throw lost(failure);
+            throw connectionLost(failure);
         } catch (RuntimeException failure) {
             // The transport wraps I/O errors. Anything else is a bug.
             if (failure.getCause() instanceof IOException) {
-                throw lost(failure.getCause());
+                throw connectionLost(failure.getCause());
             }
             // During shutdown, the library throws its own exceptions because the connection pool is closed.
             if (closed) {
-                throw lost(failure);
+                throw connectionLost(failure);
             }
             throw failure;
         }
     }
 
-    public RuntimeFailure lost(Throwable failure) {
-        forget();
+    public RuntimeFailure connectionLost(Throwable failure) {
+        clearCache();
         // Jackson wraps I/O errors that occur while parsing.
         var cause = failure instanceof JacksonIOException ? failure.getCause() : null;
         return RuntimeFailure.unreachable(address, cause == null ? failure : cause);
     }
 
-    private void forget() {
-        offered.set(Optional.empty());
+    private void clearCache() {
+        cachedVersions.set(Optional.empty());
         info.set(Optional.empty());
     }
 
@@ -255,7 +258,7 @@ public final class EngineHttp implements AutoCloseable {
 
     private static String message(Response response, int status) {
         try (InputStream body = response.getBody()) {
-            return message(new String(body.readNBytes(EngineLimits.ERROR_BYTES), StandardCharsets.UTF_8), status);
+            return message(new String(body.readNBytes(EngineLimits.MAX_ERROR_BYTES), StandardCharsets.UTF_8), status);
         } catch (IOException _) {
             return message("", status);
         }
@@ -268,7 +271,7 @@ public final class EngineHttp implements AutoCloseable {
             var message =
                     text.startsWith("{") ? JSON.readTree(text).path("message").asString("") : text;
             return message.isEmpty() ? "the engine returned HTTP status " + status : message;
-        } catch (JacksonException cut) {
+        } catch (JacksonException truncated) {
             return text;
         }
     }

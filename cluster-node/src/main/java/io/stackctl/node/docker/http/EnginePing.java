@@ -15,40 +15,41 @@ import java.util.TreeMap;
  */
 public final class EnginePing {
     /** Headers that describe one response rather than the engine. */
-    private static final Set<String> PASSING = Set.of("connection", "content-length", "date", "transfer-encoding");
+    private static final Set<String> PER_RESPONSE_HEADERS =
+            Set.of("connection", "content-length", "date", "transfer-encoding");
 
     /** A filter that matches no events, so the connection stays idle until the engine stops. */
     private static final String NO_EVENTS = "{\"type\":[\"none\"]}";
 
     private final EngineHttp http;
-    private final EngineHttp followers;
-    private Optional<Map<String, String>> known = Optional.empty();
+    private final EngineHttp streamingHttp;
+    private Optional<Map<String, String>> cached = Optional.empty();
 
-    public EnginePing(EngineHttp http, EngineHttp followers) {
+    public EnginePing(EngineHttp http, EngineHttp streamingHttp) {
         this.http = http;
-        this.followers = followers;
+        this.streamingHttp = streamingHttp;
     }
 
     public synchronized Map<String, String> headers() throws RuntimeFailure {
-        if (known.isPresent()) {
-            return known.get();
+        if (cached.isPresent()) {
+            return cached.get();
         }
-        var connection = followers.open(
-                EngineCall.get("events").with("filters", NO_EVENTS).within(Duration.ZERO));
-        try (var response = http.open(EngineCall.get("_ping").within(Duration.ZERO))) {
+        var connection = streamingHttp.open(
+                EngineCall.get("events").with("filters", NO_EVENTS).withTimeout(Duration.ZERO));
+        try (var response = http.open(EngineCall.get("_ping").withTimeout(Duration.ZERO))) {
             var headers = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
             response.getHeaders().forEach((name, values) -> headers.put(String.valueOf(name), values.getFirst()));
-            headers.keySet().removeAll(PASSING);
-            known = Optional.of(headers);
+            headers.keySet().removeAll(PER_RESPONSE_HEADERS);
+            cached = Optional.of(headers);
         } catch (RuntimeFailure unreachable) {
             connection.close();
             throw unreachable;
         }
-        Thread.ofVirtual().name("engine-ping").start(() -> forgetAfter(connection));
-        return known.get();
+        Thread.ofVirtual().name("engine-ping").start(() -> invalidateOnClose(connection));
+        return cached.get();
     }
 
-    private void forgetAfter(Response connection) {
+    private void invalidateOnClose(Response connection) {
         try (connection) {
             while (connection.getBody().read() >= 0) {
                 // Discard the data.
@@ -57,7 +58,7 @@ public final class EnginePing {
             // Treat an error like the end of the stream.
         }
         synchronized (this) {
-            known = Optional.empty();
+            cached = Optional.empty();
         }
     }
 }

@@ -23,7 +23,7 @@ public final class EngineStream implements AutoCloseable {
     private static final Pattern LENGTH = Pattern.compile("(?im)^content-length: *(\\d{1,9})");
 
     private final SocketChannel channel;
-    private final ByteBuffer arrived =
+    private final ByteBuffer readBuffer =
             ByteBuffer.allocate(EngineLimits.STREAM_BYTES).flip();
 
     private EngineStream(SocketChannel channel) {
@@ -66,7 +66,7 @@ public final class EngineStream implements AutoCloseable {
             channel.connect(address);
             stream.write(head.getBytes(StandardCharsets.US_ASCII));
             stream.write(content);
-            stream.requireAgreement();
+            stream.requireSuccess();
             return stream;
         } catch (IOException | RuntimeFailure failure) {
             stream.close();
@@ -82,11 +82,11 @@ public final class EngineStream implements AutoCloseable {
     }
 
     /** Reads the response headers, and throws with the response body if the status is an error. */
-    public void requireAgreement() throws IOException, RuntimeFailure {
+    public void requireSuccess() throws IOException, RuntimeFailure {
         var head = new ByteArrayOutputStream();
         while (!head.toString(StandardCharsets.ISO_8859_1).endsWith("\r\n\r\n")) {
             int next = read();
-            if (next < 0 || head.size() > EngineLimits.HEAD_BYTES) {
+            if (next < 0 || head.size() > EngineLimits.MAX_HEADER_BYTES) {
                 throw new IOException("the engine's response headers are incomplete or too long");
             }
             head.write(next);
@@ -99,7 +99,7 @@ public final class EngineStream implements AutoCloseable {
         }
         var length = LENGTH.matcher(text);
         var message = new ByteArrayOutputStream();
-        int size = length.find() ? Math.min(Integer.parseInt(length.group(1)), EngineLimits.ERROR_BYTES) : 0;
+        int size = length.find() ? Math.min(Integer.parseInt(length.group(1)), EngineLimits.MAX_ERROR_BYTES) : 0;
         for (int next = size > 0 ? read() : -1;
                 next >= 0 && message.size() < size;
                 next = message.size() < size ? read() : -1) {
@@ -111,24 +111,24 @@ public final class EngineStream implements AutoCloseable {
 
     /** Returns the next byte, or -1 at the end. */
     public int read() throws IOException {
-        return fill() ? Byte.toUnsignedInt(arrived.get()) : -1;
+        return fill() ? Byte.toUnsignedInt(readBuffer.get()) : -1;
     }
 
-    /** Reads up to {@code most} bytes, blocking until one is available. Returns no bytes at the end. */
-    public byte[] read(int most) throws IOException {
-        if (most == 0 || !fill()) {
+    /** Reads up to {@code maxBytes} bytes, blocking until one is available. Returns no bytes at the end. */
+    public byte[] read(int maxBytes) throws IOException {
+        if (maxBytes == 0 || !fill()) {
             return new byte[0];
         }
-        var bytes = new byte[Math.min(most, arrived.remaining())];
-        arrived.get(bytes);
+        var bytes = new byte[Math.min(maxBytes, readBuffer.remaining())];
+        readBuffer.get(bytes);
         return bytes;
     }
 
     private boolean fill() throws IOException {
-        if (!arrived.hasRemaining()) {
-            arrived.clear();
-            int read = channel.read(arrived);
-            arrived.flip();
+        if (!readBuffer.hasRemaining()) {
+            readBuffer.clear();
+            int read = channel.read(readBuffer);
+            readBuffer.flip();
             return read > 0;
         }
         return true;

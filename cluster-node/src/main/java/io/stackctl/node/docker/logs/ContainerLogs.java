@@ -16,10 +16,10 @@ import java.util.OptionalLong;
 /** Opens a container's log at the position that a query specifies. */
 public final class ContainerLogs {
     /** Extra chunks to read, because the first requested line may begin in them. Enough for the longest line. */
-    private static final int BEFORE = 64;
+    private static final int EXTRA_CHUNKS = 64;
 
     /** How many times to locate the range if the container keeps writing. The last attempt is used as is. */
-    private static final int TRIES = 3;
+    private static final int MAX_ATTEMPTS = 3;
 
     private final EngineHttp http;
     private final ContainerState container;
@@ -30,50 +30,50 @@ public final class ContainerLogs {
     }
 
     /** The end of a log: the number of chunks, the time of the first chunk, and the number of leading lines to skip. */
-    private record Part(long pieces, OptionalLong begin, long before) {}
+    private record TailRange(long chunks, OptionalLong firstTimestamp, long linesToSkip) {}
 
     public LogStream open(LogQuery query) throws RuntimeFailure {
         if (query.tail() <= 0) {
             return open(query, query.follow(), query.tail());
         }
-        for (int tries = 1; ; tries++) {
-            var part = part(query);
-            var logs = open(query, query.follow(), part.pieces());
-            if (part.begin().isEmpty() || tries == TRIES || begins(logs, part)) {
-                logs.skip(part.before());
+        for (int attempt = 1; ; attempt++) {
+            var range = findTail(query);
+            var logs = open(query, query.follow(), range.chunks());
+            if (range.firstTimestamp().isEmpty() || attempt == MAX_ATTEMPTS || startsAt(logs, range)) {
+                logs.skip(range.linesToSkip());
                 return logs;
             }
             logs.close();
         }
     }
 
-    private static boolean begins(EngineLogs logs, Part part) throws RuntimeFailure {
+    private static boolean startsAt(EngineLogs logs, TailRange range) throws RuntimeFailure {
         try {
-            return logs.begin().equals(part.begin());
+            return logs.firstTimestamp().equals(range.firstTimestamp());
         } catch (RuntimeFailure failure) {
             logs.close();
             throw failure;
         }
     }
 
-    private Part part(LogQuery query) throws RuntimeFailure {
-        for (long pieces = query.tail() + BEFORE; ; pieces *= 4) {
-            try (var past = open(query, false, pieces)) {
+    private TailRange findTail(LogQuery query) throws RuntimeFailure {
+        for (long chunks = query.tail() + EXTRA_CHUNKS; ; chunks *= 4) {
+            try (var history = open(query, false, chunks)) {
                 long lines = 0;
-                long whole = 0;
-                while (isLine(past)) {
+                long completeLines = 0;
+                while (skipLine(history)) {
                     lines++;
-                    whole += past.count() > BEFORE ? 1 : 0;
+                    completeLines += history.count() > EXTRA_CHUNKS ? 1 : 0;
                 }
-                if (past.count() < pieces || whole >= query.tail()) {
-                    return new Part(pieces, past.begin(), Math.max(0, lines - query.tail()));
+                if (history.count() < chunks || completeLines >= query.tail()) {
+                    return new TailRange(chunks, history.firstTimestamp(), Math.max(0, lines - query.tail()));
                 }
             }
         }
     }
 
     /** Ignores a read error, which the reader gets again after the readable lines. */
-    private static boolean isLine(EngineLogs logs) {
+    private static boolean skipLine(EngineLogs logs) {
         try {
             return logs.next().isPresent();
         } catch (RuntimeFailure _) {
@@ -81,20 +81,20 @@ public final class ContainerLogs {
         }
     }
 
-    private EngineLogs open(LogQuery query, boolean follow, long pieces) throws RuntimeFailure {
+    private EngineLogs open(LogQuery query, boolean follow, long chunks) throws RuntimeFailure {
         var call = EngineCall.get("containers", container.container(), "logs")
                 .with("timestamps", true)
                 .with("follow", follow)
                 .with("stdout", query.stdout())
                 .with("stderr", query.stderr())
-                .with("tail", pieces < 0 ? "all" : Long.toString(pieces));
+                .with("tail", chunks < 0 ? "all" : Long.toString(chunks));
         if (query.since() > 0) {
             call = call.with("since", time(query.since()));
         }
         if (query.until() > 0) {
             call = call.with("until", time(query.until()));
         }
-        return new EngineLogs(http, http.open(call), container.terminal(), query.longest());
+        return new EngineLogs(http, http.open(call), container.terminal(), query.maxLineBytes());
     }
 
     private static String time(long nanos) {

@@ -20,7 +20,7 @@ import java.util.Optional;
 final class EngineLogChunkReader {
     private static final int STDERR = 2;
     /** The stream number of the engine's own errors. */
-    private static final int ENGINE = 3;
+    private static final int SYSTEM_ERROR = 3;
 
     private final DataInputStream input;
     private final boolean terminal;
@@ -39,35 +39,35 @@ final class EngineLogChunkReader {
      */
     Optional<EngineLogChunk> next() throws IOException, RuntimeFailure {
         try {
-            return terminal ? written() : framed();
+            return terminal ? readRaw() : readFramed();
         } catch (EOFException _) {
             return Optional.empty();
         }
     }
 
     /** The eight-byte header holds the stream number, three padding bytes and the length. */
-    private Optional<EngineLogChunk> framed() throws IOException, RuntimeFailure {
+    private Optional<EngineLogChunk> readFramed() throws IOException, RuntimeFailure {
         int stream = input.readUnsignedByte();
         input.skipNBytes(3);
         int length = input.readInt();
-        if (length < 0 || length > LogLimits.FRAME_BYTES) {
+        if (length < 0 || length > LogLimits.MAX_FRAME_BYTES) {
             throw new IOException(
                     "the engine sent an oversized log frame of " + Integer.toUnsignedString(length) + " bytes");
         }
         var bytes = new byte[length];
         input.readFully(bytes);
-        if (stream == ENGINE) {
-            throw ofEngine(bytes);
+        if (stream == SYSTEM_ERROR) {
+            throw engineError(bytes);
         }
         return Optional.of(EngineLogChunk.parse(bytes, stream == STDERR));
     }
 
-    private Optional<EngineLogChunk> written() throws IOException, RuntimeFailure {
+    private Optional<EngineLogChunk> readRaw() throws IOException, RuntimeFailure {
         var bytes = new ByteArrayOutputStream();
         int next = input.read();
         while (next >= 0) {
             bytes.write(next);
-            if (next == '\n' || bytes.size() == EngineLogChunk.STAMP + EngineLogChunk.FULL) {
+            if (next == '\n' || bytes.size() == EngineLogChunk.TIMESTAMP_LENGTH + EngineLogChunk.FULL_CHUNK_BYTES) {
                 break;
             }
             next = input.read();
@@ -75,17 +75,17 @@ final class EngineLogChunkReader {
         if (bytes.size() == 0) {
             return Optional.empty();
         }
-        var piece = EngineLogChunk.parse(bytes.toByteArray(), false);
+        var chunk = EngineLogChunk.parse(bytes.toByteArray(), false);
         // Some log drivers have larger buffers, so the text continues without another timestamp.
-        if (piece.nanos().isEmpty() && !inLine) {
-            throw ofEngine(bytes.toByteArray());
+        if (chunk.nanos().isEmpty() && !inLine) {
+            throw engineError(bytes.toByteArray());
         }
-        inLine = !piece.ends();
-        return Optional.of(piece);
+        inLine = !chunk.endsLine();
+        return Optional.of(chunk);
     }
 
-    private static RuntimeFailure ofEngine(byte[] bytes) {
-        int length = Math.min(bytes.length, EngineLimits.ERROR_BYTES);
+    private static RuntimeFailure engineError(byte[] bytes) {
+        int length = Math.min(bytes.length, EngineLimits.MAX_ERROR_BYTES);
         return new RuntimeFailure(Kind.BROKEN, new String(bytes, 0, length, StandardCharsets.UTF_8).strip());
     }
 }

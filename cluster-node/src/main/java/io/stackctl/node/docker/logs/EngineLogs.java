@@ -13,63 +13,63 @@ import java.util.OptionalLong;
 final class EngineLogs implements LogStream {
     private final EngineHttp http;
     private final Response response;
-    private final EngineLogChunkReader pieces;
+    private final EngineLogChunkReader chunks;
     private final LogLines lines;
-    private OptionalLong begin = OptionalLong.empty();
+    private OptionalLong firstTimestamp = OptionalLong.empty();
     private long count;
-    private long unwanted;
-    private boolean over;
+    private long linesToSkip;
+    private boolean ended;
     private volatile boolean closed;
 
-    EngineLogs(EngineHttp http, Response response, boolean terminal, int longest) {
+    EngineLogs(EngineHttp http, Response response, boolean terminal, int maxLineBytes) {
         this.http = http;
         this.response = response;
-        this.pieces = new EngineLogChunkReader(response.getBody(), terminal);
-        this.lines = new LogLines(longest);
+        this.chunks = new EngineLogChunkReader(response.getBody(), terminal);
+        this.lines = new LogLines(maxLineBytes);
     }
 
     @Override
     public Optional<LogFrame> next() throws RuntimeFailure {
         while (true) {
             var line = lines.next();
-            if (line.isEmpty() && over) {
+            if (line.isEmpty() && ended) {
                 return line;
             }
             if (line.isEmpty()) {
                 read();
-            } else if (unwanted == 0) {
+            } else if (linesToSkip == 0) {
                 return line;
             } else {
-                unwanted--;
+                linesToSkip--;
             }
         }
     }
 
     private void read() throws RuntimeFailure {
-        Optional<EngineLogChunk> piece = Optional.empty();
+        Optional<EngineLogChunk> chunk = Optional.empty();
         try {
-            piece = pieces.next();
+            chunk = chunks.next();
         } catch (IOException failure) {
             if (!closed) {
-                throw http.lost(failure);
+                throw http.connectionLost(failure);
             }
         }
-        if (piece.isEmpty()) {
+        if (chunk.isEmpty()) {
             lines.end();
-            over = true;
+            ended = true;
             return;
         }
-        begin = count == 0 ? piece.get().nanos() : begin;
+        firstTimestamp = count == 0 ? chunk.get().nanos() : firstTimestamp;
         count++;
-        lines.add(piece.get());
+        lines.add(chunk.get());
     }
 
     /** Waits for the first chunk and returns its timestamp. */
-    OptionalLong begin() throws RuntimeFailure {
-        if (count == 0 && !over) {
+    OptionalLong firstTimestamp() throws RuntimeFailure {
+        if (count == 0 && !ended) {
             read();
         }
-        return begin;
+        return firstTimestamp;
     }
 
     /** The number of chunks read. */
@@ -79,7 +79,7 @@ final class EngineLogs implements LogStream {
 
     /** Skips the next {@code number} lines. */
     void skip(long number) {
-        unwanted = number;
+        linesToSkip = number;
     }
 
     @Override

@@ -13,48 +13,48 @@ import java.util.Optional;
 /** Reassembles log lines from the engine's chunks. Stdout and stderr may each have an incomplete line. */
 final class LogLines {
     /** Appended to a line that was split. */
-    static final String CUT = " [line too long, continued on the next line]";
+    static final String SPLIT_MARKER = " [line too long, continued on the next line]";
 
-    private final int longest;
-    private final Unfinished stdout = new Unfinished();
-    private final Unfinished stderr = new Unfinished();
-    private final Deque<LogFrame> whole = new ArrayDeque<>();
-    private long latest;
+    private final int maxLineBytes;
+    private final PartialLine stdout = new PartialLine();
+    private final PartialLine stderr = new PartialLine();
+    private final Deque<LogFrame> completed = new ArrayDeque<>();
+    private long latestNanos;
 
-    private static final class Unfinished {
+    private static final class PartialLine {
         private final ByteArrayOutputStream text = new ByteArrayOutputStream();
         private boolean started;
         private long nanos;
     }
 
-    /** {@code longest} is the maximum line length in bytes; longer lines are split. */
-    LogLines(int longest) {
-        this.longest = longest;
+    /** {@code maxLineBytes} is the maximum line length in bytes; longer lines are split. */
+    LogLines(int maxLineBytes) {
+        this.maxLineBytes = maxLineBytes;
     }
 
-    void add(EngineLogChunk piece) {
-        var line = piece.stderr() ? stderr : stdout;
-        if (line.started && line.text.size() + piece.text().size() > longest) {
-            line.text.writeBytes(CUT.getBytes(StandardCharsets.UTF_8));
+    void add(EngineLogChunk chunk) {
+        var line = chunk.stderr() ? stderr : stdout;
+        if (line.started && line.text.size() + chunk.text().size() > maxLineBytes) {
+            line.text.writeBytes(SPLIT_MARKER.getBytes(StandardCharsets.UTF_8));
             finish(line);
         } else if (!line.started) {
-            latest = piece.nanos().orElse(latest);
-            line.nanos = latest;
+            latestNanos = chunk.nanos().orElse(latestNanos);
+            line.nanos = latestNanos;
         }
         line.started = true;
-        line.text.writeBytes(piece.text().toArray());
-        if (piece.ends()) {
+        line.text.writeBytes(chunk.text().toArray());
+        if (chunk.endsLine()) {
             finish(line);
         }
     }
 
-    private void finish(Unfinished line) {
+    private void finish(PartialLine line) {
         byte[] text = line.text.toByteArray();
         int end = text.length;
         while (end > 0 && (text[end - 1] == '\n' || text[end - 1] == '\r')) {
             end--;
         }
-        whole.add(new LogFrame(line.nanos, line.equals(stderr), Bytes.of(Arrays.copyOf(text, end))));
+        completed.add(new LogFrame(line.nanos, line.equals(stderr), Bytes.of(Arrays.copyOf(text, end))));
         line.text.reset();
         line.started = false;
     }
@@ -66,6 +66,6 @@ final class LogLines {
 
     /** Returns the next complete line. */
     Optional<LogFrame> next() {
-        return Optional.ofNullable(whole.poll());
+        return Optional.ofNullable(completed.poll());
     }
 }

@@ -46,7 +46,7 @@ public final class LogRotation {
         if (!info.path("LoggingDriver").asString("").equals(DRIVER)) {
             return false;
         }
-        if (engine.filter(EngineProcess::runs).isEmpty()) {
+        if (engine.filter(EngineProcess::isRunning).isEmpty()) {
             engine = EngineProcess.find(processes, info.path("DockerRootDir").asString(""));
         }
         if (engine.isEmpty() && !warned) {
@@ -54,7 +54,8 @@ public final class LogRotation {
             LOG.warn("task logs are not rotated: cannot find the dockerd process to read its logging settings;"
                     + " set log-opts in its daemon.json");
         }
-        return engine.filter(found -> !found.sets("--log-driver", "log-driver") && !found.sets("--log-opt", "log-opts"))
+        return engine.filter(found ->
+                        !found.hasSetting("--log-driver", "log-driver") && !found.hasSetting("--log-opt", "log-opts"))
                 .isPresent();
     }
 }

@@ -49,7 +49,7 @@ public final class SecretFiles {
     /**
      * Opens the store at a directory, and mounts a tmpfs there unless one exists. Any other file system is rejected.
      */
-    public static SecretFiles at(Path directory, MemoryMount mount) throws IOException {
+    public static SecretFiles open(Path directory, MemoryMount mount) throws IOException {
         Files.createDirectories(directory);
         if (!mount.mounted(directory)) {
             mount.mount(directory);
@@ -100,13 +100,13 @@ public final class SecretFiles {
             StoredArchive.Layers layers)
             throws RuntimeFailure {
         try {
-            return placed(task, files, resolvConf, contents, layers);
+            return writeFiles(task, files, resolvConf, contents, layers);
         } catch (IOException failure) {
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot write the task's files: " + failure);
         }
     }
 
-    private Placed placed(
+    private Placed writeFiles(
             String task,
             List<AssignedFile> files,
             Optional<String> resolvConf,
@@ -122,15 +122,15 @@ public final class SecretFiles {
             if (ArchiveConfigs.isSynced(file.reference())) {
                 continue;
             }
-            var place = directory.resolve(Integer.toString(i));
+            var location = directory.resolve(Integer.toString(i));
             boolean archive = ArchiveConfigs.isArchive(file.reference());
-            var path = archive ? UnpackedArchives.content(place) : place;
+            var path = archive ? UnpackedArchives.content(location) : location;
             if (!Files.exists(path)) {
                 var content = contents.find(file);
                 if (content.isEmpty()) {
                     return new Placed.Missing(file);
                 }
-                write(place, file.reference(), content.get().toArray(), layers);
+                write(location, file.reference(), content.get().toArray(), layers);
             }
             binds.add(new FileBind(path, target(file), !(archive && ArchiveConfigs.isWritable(file.reference()))));
         }
@@ -160,13 +160,13 @@ public final class SecretFiles {
     public List<WritableCopy> replacedCopies(
             List<TaskAssignment> slot, Predicate<AssignedFile> matching, Predicate<TaskAssignment> successor) {
         // A task's directory last changes when its container is created.
-        var changed = new HashMap<TaskAssignment, Long>();
-        slot.forEach(task -> changed.put(
+        var modifiedAt = new HashMap<TaskAssignment, Long>();
+        slot.forEach(task -> modifiedAt.put(
                 task, root.resolve(task.key().task().value()).toFile().lastModified()));
         var copies = new ArrayList<WritableCopy>();
         var last = Optional.<WritableCopy>empty();
         for (var task : slot.stream()
-                .sorted(Comparator.comparing(task -> changed.getOrDefault(task, 0L)))
+                .sorted(Comparator.comparing(task -> modifiedAt.getOrDefault(task, 0L)))
                 .toList()) {
             if (successor.test(task)) {
                 last.ifPresent(copies::add);
@@ -193,25 +193,25 @@ public final class SecretFiles {
         return (file.content().kind() == Kind.SECRET ? "/run/secrets/" : "/") + target;
     }
 
-    private static int number(String what, String text) throws RuntimeFailure {
+    private static int number(String field, String text) throws RuntimeFailure {
         try {
             return Integer.parseUnsignedInt(text);
         } catch (NumberFormatException _) {
             throw new RuntimeFailure(
-                    RuntimeFailure.Kind.REFUSED, "the " + what + " of a secret or config must be a number: " + text);
+                    RuntimeFailure.Kind.REFUSED, "the " + field + " of a secret or config must be a number: " + text);
         }
     }
 
-    private void write(Path place, FileReference file, byte[] content, StoredArchive.Layers layers)
+    private void write(Path location, FileReference file, byte[] content, StoredArchive.Layers layers)
             throws IOException, RuntimeFailure {
         int uid = number("uid", file.uid());
         int gid = number("gid", file.gid());
         if (!ArchiveConfigs.isArchive(file)) {
-            write(place, content, uid, gid, file.mode());
+            write(location, content, uid, gid, file.mode());
             return;
         }
         try {
-            archives.unpack(content, layers, place, uid, gid);
+            archives.unpack(content, layers, location, uid, gid);
         } catch (InvalidArchive invalid) {
             throw new RuntimeFailure(
                     RuntimeFailure.Kind.REFUSED, "cannot unpack config " + file.name() + ": " + invalid.getMessage());
@@ -220,20 +220,20 @@ public final class SecretFiles {
 
     /** Writes to a temporary name and renames last, so that an existing file is always complete. */
     private static void write(Path path, byte[] content, int uid, int gid, int mode) throws IOException {
-        var unfinished = path.resolveSibling(path.getFileName() + ".new");
-        Files.deleteIfExists(unfinished);
-        var secret = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-        try (var channel =
-                FileChannel.open(unfinished, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), secret)) {
+        var temporary = path.resolveSibling(path.getFileName() + ".new");
+        Files.deleteIfExists(temporary);
+        var ownerOnly = PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+        try (var channel = FileChannel.open(
+                temporary, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly)) {
             var buffer = ByteBuffer.wrap(content);
             while (buffer.hasRemaining()) {
                 channel.write(buffer);
             }
         }
-        Files.setAttribute(unfinished, "unix:uid", uid);
-        Files.setAttribute(unfinished, "unix:gid", gid);
-        Files.setAttribute(unfinished, "unix:mode", mode & 07777);
-        Files.move(unfinished, path, StandardCopyOption.ATOMIC_MOVE);
+        Files.setAttribute(temporary, "unix:uid", uid);
+        Files.setAttribute(temporary, "unix:gid", gid);
+        Files.setAttribute(temporary, "unix:mode", mode & 07777);
+        Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
     }
 
     /** Frees the memory of an ended task's large files. A writable directory stays, because a volume may take over its writes. */
@@ -243,10 +243,10 @@ public final class SecretFiles {
             if (ArchiveConfigs.storedImage(file).isEmpty()) {
                 continue;
             }
-            var place = root.resolve(task.key().task().value()).resolve(Integer.toString(i));
+            var location = root.resolve(task.key().task().value()).resolve(Integer.toString(i));
             try {
-                if (!ArchiveConfigs.isWritable(file) || !Files.isDirectory(UnpackedArchives.content(place))) {
-                    archives.remove(place);
+                if (!ArchiveConfigs.isWritable(file) || !Files.isDirectory(UnpackedArchives.content(location))) {
+                    archives.remove(location);
                 }
             } catch (IOException failure) {
                 throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "cannot remove the task's files: " + failure);

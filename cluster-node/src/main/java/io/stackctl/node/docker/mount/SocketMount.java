@@ -100,8 +100,8 @@ public final class SocketMount {
     }
 
     /** Names the files that belong to a socket after its inode, which its hard link keeps from being reused. */
-    private Path companion(Path ofSocket, String suffix) throws IOException {
-        return directory.resolve(Files.getAttribute(ofSocket, "unix:ino") + suffix);
+    private Path companion(Path socketFile, String suffix) throws IOException {
+        return directory.resolve(Files.getAttribute(socketFile, "unix:ino") + suffix);
     }
 
     private static void unmount(Path file) throws IOException {

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 /** Mounts a tmpfs with the {@code mount} command. */
 public final class TmpfsMount implements MemoryMount {
     /** The end of umount's error for a directory that is not a mount point. */
-    private static final String NOT_THERE = "not mounted.";
+    private static final String NOT_MOUNTED = "not mounted.";
 
     private static final Path MOUNTS = Path.of("/proc/self/mounts");
 
@@ -40,14 +40,14 @@ public final class TmpfsMount implements MemoryMount {
     @Override
     public void mount(Path directory) throws IOException {
         var options = "mode=0700,nosuid,nodev,size=" + EngineLimits.SECRET_FILES_BYTES;
-        var first =
+        var noswapError =
                 MountCommand.run("mount", "-t", "tmpfs", "-o", options + ",noswap", "stackctl", directory.toString());
-        if (first.isEmpty()) {
+        if (noswapError.isEmpty()) {
             return;
         }
-        var second = MountCommand.run("mount", "-t", "tmpfs", "-o", options, "stackctl", directory.toString());
-        if (!second.isEmpty()) {
-            throw new IOException("cannot mount a tmpfs at " + directory + ": " + second);
+        var error = MountCommand.run("mount", "-t", "tmpfs", "-o", options, "stackctl", directory.toString());
+        if (!error.isEmpty()) {
+            throw new IOException("cannot mount a tmpfs at " + directory + ": " + error);
         }
     }
 
@@ -55,15 +55,15 @@ public final class TmpfsMount implements MemoryMount {
     public void unmount(Path directory) throws IOException {
         // Unpacked archives and subpaths of volumes are mounted within the tmpfs of the secrets. A failure here shows
         // as a busy parent.
-        var inside = (Files.exists(directory) ? directory.toRealPath() : directory) + "/";
+        var prefix = (Files.exists(directory) ? directory.toRealPath() : directory) + "/";
         for (var nested : mountPoints(_ -> true).reversed()) {
-            if (nested.startsWith(inside)) {
+            if (nested.startsWith(prefix)) {
                 var _ = MountCommand.run("umount", "-l", nested);
             }
         }
         var problem = MountCommand.run("umount", directory.toString());
         // The kernel also lists mounts that a later mount hides, which cannot be reached.
-        if (!problem.isEmpty() && !problem.endsWith(NOT_THERE)) {
+        if (!problem.isEmpty() && !problem.endsWith(NOT_MOUNTED)) {
             throw new IOException("cannot unmount " + directory + ": " + problem);
         }
     }

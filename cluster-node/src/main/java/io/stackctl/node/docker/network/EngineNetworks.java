@@ -44,39 +44,39 @@ public final class EngineNetworks {
     private final Map<String, String> names = new ConcurrentHashMap<>();
 
     private final Map<NetworkId, GatewayRank> ranks = new ConcurrentHashMap<>();
-    private final Ipv6Obstacles ipv6;
+    private final Ipv6Availability ipv6;
     private final StuckNetworks stuck = new StuckNetworks();
 
     public EngineNetworks(EngineHttp http, Owner owner) {
-        this(http, owner, new Ipv6Obstacles());
+        this(http, owner, new Ipv6Availability());
     }
 
-    EngineNetworks(EngineHttp http, Owner owner, Ipv6Obstacles ipv6) {
+    EngineNetworks(EngineHttp http, Owner owner, Ipv6Availability ipv6) {
         this.ipv6 = ipv6;
         this.http = http;
         this.owner = owner;
     }
 
     public void ensure(NetworkAssignment wanted) throws RuntimeFailure {
-        var network = ipv6.possible(wanted);
+        var network = ipv6.downgradeIfUnsupported(wanted);
         stuck.forget(network.id().value());
-        var there = find(network.id().value());
-        if (there.isPresent()) {
-            var known = there.get();
-            boolean whole = NetworkRequest.fits(known, network) && isNamed(known, network);
+        var existing = find(network.id().value());
+        if (existing.isPresent()) {
+            var description = existing.get();
+            boolean matches = NetworkRequest.matches(description, network) && hasAcceptableName(description, network);
             // A network that only lacks the settings for being attachable is recreated once no container uses it.
-            if (whole || (NetworkRequest.fitsTasks(known, network) && isUsed(known))) {
-                ipv6.note(network, NetworkRequest.hasIpv6(known, network));
-                ranks.put(network.id(), GatewayRank.read(known));
+            if (matches || (NetworkRequest.isUsableByTasks(description, network) && isUsed(description))) {
+                ipv6.recordExisting(network, NetworkRequest.hasIpv6(description, network));
+                ranks.put(network.id(), GatewayRank.read(description));
                 return;
             }
-            clear(known, network);
+            removeForRecreate(description, network);
         }
-        if (stuck.overlap(network.subnet())) {
-            refuseStuck(network);
+        if (stuck.overlaps(network.subnet())) {
+            requireNoStuckOverlap(network);
         }
-        if (NetworkRequest.bridge(network)) {
-            refuseUsed(network);
+        if (NetworkRequest.isBridge(network)) {
+            requireSubnetFree(network);
         }
         try {
             create(network);
@@ -85,18 +85,18 @@ public final class EngineNetworks {
                 throw failure;
             }
             create(network.withoutIpv6());
-            ipv6.refuse(network, failure.text());
+            ipv6.recordRejection(network, failure.text());
             LOG.warn(
                     "containers on this node get no IPv6 address on network {}: {}",
                     network.spec().name(),
                     failure.text());
         }
-        ipv6.note(network, true);
+        ipv6.recordExisting(network, true);
     }
 
     /** Returns why local containers get no IPv6 addresses on IPv6 networks. */
-    public Optional<String> ipv6Obstacle() {
-        return ipv6.first();
+    public Optional<String> ipv6Problem() {
+        return ipv6.firstProblem();
     }
 
     public Optional<GatewayRank> rank(NetworkId network) {
@@ -104,9 +104,9 @@ public final class EngineNetworks {
     }
 
     /** Returns whether the network has the wanted name, or another network already has that name. */
-    private boolean isNamed(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
+    private boolean hasAcceptableName(JsonNode existing, NetworkAssignment network) throws RuntimeFailure {
         var wanted = GatewayRank.wantedName(network);
-        return there.path("Name").asString("").equals(wanted)
+        return existing.path("Name").asString("").equals(wanted)
                 || filtered("name", wanted)
                         .valueStream()
                         .anyMatch(other -> other.path("Name").asString("").equals(wanted));
@@ -138,23 +138,23 @@ public final class EngineNetworks {
 
     private void create(NetworkAssignment network, String name) throws RuntimeFailure {
         if (network.ipv6().isPresent()) {
-            new RouterAdvertisements(Path.of("/")).keep();
+            new RouterAdvertisements(Path.of("/")).keepAccepting();
         }
         try {
             var request = NetworkRequest.of(network, name, owner);
-            http.call(EngineCall.post("networks", "create").sending(request));
+            http.call(EngineCall.post("networks", "create").withBody(request));
             ranks.put(network.id(), GatewayRank.read(request));
         } catch (RuntimeFailure failure) {
             if (failure.text().contains(OVERLAP)) {
                 var user = HiddenNetworks.of(http).userOf(network.subnet());
-                refuseUsed(network, network.subnet().toString(), user.map(other -> "Docker network " + other));
+                requireSubnetFree(network, network.subnet().toString(), user.map(other -> "Docker network " + other));
             }
             throw failure;
         }
-        note(network.id().value(), name);
+        recordName(network.id().value(), name);
     }
 
-    private void note(String id, String name) {
+    private void recordName(String id, String name) {
         if (name.equals(id)) {
             names.remove(id);
         } else {
@@ -170,7 +170,7 @@ public final class EngineNetworks {
             return http.find(EngineCall.get("networks", id))
                     .filter(network -> network.path("Name").asString(id).equals(id));
         }
-        note(id, found.path(0).path("Name").asString(id));
+        recordName(id, found.path(0).path("Name").asString(id));
         return Optional.of(found.path(0));
     }
 
@@ -186,11 +186,11 @@ public final class EngineNetworks {
      * Removes the existing network so that it can be recreated. Containers of another node on this engine are left
      * alone. That node may be this host before it rejoined, or another daemon that shares the engine.
      */
-    private void clear(JsonNode there, NetworkAssignment network) throws RuntimeFailure {
+    private void removeForRecreate(JsonNode existing, NetworkAssignment network) throws RuntimeFailure {
         try {
             delete(network.id().value());
         } catch (RuntimeFailure failure) {
-            var other = there.path("Labels").path(Labels.NODE).asString("");
+            var other = existing.path("Labels").path(Labels.NODE).asString("");
             if (failure.kind() != Kind.CONFLICT
                     || other.isEmpty()
                     || other.equals(owner.node().value())) {
@@ -206,7 +206,7 @@ public final class EngineNetworks {
     }
 
     /** Tries to remove the stuck networks first, because the engine may have been restarted since. */
-    private void refuseStuck(NetworkAssignment network) throws RuntimeFailure {
+    private void requireNoStuckOverlap(NetworkAssignment network) throws RuntimeFailure {
         for (var id : stuck.ids()) {
             try {
                 remove(id);
@@ -216,7 +216,7 @@ public final class EngineNetworks {
                 }
             }
         }
-        if (stuck.overlap(network.subnet())) {
+        if (stuck.overlaps(network.subnet())) {
             throw new RuntimeFailure(
                     Kind.REFUSED,
                     "subnet " + network.subnet() + " of network "
@@ -232,16 +232,16 @@ public final class EngineNetworks {
         return stuck.subnets();
     }
 
-    private static void refuseUsed(NetworkAssignment network) throws RuntimeFailure {
-        var own = Bridge.name(network.id());
-        refuseUsed(network, network.subnet().toString(), HostSubnetConflicts.userOf(network.subnet(), own));
+    private static void requireSubnetFree(NetworkAssignment network) throws RuntimeFailure {
+        var bridge = Bridge.name(network.id());
+        requireSubnetFree(network, network.subnet().toString(), HostSubnetConflicts.userOf(network.subnet(), bridge));
         if (network.ipv6().isPresent()) {
             var ipv6 = network.ipv6().get();
-            refuseUsed(network, ipv6.toString(), HostSubnetConflicts.userOf(ipv6, own));
+            requireSubnetFree(network, ipv6.toString(), HostSubnetConflicts.userOf(ipv6, bridge));
         }
     }
 
-    private static void refuseUsed(NetworkAssignment network, String subnet, Optional<String> user)
+    private static void requireSubnetFree(NetworkAssignment network, String subnet, Optional<String> user)
             throws RuntimeFailure {
         if (user.isPresent()) {
             throw new RuntimeFailure(
@@ -259,7 +259,7 @@ public final class EngineNetworks {
             delete(id);
         } catch (RuntimeFailure failure) {
             if (failure.text().contains(IN_USE)) {
-                noteIfStuck(id);
+                recordIfStuck(id);
             }
             throw failure;
         }
@@ -282,10 +282,10 @@ public final class EngineNetworks {
         }
     }
 
-    private void noteIfStuck(String id) throws RuntimeFailure {
-        var there = find(id);
-        if (there.isPresent() && !isUsed(there.get())) {
-            stuck.note(id, HiddenNetworks.subnetsOf(there.get()).toList());
+    private void recordIfStuck(String id) throws RuntimeFailure {
+        var existing = find(id);
+        if (existing.isPresent() && !isUsed(existing.get())) {
+            stuck.add(id, HiddenNetworks.subnetsOf(existing.get()).toList());
         }
     }
 
@@ -296,7 +296,7 @@ public final class EngineNetworks {
         for (var network : http.call(EngineCall.get("networks").with("filters", filters))) {
             var name = network.path("Name").asString("");
             var id = network.path("Labels").path(Labels.NETWORK).asString(name);
-            note(id, name);
+            recordName(id, name);
             ids.add(id);
         }
         stuck.keepOnly(ids);
@@ -304,15 +304,15 @@ public final class EngineNetworks {
     }
 
     /** Translates network IDs to their names in the engine. */
-    public Networking name(Networking ordered) {
-        return switch (ordered) {
-            case Networking.Own(var endpoints) ->
-                new Networking.Own(endpoints.stream()
+    public Networking withEngineNames(Networking requested) {
+        return switch (requested) {
+            case Networking.ClusterNetworks(var endpoints) ->
+                new Networking.ClusterNetworks(endpoints.stream()
                         .map(endpoint -> new Endpoint(
                                 names.getOrDefault(endpoint.network(), endpoint.network()),
                                 endpoint.address(),
                                 endpoint.options(),
-                                endpoint.ipv6().filter(_ -> ipv6.allow(endpoint.network())),
+                                endpoint.ipv6().filter(_ -> ipv6.isAvailableOn(endpoint.network())),
                                 endpoint.nameServer()))
                         .toList());
             case Networking.Predefined predefined -> predefined;
@@ -320,24 +320,25 @@ public final class EngineNetworks {
     }
 
     /** Returns the running containers on attachable networks that are not tasks. */
-    public List<StandaloneAttachment> joined() throws RuntimeFailure {
+    public List<StandaloneAttachment> standaloneAttachments() throws RuntimeFailure {
         if (names.isEmpty()) {
             return List.of();
         }
         var filters = ContainerRequest.object();
         var wanted = filters.putArray("network");
         names.values().forEach(wanted::add);
-        var joined = new ArrayList<StandaloneAttachment>();
+        var attachments = new ArrayList<StandaloneAttachment>();
         for (var container : http.call(EngineCall.get("containers", "json").with("filters", filters.toString()))) {
             if (container.path("Labels").path(Labels.NODE).isMissingNode()) {
                 http.find(EngineCall.get("containers", container.path("Id").asString(""), "json"))
-                        .ifPresent(known -> joined.addAll(StandaloneAttachments.read(known, this::named)));
+                        .ifPresent(
+                                inspected -> attachments.addAll(StandaloneAttachments.read(inspected, this::idByName)));
             }
         }
-        return joined;
+        return attachments;
     }
 
-    private Optional<NetworkId> named(String name) {
+    private Optional<NetworkId> idByName(String name) {
         return names.entrySet().stream()
                 .filter(entry -> entry.getValue().equals(name))
                 .map(entry -> new NetworkId(entry.getKey()))

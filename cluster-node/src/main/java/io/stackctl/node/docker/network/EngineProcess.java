@@ -28,7 +28,7 @@ public record EngineProcess(Path directory, List<String> arguments, JsonNode fil
         try (var all = Files.list(processes)) {
             return all.filter(EngineProcess::isEngine)
                     .flatMap(directory -> read(directory).stream())
-                    .filter(engine -> engine.keeps(dataRoot))
+                    .filter(engine -> engine.hasDataRoot(dataRoot))
                     .findFirst();
         } catch (IOException | UncheckedIOException unreadable) {
             return Optional.empty();
@@ -47,8 +47,9 @@ public record EngineProcess(Path directory, List<String> arguments, JsonNode fil
         try {
             var arguments =
                     List.of(Files.readString(directory.resolve("cmdline")).split("\0", -1));
-            var named = flag(arguments, "--config-file");
-            var file = inside(directory, named.isEmpty() ? "/etc/docker/daemon.json" : named.getLast());
+            var configured = flag(arguments, "--config-file");
+            var file = resolveInProcess(
+                    directory, configured.isEmpty() ? "/etc/docker/daemon.json" : configured.getLast());
             return Optional.of(new EngineProcess(directory, arguments, json(file)));
         } catch (IOException | InvalidPathException unreadable) {
             return Optional.empty();
@@ -66,23 +67,24 @@ public record EngineProcess(Path directory, List<String> arguments, JsonNode fil
     }
 
     /** Resolves a path as the process sees it. */
-    private static Path inside(Path directory, String path) {
+    private static Path resolveInProcess(Path directory, String path) {
         return directory.resolve((path.startsWith("/") ? "root" : "cwd/") + path);
     }
 
-    private boolean keeps(String dataRoot) {
-        var named = setting("--data-root", "data-root");
+    private boolean hasDataRoot(String dataRoot) {
+        var configured = setting("--data-root", "data-root");
         // With userns-remap, the engine reports a subdirectory of the configured data root.
-        var message = dataRoot.replaceFirst("/\\d+\\.\\d+$", "");
+        var baseDirectory = dataRoot.replaceFirst("/\\d+\\.\\d+$", "");
         try {
             return Files.isSameFile(
-                    inside(directory, named.isEmpty() ? "/var/lib/docker" : named.getLast()), Path.of(message));
-        } catch (IOException | InvalidPathException another) {
+                    resolveInProcess(directory, configured.isEmpty() ? "/var/lib/docker" : configured.getLast()),
+                    Path.of(baseDirectory));
+        } catch (IOException | InvalidPathException unreadable) {
             return false;
         }
     }
 
-    public boolean runs() {
+    public boolean isRunning() {
         return isEngine(directory);
     }
 
@@ -97,16 +99,16 @@ public record EngineProcess(Path directory, List<String> arguments, JsonNode fil
 
     /** Reads a setting from the flags or the file. The engine refuses to start if it is set in both. */
     List<String> setting(String flag, String key) {
-        var given = flag(arguments, flag);
+        var fromFlags = flag(arguments, flag);
         var value = file.path(key);
-        var written = value.isArray() ? value.valueStream() : Stream.of(value);
-        return given.isEmpty()
-                ? written.filter(JsonNode::isString).map(JsonNode::asString).toList()
-                : given;
+        var fromFile = value.isArray() ? value.valueStream() : Stream.of(value);
+        return fromFlags.isEmpty()
+                ? fromFile.filter(JsonNode::isString).map(JsonNode::asString).toList()
+                : fromFlags;
     }
 
     /** Whether a flag or the file gives the setting any value. */
-    public boolean sets(String flag, String key) {
+    public boolean hasSetting(String flag, String key) {
         return !setting(flag, key).isEmpty() || !file.path(key).isEmpty();
     }
 

@@ -13,7 +13,7 @@ public final class EngineResolver {
     private final Path root;
     private Optional<EngineProcess> process = Optional.empty();
     private volatile List<InetAddress> servers = List.of();
-    private volatile ResolverDefaults own = ResolverDefaults.NONE;
+    private volatile ResolverDefaults engineDefaults = ResolverDefaults.NONE;
 
     /** {@code root} is the root of the host's file system. */
     public EngineResolver(Path root) {
@@ -23,7 +23,7 @@ public final class EngineResolver {
     /** Reads the settings once per engine process, as the engine does. {@code info} is its {@code /info} response. */
     public synchronized void refresh(JsonNode info) {
         var dataRoot = info.path("DockerRootDir").asString("");
-        if (dataRoot.isEmpty() || process.filter(EngineProcess::runs).isPresent()) {
+        if (dataRoot.isEmpty() || process.filter(EngineProcess::isRunning).isPresent()) {
             return;
         }
         process = EngineProcess.find(root.resolve("proc"), dataRoot);
@@ -32,7 +32,7 @@ public final class EngineResolver {
                     .flatMap(list -> Stream.of(list.split(",", -1)))
                     .flatMap(EngineResolver::address)
                     .toList();
-            own = new ResolverDefaults(
+            engineDefaults = new ResolverDefaults(
                     engine.setting("--dns-search", "dns-search"), engine.setting("--dns-opt", "dns-opts"));
         });
     }
@@ -40,14 +40,14 @@ public final class EngineResolver {
     private static Stream<InetAddress> address(String text) {
         try {
             return Stream.of(InetAddress.ofLiteral(text.strip()));
-        } catch (IllegalArgumentException none) {
+        } catch (IllegalArgumentException invalid) {
             return Stream.empty();
         }
     }
 
     /** Whether the engine's process is known, runs, and installs firewall rules. */
     public synchronized boolean managesFirewall() {
-        return process.filter(engine -> engine.runs() && engine.managesFirewall())
+        return process.filter(engine -> engine.isRunning() && engine.managesFirewall())
                 .isPresent();
     }
 
@@ -57,6 +57,6 @@ public final class EngineResolver {
     }
 
     public ResolverDefaults defaults() {
-        return own.or(ResolverDefaults.read(root.resolve("etc/resolv.conf")));
+        return engineDefaults.or(ResolverDefaults.read(root.resolve("etc/resolv.conf")));
     }
 }

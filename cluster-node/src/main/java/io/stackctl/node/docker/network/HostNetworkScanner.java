@@ -39,7 +39,7 @@ public final class HostNetworkScanner {
     private static final int HEX = 16;
 
     /** The kernel's flag for a reject route. */
-    private static final int REJECTS = 0x200;
+    private static final int RTF_REJECT = 0x200;
 
     private final Path root;
 
@@ -49,40 +49,40 @@ public final class HostNetworkScanner {
     }
 
     /** {@code networks} lists the cluster networks on this node, which are omitted. */
-    public HostNetworks besides(Collection<String> networks) {
-        var own = new HashSet<String>();
-        networks.forEach(network -> own.add(Bridge.name(new NetworkId(network))));
-        var routes = new ArrayList<>(routes(own));
+    public HostNetworks scanExcluding(Collection<String> networks) {
+        var clusterBridges = new HashSet<String>();
+        networks.forEach(network -> clusterBridges.add(Bridge.name(new NetworkId(network))));
+        var routes = new ArrayList<>(routes(clusterBridges));
         resolvers().forEach(resolver -> routes.add(new Subnet(resolver, Integer.SIZE)));
-        return HostNetworks.of(addresses(own), routes);
+        return HostNetworks.of(addresses(clusterBridges), routes);
     }
 
-    private List<Ipv4Address> addresses(Set<String> own) {
+    private List<Ipv4Address> addresses(Set<String> clusterBridges) {
         try {
             return NetworkInterface.networkInterfaces()
-                    .filter(face -> !isOurs(face.getName(), own))
+                    .filter(device -> !isOurs(device.getName(), clusterBridges))
                     .flatMap(NetworkInterface::inetAddresses)
                     .map(InetAddress::getHostAddress)
                     .flatMap(address -> Ipv4Address.parse(address).stream())
                     .filter(address -> !LOOPBACK.contains(address))
                     .toList();
-        } catch (SocketException none) {
+        } catch (SocketException unreadable) {
             return List.of();
         }
     }
 
-    private List<Subnet> routes(Set<String> own) {
+    private List<Subnet> routes(Set<String> clusterBridges) {
         return read("proc/net/route")
                 .lines()
                 .skip(1)
-                .flatMap(line -> route(line.strip().split("\\s+", -1), own).stream())
+                .flatMap(line -> route(line.strip().split("\\s+", -1), clusterBridges).stream())
                 .toList();
     }
 
-    private Optional<Subnet> route(String[] columns, Set<String> own) {
+    private Optional<Subnet> route(String[] columns, Set<String> clusterBridges) {
         if (columns.length <= MASK
-                || isOurs(columns[INTERFACE], own)
-                || (Integer.parseUnsignedInt(columns[FLAGS], HEX) & REJECTS) != 0) {
+                || isOurs(columns[INTERFACE], clusterBridges)
+                || (Integer.parseUnsignedInt(columns[FLAGS], HEX) & RTF_REJECT) != 0) {
             return Optional.empty();
         }
         int prefix = Integer.bitCount(Integer.parseUnsignedInt(columns[MASK], HEX));
@@ -99,10 +99,10 @@ public final class HostNetworkScanner {
     }
 
     /** Returns whether the interface is a cluster bridge, or a tunnel interface with an owner alias. */
-    private boolean isOurs(String face, Set<String> own) {
-        return own.contains(face)
-                || (face.startsWith("vx-")
-                        && !read("sys/class/net/" + face + "/ifalias").isBlank());
+    private boolean isOurs(String device, Set<String> clusterBridges) {
+        return clusterBridges.contains(device)
+                || (device.startsWith("vx-")
+                        && !read("sys/class/net/" + device + "/ifalias").isBlank());
     }
 
     private String read(String file) {

@@ -19,30 +19,30 @@ final class HostSubnetConflicts {
     /**
      * Describes an interface that has an address in the subnet, such as {@code eth0 has 10.20.0.7}.
      *
-     * @param own the network's own interface, which is ignored
+     * @param ignoredDevice the network's own interface, which is ignored
      */
-    static Optional<String> userOf(Subnet subnet, String own) {
+    static Optional<String> userOf(Subnet subnet, String ignoredDevice) {
         return userOf(
-                own,
+                ignoredDevice,
                 address -> Ipv4Address.parse(address).filter(subnet::contains).isPresent());
     }
 
     /** Describes an interface that has an address in the IPv6 subnet. */
-    static Optional<String> userOf(Ipv6Subnet subnet, String own) {
+    static Optional<String> userOf(Ipv6Subnet subnet, String ignoredDevice) {
         return userOf(
-                own,
+                ignoredDevice,
                 address -> Ipv6Address.parse(address).filter(subnet::contains).isPresent());
     }
 
-    private static Optional<String> userOf(String own, Predicate<String> isInside) {
+    private static Optional<String> userOf(String ignoredDevice, Predicate<String> isInside) {
         try {
             return NetworkInterface.networkInterfaces()
-                    .filter(found -> !found.getName().equals(own))
-                    .flatMap(found -> found.inetAddresses()
+                    .filter(device -> !device.getName().equals(ignoredDevice))
+                    .flatMap(device -> device.inetAddresses()
                             // Strip the zone ID from an IPv6 address.
                             .map(address -> address.getHostAddress().replaceFirst("%.*", ""))
                             .filter(isInside)
-                            .map(address -> found.getName() + " has " + address))
+                            .map(address -> device.getName() + " has " + address))
                     .findFirst();
         } catch (SocketException unreadable) {
             // A host without interfaces has no conflicting address.

@@ -23,7 +23,7 @@ public final class LegacyMacInterfaces {
     private final Owner owner;
 
     /** No new such tasks are created, so the engine is no longer queried once the last has ended. */
-    private volatile boolean over;
+    private volatile boolean noneLeft;
 
     public LegacyMacInterfaces(EngineHttp http, Owner owner) {
         this.http = http;
@@ -31,13 +31,13 @@ public final class LegacyMacInterfaces {
     }
 
     public List<TaskInterface> find() throws RuntimeFailure {
-        if (over) {
+        if (noneLeft) {
             return List.of();
         }
         var call = EngineCall.get("containers", "json")
                 .with("all", true)
                 .with("filters", Labels.filter(ContainerRequest.object(), owner))
-                .within(EngineLimits.DESCRIBE);
+                .withTimeout(EngineLimits.DESCRIBE_TIMEOUT);
         var found = new ArrayList<TaskInterface>();
         boolean unstarted = false;
         for (var container : http.call(call)) {
@@ -47,17 +47,17 @@ public final class LegacyMacInterfaces {
                     container.path("NetworkSettings").path("Networks").properties()) {
                 var mac = network.getValue().path("MacAddress").asString("");
                 Ipv4Address.parse(network.getValue().path("IPAddress").asString(""))
-                        .filter(address -> isOdd(network.getKey(), address, mac))
+                        .filter(address -> hasLegacyMac(network.getKey(), address, mac))
                         .ifPresent(address -> found.add(new TaskInterface(task, address, mac)));
             }
         }
-        over = found.isEmpty() && !unstarted;
+        noneLeft = found.isEmpty() && !unstarted;
         return found;
     }
 
     /** The engine's default bridge is not connected to other nodes. */
-    private static boolean isOdd(String network, Ipv4Address address, String mac) {
-        var usual = new ContainerDefinition.Endpoint(network, address, Immutable.emptyMap()).mac();
-        return !network.equals("bridge") && !mac.isEmpty() && !mac.equalsIgnoreCase(usual);
+    private static boolean hasLegacyMac(String network, Ipv4Address address, String mac) {
+        var expected = new ContainerDefinition.Endpoint(network, address, Immutable.emptyMap()).mac();
+        return !network.equals("bridge") && !mac.isEmpty() && !mac.equalsIgnoreCase(expected);
     }
 }

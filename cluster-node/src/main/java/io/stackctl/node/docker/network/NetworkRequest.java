@@ -31,7 +31,7 @@ final class NetworkRequest {
         var body = ContainerRequest.object();
         body.put("Name", name);
         body.put("CheckDuplicate", true);
-        body.put("Driver", bridge(network) ? "bridge" : spec.driver());
+        body.put("Driver", isBridge(network) ? "bridge" : spec.driver());
         body.put("Internal", spec.internal());
         var pools = body.putObject("IPAM").put("Driver", "default").putArray("Config");
         var config = pools.addObject()
@@ -55,7 +55,7 @@ final class NetworkRequest {
      * Returns whether the network is implemented as a local bridge. Other networks are defined by their driver and may
      * be the host's LAN.
      */
-    static boolean bridge(NetworkAssignment network) {
+    static boolean isBridge(NetworkAssignment network) {
         return switch (network.spec().driver()) {
             case "", "overlay", "bridge" -> true;
             default -> false;
@@ -65,7 +65,7 @@ final class NetworkRequest {
     /** The user's options take precedence, except for the bridge name, which other parts of the daemon rely on. */
     private static Map<String, String> options(NetworkAssignment network) {
         var options = new TreeMap<String, String>();
-        if (!bridge(network)) {
+        if (!isBridge(network)) {
             options.putAll(network.spec().driverOptions());
             return options;
         }
@@ -86,26 +86,26 @@ final class NetworkRequest {
     }
 
     /** Returns whether an existing network matches the assignment. */
-    static boolean fits(JsonNode there, NetworkAssignment network) {
-        var range = there.path("IPAM").path("Config").path(0).path("IPRange").asString("");
-        return fitsTasks(there, network)
-                && hasIpv6(there, network)
+    static boolean matches(JsonNode existing, NetworkAssignment network) {
+        var range = existing.path("IPAM").path("Config").path(0).path("IPRange").asString("");
+        return isUsableByTasks(existing, network)
+                && hasIpv6(existing, network)
                 && range.equals(network.range().map(Subnet::toString).orElse(""));
     }
 
     /** Returns whether the existing network has the assigned IPv6 subnet, or none if none is assigned. */
-    static boolean hasIpv6(JsonNode there, NetworkAssignment network) {
-        var config = there.path("IPAM").path("Config").path(1);
-        return there.path("EnableIPv6").asBoolean(false)
+    static boolean hasIpv6(JsonNode existing, NetworkAssignment network) {
+        var config = existing.path("IPAM").path("Config").path(1);
+        return existing.path("EnableIPv6").asBoolean(false)
                 ? Ipv6Subnet.parse(config.path("Subnet").asString("")).equals(network.ipv6())
                 : network.ipv6().isEmpty();
     }
 
     /** Returns whether tasks can use the existing network. */
-    static boolean fitsTasks(JsonNode there, NetworkAssignment network) {
-        var config = there.path("IPAM").path("Config").path(0);
+    static boolean isUsableByTasks(JsonNode existing, NetworkAssignment network) {
+        var config = existing.path("IPAM").path("Config").path(0);
         return config.path("Subnet").asString("").equals(network.subnet().toString())
                 && config.path("Gateway").asString("").equals(network.gateway().toString())
-                && there.path("Internal").asBoolean(false) == network.spec().internal();
+                && existing.path("Internal").asBoolean(false) == network.spec().internal();
     }
 }

@@ -25,8 +25,8 @@ final class RouterAdvertisements {
     /** The kernel's flags for a default route learned from a router advertisement. */
     private static final int ADVERTISED_ROUTE_FLAGS = 0x0005_0000;
 
-    private static final String TAKEN = "1";
-    private static final String TAKEN_BY_ROUTERS = "2";
+    private static final String ACCEPT = "1";
+    private static final String ACCEPT_WHILE_FORWARDING = "2";
 
     private final Path root;
 
@@ -36,21 +36,21 @@ final class RouterAdvertisements {
     }
 
     /** Call before creating a network. */
-    void keep() {
-        for (var face : faces()) {
-            var setting = root.resolve("proc/sys/net/ipv6/conf").resolve(face).resolve("accept_ra");
+    void keepAccepting() {
+        for (var device : devicesWithAdvertisedRoute()) {
+            var setting = root.resolve("proc/sys/net/ipv6/conf").resolve(device).resolve("accept_ra");
             try {
-                if (Files.readString(setting).strip().equals(TAKEN)) {
-                    Files.writeString(setting, TAKEN_BY_ROUTERS);
-                    LOG.info("set accept_ra to 2 on {} so that it keeps accepting IPv6 router advertisements", face);
+                if (Files.readString(setting).strip().equals(ACCEPT)) {
+                    Files.writeString(setting, ACCEPT_WHILE_FORWARDING);
+                    LOG.info("set accept_ra to 2 on {} so that it keeps accepting IPv6 router advertisements", device);
                 }
             } catch (IOException failure) {
-                LOG.warn("{} may lose its IPv6 routes: {}", face, failure.getMessage());
+                LOG.warn("{} may lose its IPv6 routes: {}", device, failure.getMessage());
             }
         }
     }
 
-    private List<String> faces() {
+    private List<String> devicesWithAdvertisedRoute() {
         try {
             return Files.readString(root.resolve("proc/net/ipv6_route"), StandardCharsets.ISO_8859_1)
                     .lines()
@@ -62,7 +62,7 @@ final class RouterAdvertisements {
                     .map(columns -> columns[INTERFACE])
                     .distinct()
                     .toList();
-        } catch (IOException none) {
+        } catch (IOException unreadable) {
             return List.of();
         }
     }

@@ -29,23 +29,23 @@ final class StandaloneAttachments {
     static List<StandaloneAttachment> read(JsonNode container, Function<String, Optional<NetworkId>> networks) {
         var found = new ArrayList<StandaloneAttachment>();
         for (var network : container.path("NetworkSettings").path("Networks").properties()) {
-            var place = network.getValue();
+            var endpoint = network.getValue();
             var id = networks.apply(network.getKey());
-            var address = Ipv4Address.parse(place.path("IPAddress").asString(""));
+            var address = Ipv4Address.parse(endpoint.path("IPAddress").asString(""));
             if (id.isPresent() && address.isPresent()) {
                 found.add(new StandaloneAttachment(
-                        new AttachedContainer(id.get(), address.get(), names(container, place)),
-                        place.path("MacAddress").asString("")));
+                        new AttachedContainer(id.get(), address.get(), names(container, endpoint)),
+                        endpoint.path("MacAddress").asString("")));
             }
         }
         return found;
     }
 
     /** Returns the container's name, its network aliases (such as its Compose service name) and its hostname. */
-    private static List<String> names(JsonNode container, JsonNode place) {
+    private static List<String> names(JsonNode container, JsonNode endpoint) {
         var names = new ArrayList<String>();
         names.add(container.path("Name").asString("").replaceFirst("^/", ""));
-        place.path("Aliases").forEach(alias -> names.add(alias.asString("")));
+        endpoint.path("Aliases").forEach(alias -> names.add(alias.asString("")));
         names.add(container.path("Config").path("Hostname").asString(""));
         // The container name stays first: reverse lookups return it.
         return names.stream()

@@ -17,7 +17,7 @@ final class StuckNetworks {
 
     private final Map<String, List<Subnet>> byId = new ConcurrentHashMap<>();
 
-    void note(String id, List<Subnet> subnets) {
+    void add(String id, List<Subnet> subnets) {
         if (byId.put(id, subnets) == null) {
             LOG.warn(
                     "the engine refuses to remove network {} although no container uses it; new networks avoid {} "
@@ -32,9 +32,9 @@ final class StuckNetworks {
         byId.remove(id);
     }
 
-    /** {@code there} lists the IDs of all owned networks in the engine. */
-    void keepOnly(Collection<String> there) {
-        byId.keySet().retainAll(there);
+    /** {@code existing} lists the IDs of all owned networks in the engine. */
+    void keepOnly(Collection<String> existing) {
+        byId.keySet().retainAll(existing);
     }
 
     List<String> ids() {
@@ -45,7 +45,7 @@ final class StuckNetworks {
         return byId.values().stream().flatMap(List::stream).sorted().toList();
     }
 
-    boolean overlap(Subnet subnet) {
+    boolean overlaps(Subnet subnet) {
         return subnets().stream().anyMatch(subnet::overlaps);
     }
 }

@@ -47,9 +47,9 @@ import java.util.function.Function;
 /** Implements changes as calls to this node's own daemon, which forwards them to the leader. */
 public final class ControlChanges implements Changes {
     /** Long enough for a leader election. */
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-    private static final Duration PAUSE = Duration.ofMillis(250);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private final Channel daemon;
 
@@ -67,16 +67,16 @@ public final class ControlChanges implements Changes {
 
     private <R> R call(Function<ControlBlockingStub, R> call, Function<StatusRuntimeException, ApiException> refusal)
             throws ApiException, InterruptedException {
-        long end = System.nanoTime() + LIMIT.toNanos();
+        long deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (true) {
             try {
                 return call.apply(ControlGrpc.newBlockingStub(daemon)
-                        .withDeadlineAfter(end - System.nanoTime(), TimeUnit.NANOSECONDS));
+                        .withDeadlineAfter(deadline - System.nanoTime(), TimeUnit.NANOSECONDS));
             } catch (StatusRuntimeException refused) {
-                if (!passes(refused) || System.nanoTime() + PAUSE.toNanos() > end) {
+                if (!isRetryable(refused) || System.nanoTime() + RETRY_DELAY.toNanos() > deadline) {
                     throw refusal.apply(refused);
                 }
-                TimeUnit.NANOSECONDS.sleep(PAUSE.toNanos());
+                TimeUnit.NANOSECONDS.sleep(RETRY_DELAY.toNanos());
             }
         }
     }
@@ -85,54 +85,60 @@ public final class ControlChanges implements Changes {
      * Whether the error is temporary. A stack lock usually is; if it is held for longer, the client is told who holds
      * it.
      */
-    private static boolean passes(StatusRuntimeException refused) {
+    private static boolean isRetryable(StatusRuntimeException refused) {
         var code = refused.getStatus().getCode();
         return code == Status.Code.UNAVAILABLE
                 || code == Status.Code.ABORTED
-                || is(ProblemKind.PROBLEM_KIND_LOCKED, refused);
+                || hasProblemKind(ProblemKind.PROBLEM_KIND_LOCKED, refused);
     }
 
-    private static boolean is(ProblemKind kind, StatusRuntimeException refused) {
+    private static boolean hasProblemKind(ProblemKind kind, StatusRuntimeException refused) {
         var trailers = refused.getTrailers();
         var problem = trailers == null ? null : trailers.get(ProblemTrailer.KEY);
         return problem != null && problem.getKind() == kind;
     }
 
-    private static String request() {
+    private static String newRequestId() {
         return UUID.randomUUID().toString();
     }
 
     /** Docker clients resolve the image digest themselves. As in Docker, a service that fits no node stays pending. */
-    private static ServiceOptionsMessage options(ServiceSpec spec, Optional<String> login) {
+    private static ServiceOptionsMessage options(ServiceSpec spec, Optional<String> credentials) {
         var options = ServiceOptionsMessage.newBuilder().setAllowPending(true);
-        login.ifPresent(given -> options.addRegistryAuth(
-                Pairs.message(ImageRegistry.of(spec.container().image()), given)));
+        credentials.ifPresent(auth -> options.addRegistryAuth(
+                Pairs.message(ImageRegistry.of(spec.container().image()), auth)));
         return options.build();
     }
 
     @Override
-    public String createService(ServiceSpec spec, Optional<String> login, Optional<String> stack)
+    public String createService(ServiceSpec spec, Optional<String> credentials, Optional<String> stack)
             throws ApiException, InterruptedException {
         var request = CreateServiceRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setPartOfStack(stack.orElse(""))
                 .setSpec(SpecCodec.toMessage(spec))
-                .setOptions(options(spec, login))
+                .setOptions(options(spec, credentials))
                 .build();
         return call(control -> control.createService(request), Refusals::ofSpec).getId();
     }
 
     @Override
     public List<String> updateService(
-            String id, long version, ServiceSpec spec, boolean start, Optional<String> login, Optional<String> stack)
+            String id,
+            long version,
+            ServiceSpec spec,
+            boolean start,
+            Optional<String> credentials,
+            Optional<String> stack)
             throws ApiException, InterruptedException {
         var request = UpdateServiceRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setPartOfStack(stack.orElse(""))
                 .setServiceId(id)
                 .setVersion(version)
                 .setSpec(SpecCodec.toMessage(spec))
-                .setOptions(options(spec, login).toBuilder().setStart(start).setRecordUnchanged(stack.isEmpty()))
+                .setOptions(
+                        options(spec, credentials).toBuilder().setStart(start).setRecordUnchanged(stack.isEmpty()))
                 .build();
         return call(control -> control.updateService(request), Refusals::ofSpec).getWarningsList();
     }
@@ -140,7 +146,7 @@ public final class ControlChanges implements Changes {
     @Override
     public List<String> rollbackService(String id) throws ApiException, InterruptedException {
         var request = RollbackServiceRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setNameOrId(id)
                 .build();
         return call(control -> control.rollbackService(request)).getWarningsList();
@@ -149,7 +155,7 @@ public final class ControlChanges implements Changes {
     private static RemoveContentsRequest removal(String id, Optional<String> stack) {
         return RemoveContentsRequest.newBuilder()
                 .setPartOfStack(stack.orElse(""))
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .addNamesOrIds(id)
                 .build();
     }
@@ -178,7 +184,7 @@ public final class ControlChanges implements Changes {
             ObjectKind kind, String name, SortedMap<String, String> labels, Bytes content, Optional<String> templating)
             throws ApiException, InterruptedException {
         var request = CreateContentRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setName(name)
                 .addAllLabels(Pairs.toMessages(labels))
                 .setContent(ByteString.copyFrom(content.toArray()))
@@ -194,7 +200,7 @@ public final class ControlChanges implements Changes {
     public void labelContent(ObjectKind kind, String id, SortedMap<String, String> labels)
             throws ApiException, InterruptedException {
         var request = LabelContentRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setId(id)
                 .addAllLabels(Pairs.toMessages(labels))
                 .build();
@@ -215,7 +221,7 @@ public final class ControlChanges implements Changes {
     @Override
     public String createNetwork(NetworkSpec spec) throws ApiException, InterruptedException {
         var request = CreateNetworkRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setSpec(NetworkSpecCodec.toMessage(spec))
                 .setPartOfStack(StackLabel.of(spec.labels()).orElse(""))
                 .build();
@@ -232,7 +238,7 @@ public final class ControlChanges implements Changes {
     public void updateNode(Node node, Node.Role role, Node.Availability availability, SortedMap<String, String> labels)
             throws ApiException, InterruptedException {
         var request = UpdateNodeRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setNode(node.id().value())
                 .setRole(NodeCodec.toMessage(role))
                 .setAvailability(NodeCodec.toMessage(availability))
@@ -250,7 +256,7 @@ public final class ControlChanges implements Changes {
             } catch (StatusRuntimeException refused) {
                 // A demotion closes the node's connections, which can lose the reply. The retry is then refused because
                 // the demotion succeeded.
-                if (demotesItself && attempts.get() > 1 && isNoManager(refused)) {
+                if (demotesItself && attempts.get() > 1 && isNotManagerError(refused)) {
                     return UpdateNodeReply.getDefaultInstance();
                 }
                 throw refused;
@@ -261,7 +267,7 @@ public final class ControlChanges implements Changes {
     private boolean isSelf(Node node) throws ApiException {
         try {
             return DaemonGrpc.newBlockingStub(daemon)
-                    .withDeadlineAfter(LIMIT.toNanos(), TimeUnit.NANOSECONDS)
+                    .withDeadlineAfter(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                     .status(DaemonStatusRequest.getDefaultInstance())
                     .getNodeId()
                     .equals(node.id().value());
@@ -271,15 +277,15 @@ public final class ControlChanges implements Changes {
     }
 
     /** The leader refuses a demoted node's forwarded calls, and its own daemon refuses them once it has become a worker. */
-    private static boolean isNoManager(StatusRuntimeException refused) {
-        return is(ProblemKind.PROBLEM_KIND_NOT_A_MANAGER, refused)
+    private static boolean isNotManagerError(StatusRuntimeException refused) {
+        return hasProblemKind(ProblemKind.PROBLEM_KIND_NOT_A_MANAGER, refused)
                 || String.valueOf(refused.getStatus().getDescription()).endsWith(" is not a manager");
     }
 
     @Override
     public void removeNode(String id, boolean force) throws ApiException, InterruptedException {
         var request = RemoveNodeRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setNode(id)
                 .setForce(force)
                 .build();

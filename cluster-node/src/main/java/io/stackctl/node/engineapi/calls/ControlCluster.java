@@ -29,7 +29,7 @@ public final class ControlCluster implements Cluster {
     private static final String NO_LEADER =
             "rpc error: code = Unknown desc = The swarm does not have a leader. It's possible that too few managers are online."
                     + " Make sure more than half of the managers are online.";
-    private static final int RESPONSE_SECONDS = 10;
+    private static final int TIMEOUT_SECONDS = 10;
 
     private final DaemonState daemon;
     private final Channel control;
@@ -44,7 +44,7 @@ public final class ControlCluster implements Cluster {
         return daemon.self();
     }
 
-    private void checkManaging() throws ApiException, InterruptedException {
+    private void requireManager() throws ApiException, InterruptedException {
         var node = daemon.self();
         switch (node.state()) {
             case INACTIVE -> throw new ApiException(503, NO_CLUSTER);
@@ -59,24 +59,24 @@ public final class ControlCluster implements Cluster {
 
     @Override
     public ClusterState state() throws ApiException, InterruptedException {
-        checkManaging();
+        requireManager();
         try {
-            return daemon.fresh();
-        } catch (StatusException noMajority) {
+            return daemon.freshState();
+        } catch (StatusException noQuorum) {
             throw new ApiException(500, NO_LEADER);
         }
     }
 
     @Override
-    public Optional<ClusterState> after(ClusterState seen, Duration limit) throws InterruptedException {
-        return daemon.after(seen.revision(), limit);
+    public Optional<ClusterState> awaitAfter(ClusterState seen, Duration timeout) throws InterruptedException {
+        return daemon.awaitAfter(seen.revision(), timeout);
     }
 
     @Override
     public Managers managers() throws ApiException {
         try {
             var nodes = ControlGrpc.newBlockingStub(control)
-                    .withDeadlineAfter(RESPONSE_SECONDS, TimeUnit.SECONDS)
+                    .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .listNodes(ListNodesRequest.getDefaultInstance());
             return new Managers(nodes.getLeader(), nodes.getSilentList());
         } catch (StatusRuntimeException refused) {
@@ -96,7 +96,7 @@ public final class ControlCluster implements Cluster {
 
     @Override
     public void requireLeader() throws ApiException, InterruptedException {
-        checkManaging();
+        requireManager();
         if (!daemon.knowsLeader()) {
             // Waits for an election.
             var _ = state();

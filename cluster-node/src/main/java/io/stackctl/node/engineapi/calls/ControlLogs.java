@@ -24,18 +24,18 @@ public final class ControlLogs implements Logs {
     }
 
     @Override
-    public Optional<String> read(LogRequestOptions wanted, Reader reader)
+    public Optional<String> read(LogRequestOptions requested, Reader reader)
             throws ApiException, IOException, InterruptedException {
         var options = LogOptions.newBuilder()
-                .setFollow(wanted.follow())
-                .setStdout(wanted.stdout())
-                .setStderr(wanted.stderr())
-                .setTail(wanted.tail().orElse(LogMarks.ALL));
-        wanted.since().ifPresent(since -> options.setSince(Nanos.of(since)));
-        var missing = new ArrayList<String>();
+                .setFollow(requested.follow())
+                .setStdout(requested.stdout())
+                .setStderr(requested.stderr())
+                .setTail(requested.tail().orElse(LogMarks.ALL));
+        requested.since().ifPresent(since -> options.setSince(Nanos.of(since)));
+        var warnings = new ArrayList<String>();
         var call = ControlGrpc.newBlockingV2Stub(daemon)
                 .logs(LogsRequest.newBuilder()
-                        .addTargets(wanted.target())
+                        .addTargets(requested.target())
                         .setOptions(options)
                         .build());
         try {
@@ -43,7 +43,7 @@ public final class ControlLogs implements Logs {
                 if (line.getWarning().isEmpty()) {
                     reader.line(line(line));
                 } else {
-                    missing.add(line.getWarning());
+                    warnings.add(line.getWarning());
                 }
             }
         } catch (StatusException refused) {
@@ -51,9 +51,9 @@ public final class ControlLogs implements Logs {
         } finally {
             call.cancel("the log request has ended", null);
         }
-        return missing.isEmpty()
+        return warnings.isEmpty()
                 ? Optional.empty()
-                : Optional.of("incomplete log stream: " + String.join("; ", missing));
+                : Optional.of("incomplete log stream: " + String.join("; ", warnings));
     }
 
     private static Line line(LogLine line) {

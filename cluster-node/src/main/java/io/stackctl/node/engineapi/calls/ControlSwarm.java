@@ -21,7 +21,7 @@ import java.util.function.Supplier;
 /** Implements cluster-wide changes as calls to this node's own daemon. */
 public final class ControlSwarm implements SwarmChanges {
     /** Long enough for a leaving node to stop its tasks first. */
-    private static final Duration LIMIT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofMinutes(5);
 
     private final Channel daemon;
 
@@ -30,7 +30,7 @@ public final class ControlSwarm implements SwarmChanges {
     }
 
     private ControlGrpc.ControlBlockingStub control() {
-        return ControlGrpc.newBlockingStub(daemon).withDeadlineAfter(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+        return ControlGrpc.newBlockingStub(daemon).withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static <R> R call(Supplier<R> call) throws ApiException {
@@ -41,14 +41,14 @@ public final class ControlSwarm implements SwarmChanges {
         }
     }
 
-    private static String request() {
+    private static String newRequestId() {
         return UUID.randomUUID().toString();
     }
 
     @Override
     public String joinToken(Node.Role role, boolean rotate) throws ApiException {
         var request = JoinTokenRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setRole(NodeCodec.toMessage(role))
                 .setRotate(rotate)
                 .build();
@@ -58,7 +58,7 @@ public final class ControlSwarm implements SwarmChanges {
     @Override
     public String unlockKey(boolean rotate) throws ApiException {
         var request = UnlockKeyRequest.newBuilder()
-                .setRequestId(request())
+                .setRequestId(newRequestId())
                 .setRotate(rotate)
                 .build();
         return call(() -> control().unlockKey(request)).getUnlockKey();
@@ -66,17 +66,18 @@ public final class ControlSwarm implements SwarmChanges {
 
     @Override
     public void update(Settings settings) throws ApiException {
-        var request = UpdateClusterRequest.newBuilder().setRequestId(request());
+        var request = UpdateClusterRequest.newBuilder().setRequestId(newRequestId());
         settings.taskHistory().ifPresent(request::setTaskHistory);
         settings.nodeDownAfter().map(Duration::toMillis).ifPresent(request::setNodeDownAfterMillis);
-        settings.certificateLife().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
+        settings.certificateLifetime().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
         settings.autolock().ifPresent(request::setAutolock);
         var _ = call(() -> control().updateCluster(request.build()));
     }
 
     @Override
     public void rotateRoot() throws ApiException {
-        var request = RotateRootRequest.newBuilder().setRequestId(request()).build();
+        var request =
+                RotateRootRequest.newBuilder().setRequestId(newRequestId()).build();
         var _ = call(() -> control().rotateRoot(request));
     }
 
@@ -84,7 +85,7 @@ public final class ControlSwarm implements SwarmChanges {
     public void leave(boolean force) throws ApiException {
         try {
             var _ = DaemonGrpc.newBlockingStub(daemon)
-                    .withDeadlineAfter(LIMIT.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .leaveCluster(
                             LeaveClusterRequest.newBuilder().setForce(force).build());
         } catch (StatusRuntimeException refused) {

@@ -19,14 +19,14 @@ public interface DaemonState {
      *
      * @throws StatusException if this node is no longer a manager, or no quorum responds
      */
-    ClusterState fresh() throws StatusException, InterruptedException;
+    ClusterState freshState() throws StatusException, InterruptedException;
 
     /**
      * Waits for a revision after {@code seen} or for the timeout. Returns empty if this node is no longer a manager.
      */
-    Optional<ClusterState> after(Revision seen, Duration limit) throws InterruptedException;
+    Optional<ClusterState> awaitAfter(Revision seen, Duration timeout) throws InterruptedException;
 
-    /** Like {@link #fresh}, but falls back to the last known state after {@code wait}. Empty unless this is a manager. */
+    /** Like {@link #freshState}, but falls back to the last known state after {@code wait}. Empty unless this is a manager. */
     Optional<ClusterState> lastKnown(Duration wait) throws InterruptedException;
 
     /** Returns the networks in this node's desired state. */

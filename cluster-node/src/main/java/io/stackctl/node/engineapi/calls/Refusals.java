@@ -16,28 +16,28 @@ final class Refusals {
     static ApiException of(StatusRuntimeException refused) {
         var status = refused.getStatus();
         var description = status.getDescription();
-        var sentence = description == null ? status.getCode().name() : description;
-        if (sentence.startsWith(OUT_OF_SEQUENCE)) {
+        var message = description == null ? status.getCode().name() : description;
+        if (message.startsWith(OUT_OF_SEQUENCE)) {
             return of(500, "Unknown", OUT_OF_SEQUENCE);
         }
         return switch (status.getCode()) {
-            case INVALID_ARGUMENT -> of(400, "InvalidArgument", sentence);
-            case FAILED_PRECONDITION -> of(400, "FailedPrecondition", sentence);
-            case NOT_FOUND -> of(404, "NotFound", sentence);
-            case ALREADY_EXISTS -> exists(sentence);
-            case UNIMPLEMENTED -> of(501, "Unimplemented", sentence);
-            case UNAVAILABLE -> of(503, "Unavailable", sentence);
-            default -> of(500, "Unknown", sentence);
+            case INVALID_ARGUMENT -> of(400, "InvalidArgument", message);
+            case FAILED_PRECONDITION -> of(400, "FailedPrecondition", message);
+            case NOT_FOUND -> of(404, "NotFound", message);
+            case ALREADY_EXISTS -> alreadyExists(message);
+            case UNIMPLEMENTED -> of(501, "Unimplemented", message);
+            case UNAVAILABLE -> of(503, "Unavailable", message);
+            default -> of(500, "Unknown", message);
         };
     }
 
     /** Scripts that create objects idempotently match on these messages. */
-    private static ApiException exists(String sentence) {
-        if (sentence.startsWith("network with name ")) {
-            return new ApiException(409, sentence);
+    private static ApiException alreadyExists(String message) {
+        if (message.startsWith("network with name ")) {
+            return new ApiException(409, message);
         }
-        var conflict = sentence.startsWith("service ") ? "name conflicts with an existing object: " : "";
-        return of(409, "AlreadyExists", conflict + sentence);
+        var conflict = message.startsWith("service ") ? "name conflicts with an existing object: " : "";
+        return of(409, "AlreadyExists", conflict + message);
     }
 
     /** Converts an error about a service spec. A reference to a missing object makes the spec invalid. */
@@ -48,11 +48,11 @@ final class Refusals {
                 : of(refused);
     }
 
-    static ApiException of(Status.Code code, String sentence) {
-        return of(code.toStatus().withDescription(sentence).asRuntimeException());
+    static ApiException of(Status.Code code, String message) {
+        return of(code.toStatus().withDescription(message).asRuntimeException());
     }
 
-    private static ApiException of(int status, String code, String sentence) {
-        return new ApiException(status, "rpc error: code = " + code + " desc = " + sentence);
+    private static ApiException of(int status, String code, String message) {
+        return new ApiException(status, "rpc error: code = " + code + " desc = " + message);
     }
 }

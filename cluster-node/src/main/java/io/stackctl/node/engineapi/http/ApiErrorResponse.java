@@ -7,8 +7,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 public final class ApiErrorResponse {
     private ApiErrorResponse() {}
 
-    public static ApiResponse.Whole of(int status, String sentence) {
-        var body = JsonNodeFactory.instance.objectNode().put("message", sentence) + "\n";
-        return new ApiResponse.Whole(status, Map.of("Content-Type", "application/json"), body);
+    public static ApiResponse.Buffered of(int status, String message) {
+        var body = JsonNodeFactory.instance.objectNode().put("message", message) + "\n";
+        return new ApiResponse.Buffered(status, Map.of("Content-Type", "application/json"), body);
     }
 }

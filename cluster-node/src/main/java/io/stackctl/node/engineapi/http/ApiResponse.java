@@ -7,16 +7,16 @@ import java.util.Optional;
 /** The response to an API request. */
 public sealed interface ApiResponse {
     /** A complete response. */
-    record Whole(int status, Map<String, String> headers, String body) implements ApiResponse {}
+    record Buffered(int status, Map<String, String> headers, String body) implements ApiResponse {}
 
     /** A response that is streamed while {@code source} runs and the client is connected. */
-    record Flow(int status, Map<String, String> headers, Source source) implements ApiResponse {}
+    record Streamed(int status, Map<String, String> headers, Source source) implements ApiResponse {}
 
     /** Proxies the request to the engine. Its body and its target (path and query) are replaced if present. */
-    record OfEngine(Optional<String> body, Optional<String> target) implements ApiResponse {
-        public static final OfEngine AS_IT_IS = new OfEngine(Optional.empty());
+    record Proxied(Optional<String> body, Optional<String> target) implements ApiResponse {
+        public static final Proxied UNCHANGED = new Proxied(Optional.empty());
 
-        public OfEngine(Optional<String> body) {
+        public Proxied(Optional<String> body) {
             this(body, Optional.empty());
         }
     }
@@ -29,6 +29,6 @@ public sealed interface ApiResponse {
     /** Receives the chunks of a body. */
     interface Sink {
         /** Writes a chunk, blocking until the client can accept it. */
-        void write(byte[] piece) throws IOException, InterruptedException;
+        void write(byte[] chunk) throws IOException, InterruptedException;
     }
 }

@@ -22,13 +22,13 @@ public final class ApiServer implements AutoCloseable {
 
     private final Path socket;
     private final Channel listener;
-    private final ApiServerContext shared;
+    private final ApiServerContext context;
     private final Connections connections;
 
-    private ApiServer(Path socket, Channel listener, ApiServerContext shared, Connections connections) {
+    private ApiServer(Path socket, Channel listener, ApiServerContext context, Connections connections) {
         this.socket = socket;
         this.listener = listener;
-        this.shared = shared;
+        this.context = context;
         this.connections = connections;
     }
 
@@ -39,8 +39,9 @@ public final class ApiServer implements AutoCloseable {
      */
     public static ApiServer start(Path socket, EventLoops loops, EngineAddress engine, Endpoints endpoints)
             throws IOException {
-        var shared = new ApiServerContext(loops, engine, endpoints, new BufferBudget(HttpLimits.STREAM_BYTES));
-        var connections = new Connections(shared, Optional.empty());
+        var context =
+                new ApiServerContext(loops, engine, endpoints, new BufferBudget(HttpLimits.MAX_STREAM_BUFFER_BYTES));
+        var connections = new Connections(context, Optional.empty());
         Files.createDirectories(socket.toAbsolutePath().getParent());
         if (engine.isAt(socket)) {
             throw new IOException(socket + " is the Docker Engine's own socket: choose a different --run-dir");
@@ -63,12 +64,12 @@ public final class ApiServer implements AutoCloseable {
                     "cannot listen on " + socket + ": " + bound.cause().getMessage(), bound.cause());
         }
         SocketPermissions.apply(socket);
-        return new ApiServer(socket, bound.channel(), shared, connections);
+        return new ApiServer(socket, bound.channel(), context, connections);
     }
 
     /** Serves the same API on a TCP port, to clients that the gate authorizes. */
     public RemoteApiPort listen(InetSocketAddress address, DockerApiGate gate) throws IOException {
-        return RemoteApiPort.open(address, shared, gate);
+        return RemoteApiPort.open(address, context, gate);
     }
 
     /** Detects another listener, such as a second daemon with the same run directory. */

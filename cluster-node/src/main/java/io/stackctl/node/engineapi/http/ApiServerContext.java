@@ -8,12 +8,12 @@ import org.slf4j.LoggerFactory;
 /**
  * The state shared by all connections of the API server.
  *
- * @param streams limits the bytes buffered by hijacked (raw) connections
+ * @param streamBudget limits the bytes buffered by hijacked (raw) connections
  */
-record ApiServerContext(EventLoops loops, EngineAddress engine, Endpoints endpoints, BufferBudget streams) {
+record ApiServerContext(EventLoops loops, EngineAddress engine, Endpoints endpoints, BufferBudget streamBudget) {
     private static final Logger LOG = LoggerFactory.getLogger(ApiServer.class);
 
-    void report(String what, Throwable cause) {
-        LOG.warn("{}", what, cause);
+    void report(String message, Throwable cause) {
+        LOG.warn("{}", message, cause);
     }
 }

@@ -26,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A client connection. Reads requests one at a time and dispatches each to a local endpoint or to the engine. */
 final class ClientConnection extends ChannelInboundHandlerAdapter {
-    private final ApiServerContext shared;
+    private final ApiServerContext server;
     private final DuplexChannel channel;
     private final Optional<DockerApiGate> gate;
     private final Optional<LocalPeer> peer;
@@ -49,9 +49,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
      * @param peer the client of the local socket; empty for a remote client
      */
     ClientConnection(
-            ApiServerContext shared, DuplexChannel channel, Optional<DockerApiGate> gate, Optional<LocalPeer> peer) {
+            ApiServerContext server, DuplexChannel channel, Optional<DockerApiGate> gate, Optional<LocalPeer> peer) {
         this.peer = peer;
-        this.shared = shared;
+        this.server = server;
         this.channel = channel;
         this.gate = gate;
     }
@@ -70,8 +70,8 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         return channel;
     }
 
-    void report(Throwable fault) {
-        shared.report("an Engine API request failed", fault);
+    void report(Throwable failure) {
+        server.report("an Engine API request failed", failure);
     }
 
     boolean isInputEnded() {
@@ -90,9 +90,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             channel.read();
         } else if (message instanceof HttpRequest request) {
             begin(request);
-        } else if (message instanceof HttpContent piece && exchange.isPresent()) {
-            received = piece instanceof LastHttpContent;
-            exchange.get().take(piece);
+        } else if (message instanceof HttpContent chunk && exchange.isPresent()) {
+            received = chunk instanceof LastHttpContent;
+            exchange.get().onContent(chunk);
         } else {
             ReferenceCountUtil.release(message);
         }
@@ -121,31 +121,31 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             refuse(400, "the request path is malformed");
             return;
         }
-        shared.endpoints()
+        server.endpoints()
                 .find(request.method().name(), path.get())
                 .ifPresentOrElse(
-                        endpoint -> hand(new LocalExchange(this, request, path.get(), endpoint)),
-                        () -> pass(new EngineExchange(shared, this, request, Optional.empty())));
+                        endpoint -> handleLocally(new LocalExchange(this, request, path.get(), endpoint)),
+                        () -> proxy(new EngineExchange(server, this, request, Optional.empty())));
     }
 
-    private void hand(LocalExchange own) {
-        exchange = Optional.of(own);
-        own.begin();
+    private void handleLocally(LocalExchange local) {
+        exchange = Optional.of(local);
+        local.begin();
     }
 
     /** Proxies the current request to the engine. */
-    void pass(EngineExchange engine) {
+    void proxy(EngineExchange engine) {
         exchange = Optional.of(engine);
         engine.begin();
     }
 
-    void passWhole(HttpRequest request, Bytes body) {
-        pass(new EngineExchange(shared, this, request, Optional.of(body)));
+    void proxyBuffered(HttpRequest request, Bytes body) {
+        proxy(new EngineExchange(server, this, request, Optional.of(body)));
     }
 
     /** Sends an error response and closes the connection. */
-    void refuse(int status, String sentence) {
-        var reply = ApiErrorResponse.of(status, sentence);
+    void refuse(int status, String message) {
+        var reply = ApiErrorResponse.of(status, message);
         var body = reply.body().getBytes(StandardCharsets.UTF_8);
         var response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(status), Unpooled.wrappedBuffer(body));
@@ -190,7 +190,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             if (lingering || exchange.isEmpty()) {
                 close();
             } else if (received) {
-                exchange.get().inputEnded();
+                exchange.get().onInputEnded();
             } else {
                 // The request is incomplete, so there is nothing to respond to.
                 var _ = channel.close();
@@ -200,7 +200,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        exchange.ifPresent(Exchange::gone);
+        exchange.ifPresent(Exchange::close);
         exchange = Optional.empty();
     }
 
@@ -210,7 +210,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         // The decoder wraps TLS errors, such as a missing client certificate.
         var reason = cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause;
         if (!(reason instanceof IOException)) {
-            shared.report("a client connection failed", cause);
+            server.report("a client connection failed", cause);
         }
     }
 }

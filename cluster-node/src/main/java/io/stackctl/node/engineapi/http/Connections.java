@@ -15,8 +15,8 @@ import java.util.Optional;
 
 /** Initializes and tracks the connections of one listening socket, up to a limit. */
 final class Connections extends ChannelInitializer<Channel> implements AutoCloseable {
-    private final ChannelGroup open = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
-    private final ApiServerContext shared;
+    private final ChannelGroup channels = new DefaultChannelGroup(GlobalEventExecutor.INSTANCE, true);
+    private final ApiServerContext server;
     private final Optional<DockerApiGate> gate;
 
     /**
@@ -24,25 +24,25 @@ final class Connections extends ChannelInitializer<Channel> implements AutoClose
      *
      * @param gate present if the socket serves remote clients
      */
-    Connections(ApiServerContext shared, Optional<DockerApiGate> gate) {
-        this.shared = shared;
+    Connections(ApiServerContext server, Optional<DockerApiGate> gate) {
+        this.server = server;
         this.gate = gate;
     }
 
     @Override
     protected void initChannel(Channel channel) throws IOException {
-        if (open.size() >= HttpLimits.CONNECTIONS) {
+        if (channels.size() >= HttpLimits.MAX_CONNECTIONS) {
             var _ = channel.close();
             return;
         }
-        open.add(channel);
-        gate.ifPresent(found -> channel.pipeline().addLast(found.encryption(channel.alloc()), new EndOfInput()));
+        channels.add(channel);
+        gate.ifPresent(found -> channel.pipeline().addLast(found.tlsHandler(channel.alloc()), new EndOfInput()));
         channel.pipeline()
                 .addLast(
                         codec(),
                         new SingleMessageReader(),
                         new ClientConnection(
-                                shared,
+                                server,
                                 (DuplexChannel) channel,
                                 gate,
                                 gate.isPresent() ? Optional.empty() : Optional.of(LocalPeer.of(channel))));
@@ -50,14 +50,14 @@ final class Connections extends ChannelInitializer<Channel> implements AutoClose
 
     private static HttpServerCodec codec() {
         return new HttpServerCodec(new HttpDecoderConfig()
-                .setMaxInitialLineLength(HttpLimits.LINE_BYTES)
-                .setMaxHeaderSize(HttpLimits.HEADER_BYTES)
-                .setMaxChunkSize(HttpLimits.PIECE_BYTES)
+                .setMaxInitialLineLength(HttpLimits.MAX_LINE_BYTES)
+                .setMaxHeaderSize(HttpLimits.MAX_HEADER_BYTES)
+                .setMaxChunkSize(HttpLimits.MAX_CHUNK_BYTES)
                 .setValidateHeaders(false));
     }
 
     @Override
     public void close() {
-        open.close().awaitUninterruptibly();
+        channels.close().awaitUninterruptibly();
     }
 }

@@ -14,9 +14,9 @@ final class EndOfInput extends ChannelInboundHandlerAdapter {
 
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        boolean ends = event instanceof ChannelInputShutdownEvent
-                || (event instanceof SslCloseCompletionEvent message && message.isSuccess());
-        if (!ends) {
+        boolean isEnd = event instanceof ChannelInputShutdownEvent
+                || (event instanceof SslCloseCompletionEvent closeEvent && closeEvent.isSuccess());
+        if (!isEnd) {
             context.fireUserEventTriggered(event);
         } else if (!ended) {
             ended = true;

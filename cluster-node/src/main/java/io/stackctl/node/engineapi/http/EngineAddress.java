@@ -22,13 +22,13 @@ public record EngineAddress(String text) {
         if (!text.startsWith(UNIX)) {
             return false;
         }
-        var own = Path.of(text.substring(UNIX.length())).toAbsolutePath();
+        var engineSocket = Path.of(text.substring(UNIX.length())).toAbsolutePath();
         var other = socket.toAbsolutePath();
-        var directory = own.getParent();
+        var directory = engineSocket.getParent();
         var otherDirectory = other.getParent();
         return directory != null
                 && otherDirectory != null
-                && Objects.equals(own.getFileName(), other.getFileName())
+                && Objects.equals(engineSocket.getFileName(), other.getFileName())
                 && Files.isDirectory(directory)
                 && Files.isSameFile(directory, otherDirectory);
     }

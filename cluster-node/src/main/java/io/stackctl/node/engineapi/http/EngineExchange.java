@@ -32,10 +32,10 @@ import java.util.Optional;
  * accepted the previous data, and half-closes are propagated transparently.
  */
 final class EngineExchange extends ChannelInboundHandlerAdapter implements Exchange {
-    private final ApiServerContext shared;
+    private final ApiServerContext server;
     private final ClientConnection client;
     private final HttpRequest request;
-    private final Optional<Bytes> whole;
+    private final Optional<Bytes> bufferedBody;
     private Optional<DuplexChannel> engine = Optional.empty();
     private boolean sent;
     /** Whether the engine has stopped reading the request. It may still have responded. */
@@ -46,30 +46,31 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     private boolean informational;
 
     private boolean reusable;
-    private boolean over;
+    private boolean finished;
 
     /**
      * Creates the exchange without sending anything.
      *
-     * @param whole the request body, if it has already been received
+     * @param bufferedBody the request body, if it has already been received
      */
-    EngineExchange(ApiServerContext shared, ClientConnection client, HttpRequest request, Optional<Bytes> whole) {
-        this.shared = shared;
+    EngineExchange(
+            ApiServerContext server, ClientConnection client, HttpRequest request, Optional<Bytes> bufferedBody) {
+        this.server = server;
         this.client = client;
         this.request = request;
-        this.whole = whole;
+        this.bufferedBody = bufferedBody;
     }
 
     void begin() {
-        var address = shared.engine().socket();
+        var address = server.engine().socket();
         new Bootstrap()
                 .group(client.channel().eventLoop())
                 .channel(
                         address instanceof DomainSocketAddress
                                 ? EpollDomainSocketChannel.class
-                                : shared.loops().socketType())
-                .option(ChannelOption.ALLOCATOR, shared.loops().allocator())
-                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, HttpLimits.CONNECT_MILLIS)
+                                : server.loops().socketType())
+                .option(ChannelOption.ALLOCATOR, server.loops().allocator())
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, HttpLimits.CONNECT_TIMEOUT_MILLIS)
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .handler(new ChannelInitializer<Channel>() {
@@ -81,16 +82,16 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 .connect(address)
                 .addListener(connected -> {
                     if (!connected.isSuccess()) {
-                        lose(connected.cause());
+                        onEngineFailure(connected.cause());
                     }
                 });
     }
 
     private static HttpClientCodec codec() {
         var limits = new HttpDecoderConfig()
-                .setMaxInitialLineLength(HttpLimits.LINE_BYTES)
-                .setMaxHeaderSize(HttpLimits.HEADER_BYTES)
-                .setMaxChunkSize(HttpLimits.PIECE_BYTES)
+                .setMaxInitialLineLength(HttpLimits.MAX_LINE_BYTES)
+                .setMaxHeaderSize(HttpLimits.MAX_HEADER_BYTES)
+                .setMaxChunkSize(HttpLimits.MAX_CHUNK_BYTES)
                 .setValidateHeaders(false);
         return new HttpClientCodec(limits, false, false);
     }
@@ -99,13 +100,14 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     public void channelActive(ChannelHandlerContext context) {
         var channel = (DuplexChannel) context.channel();
         engine = Optional.of(channel);
-        if (over) {
+        if (finished) {
             var _ = channel.close();
             return;
         }
         var _ = channel.writeAndFlush(request);
-        if (whole.isPresent()) {
-            take(new DefaultLastHttpContent(Unpooled.wrappedBuffer(whole.get().toArray())));
+        if (bufferedBody.isPresent()) {
+            onContent(new DefaultLastHttpContent(
+                    Unpooled.wrappedBuffer(bufferedBody.get().toArray())));
         } else {
             client.channel().read();
         }
@@ -113,33 +115,33 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     }
 
     @Override
-    public void take(HttpContent piece) {
-        boolean last = piece instanceof LastHttpContent;
+    public void onContent(HttpContent chunk) {
+        boolean last = chunk instanceof LastHttpContent;
         if (inputClosed || engine.isEmpty()) {
-            piece.release();
-            readOn(last);
+            chunk.release();
+            continueReading(last);
             return;
         }
-        engine.get().writeAndFlush(piece).addListener(written -> {
+        engine.get().writeAndFlush(chunk).addListener(written -> {
             inputClosed |= !written.isSuccess();
             sent |= last;
-            readOn(last);
+            continueReading(last);
             if (last && client.isInputEnded()) {
-                inputEnded();
+                onInputEnded();
             }
         });
     }
 
-    private void readOn(boolean last) {
-        if (!last && !over) {
+    private void continueReading(boolean last) {
+        if (!last && !finished) {
             client.channel().read();
         }
     }
 
     /** Propagates the half-close, so that the engine cancels work that it only does for a connected client. */
     @Override
-    public void inputEnded() {
-        if (sent && !over) {
+    public void onInputEnded() {
+        if (sent && !finished) {
             engine.ifPresent(channel -> {
                 var _ = channel.shutdownOutput();
             });
@@ -147,8 +149,8 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     }
 
     @Override
-    public void gone() {
-        over = true;
+    public void close() {
+        finished = true;
         engine.ifPresent(channel -> {
             var _ = channel.close();
         });
@@ -156,12 +158,12 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        if (over) {
+        if (finished) {
             ReferenceCountUtil.release(message);
         } else if (message instanceof HttpResponse response) {
             onResponse(response);
-        } else if (message instanceof HttpContent piece) {
-            pass(piece);
+        } else if (message instanceof HttpContent chunk) {
+            forwardToClient(chunk);
         } else {
             ReferenceCountUtil.release(message);
         }
@@ -169,16 +171,16 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
 
     private void onResponse(HttpResponse response) {
         if (response.decoderResult().isFailure()) {
-            lose(response.decoderResult().cause());
+            onEngineFailure(response.decoderResult().cause());
             return;
         }
         responding = true;
         int status = response.status().code();
         informational = response.status().codeClass() == HttpStatusClass.INFORMATIONAL && status != 101;
         if (status == 101 || isStream(response)) {
-            over = true;
+            finished = true;
             var _ = client.channel().writeAndFlush(response);
-            Tunnel.open(client, engine.orElseThrow(), shared.streams());
+            Tunnel.open(client, engine.orElseThrow(), server.streamBudget());
             return;
         }
         reusable = HttpUtil.isKeepAlive(request) && HttpUtil.isKeepAlive(response);
@@ -197,22 +199,22 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 && !response.headers().contains(HttpHeaderNames.CONTENT_LENGTH);
     }
 
-    private void pass(HttpContent piece) {
-        boolean last = piece instanceof LastHttpContent;
-        boolean ends = last && !informational;
+    private void forwardToClient(HttpContent chunk) {
+        boolean last = chunk instanceof LastHttpContent;
+        boolean completesResponse = last && !informational;
         if (last && informational) {
-            piece.release();
+            chunk.release();
             informational = false;
             engine.orElseThrow().read();
             return;
         }
-        client.channel().writeAndFlush(piece).addListener(written -> {
+        client.channel().writeAndFlush(chunk).addListener(written -> {
             if (!written.isSuccess()) {
-                gone();
-            } else if (ends) {
-                gone();
+                close();
+            } else if (completesResponse) {
+                close();
                 client.finished(reusable);
-            } else if (!over) {
+            } else if (!finished) {
                 engine.orElseThrow().read();
             }
         });
@@ -221,20 +223,20 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            lose(new IOException("it closed the connection"));
+            onEngineFailure(new IOException("it closed the connection"));
         }
     }
 
     @Override
     public void channelInactive(ChannelHandlerContext context) {
-        lose(new IOException("it closed the connection"));
+        onEngineFailure(new IOException("it closed the connection"));
     }
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        lose(cause);
+        onEngineFailure(cause);
         if (!(cause instanceof IOException)) {
-            shared.report("a connection to the engine failed", cause);
+            server.report("a connection to the engine failed", cause);
         }
     }
 
@@ -242,17 +244,17 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
      * Handles a lost engine connection. A client that has a partial response learns of the failure when its connection
      * closes.
      */
-    private void lose(Throwable cause) {
-        if (over) {
+    private void onEngineFailure(Throwable cause) {
+        if (finished) {
             return;
         }
-        gone();
+        close();
         if (responding) {
             var _ = client.channel().close();
         } else {
             client.refuse(
                     503,
-                    "the Docker Engine at " + shared.engine().text() + " is not responding: " + cause.getMessage());
+                    "the Docker Engine at " + server.engine().text() + " is not responding: " + cause.getMessage());
         }
     }
 }

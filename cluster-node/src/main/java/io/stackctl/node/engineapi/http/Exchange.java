@@ -7,11 +7,11 @@ interface Exchange {
     /**
      * Accepts a body chunk, which the exchange must release. The next chunk arrives when the exchange requests a read.
      */
-    void take(HttpContent piece);
+    void onContent(HttpContent chunk);
 
     /** The client has finished sending, but may still be reading. */
-    void inputEnded();
+    void onInputEnded();
 
-    /** The client has closed the connection. */
-    void gone();
+    /** Ends the exchange, for example because the client has closed the connection. */
+    void close();
 }

@@ -32,7 +32,7 @@ final class LocalExchange implements Exchange {
     private final Endpoints.Endpoint endpoint;
     private final ByteArrayOutputStream body = new ByteArrayOutputStream();
     private Optional<Thread> responder = Optional.empty();
-    private volatile boolean flowing;
+    private volatile boolean streaming;
 
     LocalExchange(ClientConnection client, HttpRequest request, ApiPath path, Endpoints.Endpoint endpoint) {
         this.client = client;
@@ -50,19 +50,20 @@ final class LocalExchange implements Exchange {
     }
 
     @Override
-    public void take(HttpContent piece) {
-        var bytes = new byte[piece.content().readableBytes()];
-        piece.content().readBytes(bytes);
-        piece.release();
-        if (body.size() + bytes.length > HttpLimits.BODY_BYTES) {
-            client.refuse(413, "the request body is larger than " + HttpLimits.BODY_BYTES + " bytes");
+    public void onContent(HttpContent chunk) {
+        var bytes = new byte[chunk.content().readableBytes()];
+        chunk.content().readBytes(bytes);
+        chunk.release();
+        if (body.size() + bytes.length > HttpLimits.MAX_BODY_BYTES) {
+            client.refuse(413, "the request body is larger than " + HttpLimits.MAX_BODY_BYTES + " bytes");
             return;
         }
         body.writeBytes(bytes);
-        if (piece instanceof LastHttpContent) {
+        if (chunk instanceof LastHttpContent) {
             responder = Optional.of(Thread.ofVirtual()
                     .name("docker-api")
-                    .start(() -> Principal.named(Context.ROOT, client.caller()).run(this::respond)));
+                    .start(() ->
+                            Principal.withName(Context.ROOT, client.caller()).run(this::respond)));
         } else {
             client.channel().read();
         }
@@ -70,39 +71,39 @@ final class LocalExchange implements Exchange {
 
     private void respond() {
         try {
-            var whole = new ApiRequest(
+            var apiRequest = new ApiRequest(
                     request.method().name(),
                     request.uri(),
                     path,
                     request.headers(),
                     Bytes.of(body.toByteArray()),
                     client.isRemote());
-            switch (endpoint.handle(whole)) {
-                case ApiResponse.Whole done -> write(done);
-                case ApiResponse.Flow flow -> write(flow);
-                case ApiResponse.OfEngine(var other, var target) ->
-                    client.channel().eventLoop().execute(() -> pass(other, target));
+            switch (endpoint.handle(apiRequest)) {
+                case ApiResponse.Buffered buffered -> write(buffered);
+                case ApiResponse.Streamed streamed -> write(streamed);
+                case ApiResponse.Proxied(var editedBody, var target) ->
+                    client.channel().eventLoop().execute(() -> proxy(editedBody, target));
             }
-        } catch (InterruptedException | IOException gone) {
+        } catch (InterruptedException | IOException disconnected) {
             var _ = client.channel().close();
-        } catch (RuntimeException fault) {
-            client.report(fault);
+        } catch (RuntimeException failure) {
+            client.report(failure);
             write(ApiErrorResponse.of(500, "internal error; see the daemon's log for details"));
         }
     }
 
-    private void pass(Optional<String> other, Optional<String> target) {
+    private void proxy(Optional<String> editedBody, Optional<String> target) {
         target.ifPresent(request::setUri);
-        var text = other.map(given -> given.getBytes(StandardCharsets.UTF_8)).orElseGet(body::toByteArray);
-        if (other.isPresent()) {
+        var text = editedBody.map(json -> json.getBytes(StandardCharsets.UTF_8)).orElseGet(body::toByteArray);
+        if (editedBody.isPresent()) {
             request.headers()
                     .remove(HttpHeaderNames.TRANSFER_ENCODING)
                     .set(HttpHeaderNames.CONTENT_LENGTH, text.length);
         }
-        client.passWhole(request, Bytes.of(text));
+        client.proxyBuffered(request, Bytes.of(text));
     }
 
-    private void write(ApiResponse.Whole reply) {
+    private void write(ApiResponse.Buffered reply) {
         var text = reply.body().getBytes(StandardCharsets.UTF_8);
         var response = new DefaultFullHttpResponse(
                 HttpVersion.HTTP_1_1,
@@ -112,33 +113,33 @@ final class LocalExchange implements Exchange {
         if (reply.status() != 204) {
             response.headers().set(HttpHeaderNames.CONTENT_LENGTH, text.length);
         }
-        end(client.channel().writeAndFlush(response));
+        finishAfter(client.channel().writeAndFlush(response));
     }
 
     /** Sends the headers immediately, because clients wait for them before they report that they are following. */
-    private void write(ApiResponse.Flow response) throws IOException, InterruptedException {
+    private void write(ApiResponse.Streamed response) throws IOException, InterruptedException {
         var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
         response.headers().forEach(head.headers()::set);
         HttpUtil.setTransferEncodingChunked(head, true);
-        flowing = true;
+        streaming = true;
         if (client.isInputEnded()) {
             throw new IOException("the client disconnected");
         }
-        written(client.channel().writeAndFlush(head));
+        awaitWrite(client.channel().writeAndFlush(head));
         response.source()
-                .writeTo(piece ->
-                        written(client.channel().writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(piece)))));
-        end(client.channel().writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
+                .writeTo(chunk -> awaitWrite(
+                        client.channel().writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(chunk)))));
+        finishAfter(client.channel().writeAndFlush(LastHttpContent.EMPTY_LAST_CONTENT));
     }
 
-    private static void written(ChannelFuture write) throws IOException, InterruptedException {
+    private static void awaitWrite(ChannelFuture write) throws IOException, InterruptedException {
         write.await();
         if (!write.isSuccess()) {
             throw new IOException("the client disconnected", write.cause());
         }
     }
 
-    private void end(ChannelFuture last) {
+    private void finishAfter(ChannelFuture last) {
         last.addListener(written -> {
             if (written.isSuccess()) {
                 client.finished(HttpUtil.isKeepAlive(request));
@@ -150,14 +151,14 @@ final class LocalExchange implements Exchange {
 
     /** As in Docker, a client that half-closes during a streamed response counts as disconnected. */
     @Override
-    public void inputEnded() {
-        if (flowing) {
-            gone();
+    public void onInputEnded() {
+        if (streaming) {
+            close();
         }
     }
 
     @Override
-    public void gone() {
+    public void close() {
         responder.ifPresent(Thread::interrupt);
     }
 }

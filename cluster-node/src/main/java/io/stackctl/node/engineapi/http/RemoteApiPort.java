@@ -18,15 +18,15 @@ public final class RemoteApiPort implements AutoCloseable {
         this.connections = connections;
     }
 
-    static RemoteApiPort open(InetSocketAddress address, ApiServerContext shared, DockerApiGate gate)
+    static RemoteApiPort open(InetSocketAddress address, ApiServerContext server, DockerApiGate gate)
             throws IOException {
-        var connections = new Connections(shared, Optional.of(gate));
+        var connections = new Connections(server, Optional.of(gate));
         var bound = new ServerBootstrap()
-                .group(shared.loops().group())
-                .channelFactory(() -> shared.loops().newServerSocket(Optional.ofNullable(address.getAddress())))
+                .group(server.loops().group())
+                .channelFactory(() -> server.loops().newServerSocket(Optional.ofNullable(address.getAddress())))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .handler(gate.watcher())
-                .childOption(ChannelOption.ALLOCATOR, shared.loops().allocator())
+                .childOption(ChannelOption.ALLOCATOR, server.loops().allocator())
                 .childOption(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
                 .childOption(ChannelOption.SO_KEEPALIVE, true)

@@ -12,30 +12,30 @@ import java.util.Queue;
  * after the last message. When removed from the pipeline, it flushes its queue to the next handler.
  */
 final class SingleMessageReader extends ChannelDuplexHandler {
-    private final Queue<Object> waiting = new ArrayDeque<>();
-    private boolean wanted;
-    private boolean giving;
+    private final Queue<Object> queue = new ArrayDeque<>();
+    private boolean readRequested;
+    private boolean delivering;
 
     @Override
     public void read(ChannelHandlerContext context) {
-        wanted = true;
-        give(context);
-        if (wanted && waiting.isEmpty()) {
+        readRequested = true;
+        deliver(context);
+        if (readRequested && queue.isEmpty()) {
             context.read();
         }
     }
 
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
-        waiting.add(message);
-        give(context);
+        queue.add(message);
+        deliver(context);
     }
 
     /** Reads again if the last read was too short for a complete message. */
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
         context.fireChannelReadComplete();
-        if (wanted && waiting.isEmpty()) {
+        if (readRequested && queue.isEmpty()) {
             context.read();
         }
     }
@@ -43,8 +43,8 @@ final class SingleMessageReader extends ChannelDuplexHandler {
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
         if (event instanceof ChannelInputShutdownEvent) {
-            waiting.add(event);
-            give(context);
+            queue.add(event);
+            deliver(context);
         } else {
             context.fireUserEventTriggered(event);
         }
@@ -54,29 +54,29 @@ final class SingleMessageReader extends ChannelDuplexHandler {
      * The next handler may request more while it handles a message. The loop serves that request, which avoids
      * recursion.
      */
-    private void give(ChannelHandlerContext context) {
-        if (giving) {
+    private void deliver(ChannelHandlerContext context) {
+        if (delivering) {
             return;
         }
-        giving = true;
+        delivering = true;
         try {
-            while (wanted || waiting.peek() instanceof ChannelInputShutdownEvent) {
-                var next = waiting.poll();
+            while (readRequested || queue.peek() instanceof ChannelInputShutdownEvent) {
+                var next = queue.poll();
                 if (next == null) {
                     return;
                 }
-                pass(context, next);
+                forward(context, next);
             }
         } finally {
-            giving = false;
+            delivering = false;
         }
     }
 
-    private void pass(ChannelHandlerContext context, Object next) {
+    private void forward(ChannelHandlerContext context, Object next) {
         if (next instanceof ChannelInputShutdownEvent) {
             context.fireUserEventTriggered(next);
         } else {
-            wanted = false;
+            readRequested = false;
             context.fireChannelRead(next);
         }
     }
@@ -90,15 +90,15 @@ final class SingleMessageReader extends ChannelDuplexHandler {
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
         if (context.channel().isActive()) {
-            for (var next = waiting.poll(); next != null; next = waiting.poll()) {
-                pass(context, next);
+            for (var next = queue.poll(); next != null; next = queue.poll()) {
+                forward(context, next);
             }
         }
         release();
     }
 
     private void release() {
-        for (var next = waiting.poll(); next != null; next = waiting.poll()) {
+        for (var next = queue.poll(); next != null; next = queue.poll()) {
             ReferenceCountUtil.release(next);
         }
     }

@@ -16,11 +16,11 @@ final class Tunnel {
     private Tunnel() {}
 
     static void open(ClientConnection client, DuplexChannel engine, BufferBudget budget) {
-        var front = new RelayEnd(client.channel(), budget);
-        var back = new RelayEnd(engine, budget);
-        relay(client.channel(), front);
-        relay(engine, back);
-        RelayEnd.join(front, back);
+        var clientEnd = new RelayEnd(client.channel(), budget);
+        var engineEnd = new RelayEnd(engine, budget);
+        relay(client.channel(), clientEnd);
+        relay(engine, engineEnd);
+        RelayEnd.join(clientEnd, engineEnd);
         if (client.isInputEnded()) {
             client.channel().pipeline().fireUserEventTriggered(ChannelInputShutdownEvent.INSTANCE);
         }
@@ -43,7 +43,7 @@ final class Tunnel {
     private static final class Content extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
-            context.fireChannelRead(message instanceof HttpContent piece ? piece.content() : message);
+            context.fireChannelRead(message instanceof HttpContent chunk ? chunk.content() : message);
         }
     }
 }

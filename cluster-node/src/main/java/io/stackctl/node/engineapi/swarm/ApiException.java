@@ -10,8 +10,8 @@ public final class ApiException extends Exception {
 
     private final int status;
 
-    public ApiException(int status, String sentence) {
-        super(sentence);
+    public ApiException(int status, String message) {
+        super(message);
         this.status = status;
     }
 
@@ -20,17 +20,17 @@ public final class ApiException extends Exception {
      * prefix, and Docker reports an unparsable constraint as an internal error.
      */
     static ApiException of(SpecException invalid) {
-        var sentence = String.valueOf(invalid.getMessage());
-        if (sentence.startsWith("invalid JSON: ") || sentence.startsWith("mismatched ")) {
-            return invalid(sentence);
+        var message = String.valueOf(invalid.getMessage());
+        if (message.startsWith("invalid JSON: ") || message.startsWith("mismatched ")) {
+            return invalid(message);
         }
-        return sentence.startsWith("constraint expected ")
-                ? new ApiException(500, "rpc error: code = Unknown desc = " + sentence)
-                : invalid("rpc error: code = InvalidArgument desc = " + sentence);
+        return message.startsWith("constraint expected ")
+                ? new ApiException(500, "rpc error: code = Unknown desc = " + message)
+                : invalid("rpc error: code = InvalidArgument desc = " + message);
     }
 
-    static ApiException invalid(String sentence) {
-        return new ApiException(400, sentence);
+    static ApiException invalid(String message) {
+        return new ApiException(400, message);
     }
 
     /**

@@ -11,19 +11,19 @@ final class ApiLimits {
     static final Duration NETWORK_WAIT = Duration.ofSeconds(15);
 
     /** The poll interval during {@link #NETWORK_WAIT}. */
-    static final Duration NETWORK_POLL = Duration.ofMillis(100);
+    static final Duration NETWORK_POLL_INTERVAL = Duration.ofMillis(100);
 
     /** The delay before an event stream reconnects to the engine. */
-    static final Duration RESUBSCRIBE = Duration.ofSeconds(1);
+    static final Duration RESUBSCRIBE_DELAY = Duration.ofSeconds(1);
 
     /** The longest regular expression in a filter, in characters. */
-    static final int REGEX_LENGTH = 1_000;
+    static final int MAX_REGEX_LENGTH = 1_000;
 
     /** The most repetitions that a filter's regular expression may specify, nested counts multiplied, as in Go. */
-    static final int REGEX_REPEATS = 1_000;
+    static final int MAX_REGEX_REPEATS = 1_000;
 
     /** How many removed networks an event stream remembers. */
-    static final int REMOVED_NETWORKS = 256;
+    static final int MAX_REMOVED_NETWORKS = 256;
 
     private ApiLimits() {}
 }

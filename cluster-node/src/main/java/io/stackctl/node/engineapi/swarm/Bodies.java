@@ -15,7 +15,7 @@ import tools.jackson.databind.node.ObjectNode;
 /** Reads JSON request bodies and builds JSON responses. */
 final class Bodies {
     static final JsonMapper JSON = JsonMapper.shared();
-    static final Map<String, String> TYPE = Map.of("Content-Type", "application/json");
+    static final Map<String, String> JSON_HEADERS = Map.of("Content-Type", "application/json");
 
     private Bodies() {}
 
@@ -29,11 +29,11 @@ final class Bodies {
     }
 
     static ApiResponse of(int status, Value value) {
-        return new ApiResponse.Whole(status, TYPE, Json.compact(value) + "\n");
+        return new ApiResponse.Buffered(status, JSON_HEADERS, Json.compact(value) + "\n");
     }
 
-    static ApiResponse nothing(int status) {
-        return new ApiResponse.Whole(status, Map.of(), "");
+    static ApiResponse empty(int status) {
+        return new ApiResponse.Buffered(status, Map.of(), "");
     }
 
     /** Parses the request body as a JSON object. An empty body counts as an empty object. */

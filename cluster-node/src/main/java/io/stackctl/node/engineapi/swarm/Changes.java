@@ -17,10 +17,10 @@ public interface Changes {
     /**
      * Creates a service and returns its ID.
      *
-     * @param login the registry credentials for its image, as the client sent them
+     * @param credentials the registry credentials for its image, as the client sent them
      * @param stack the stack that is being deployed one API call at a time; the same applies to the methods below
      */
-    String createService(ServiceSpec spec, Optional<String> login, Optional<String> stack)
+    String createService(ServiceSpec spec, Optional<String> credentials, Optional<String> stack)
             throws ApiException, InterruptedException;
 
     /**
@@ -31,7 +31,12 @@ public interface Changes {
      * @return warnings for the client
      */
     List<String> updateService(
-            String id, long version, ServiceSpec spec, boolean start, Optional<String> login, Optional<String> stack)
+            String id,
+            long version,
+            ServiceSpec spec,
+            boolean start,
+            Optional<String> credentials,
+            Optional<String> stack)
             throws ApiException, InterruptedException;
 
     /** Returns warnings for the client. */

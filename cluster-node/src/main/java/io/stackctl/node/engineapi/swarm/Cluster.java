@@ -17,7 +17,7 @@ public interface Cluster {
      * Waits for a newer state or for the timeout, and returns the latest state. Returns empty if this node is no longer
      * a manager.
      */
-    Optional<ClusterState> after(ClusterState seen, Duration limit) throws InterruptedException;
+    Optional<ClusterState> awaitAfter(ClusterState seen, Duration timeout) throws InterruptedException;
 
     Managers managers() throws ApiException, InterruptedException;
 

@@ -60,14 +60,14 @@ final class ContainerCalls implements SwarmEndpoints.Group {
 
     private ApiResponse create(ApiRequest request) throws ApiException, InterruptedException {
         if (!(body(request).orElse(null) instanceof ObjectNode container)) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return ApiResponse.Proxied.UNCHANGED;
         }
         var backings = new TreeMap<String, BackingNetwork>();
         for (var reference : references(container)) {
             attachable(reference).ifPresent(backing -> backings.put(reference, backing));
         }
         if (backings.isEmpty()) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return ApiResponse.Proxied.UNCHANGED;
         }
         backings.forEach((reference, backing) -> translate(container, reference, backing));
         if (container.path("HostConfig") instanceof ObjectNode host
@@ -77,7 +77,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
                     .findFirst()
                     .ifPresent(gateway -> host.putArray("Dns").add(gateway));
         }
-        return new ApiResponse.OfEngine(Optional.of(container.toString()));
+        return new ApiResponse.Proxied(Optional.of(container.toString()));
     }
 
     /** Returns the container's networks, as the client named them. */
@@ -100,13 +100,13 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         if (container.path("NetworkingConfig").path("EndpointsConfig") instanceof ObjectNode endpoints
                 && endpoints.has(reference)) {
             var endpoint = endpoints.remove(reference);
-            forgetId(endpoint);
+            removeNetworkId(endpoint);
             endpoints.set(backing.engineName(), endpoint);
         }
     }
 
     /** Tools that recreate a container send back the ID that they inspected, and the engine prefers it to the name. */
-    private static void forgetId(JsonNode endpoint) {
+    private static void removeNetworkId(JsonNode endpoint) {
         if (endpoint instanceof ObjectNode settings) {
             Bodies.normalizeNames(settings, "NetworkID");
             settings.remove("NetworkID");
@@ -119,18 +119,18 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         var action = path.segments().getLast();
         var backing = action.equals("connect") ? attachable(reference) : existing(reference);
         if (backing.isEmpty()) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return ApiResponse.Proxied.UNCHANGED;
         }
         var body = body(request);
-        body.ifPresent(json -> forgetId(json.path("EndpointConfig")));
+        body.ifPresent(json -> removeNetworkId(json.path("EndpointConfig")));
         var target = path.version().map(version -> "/v" + version).orElse("") + "/networks/"
                 + backing.get().engineId() + "/" + action;
-        return new ApiResponse.OfEngine(body.map(JsonNode::toString), Optional.of(target));
+        return new ApiResponse.Proxied(body.map(JsonNode::toString), Optional.of(target));
     }
 
     /** As in Docker, a local network takes precedence over a cluster network with the same name. */
     private Optional<Network> clusterNetwork(String reference) throws ApiException, InterruptedException {
-        var local = networks.inEngine(reference)
+        var local = networks.findInEngine(reference)
                 .filter(network -> BackingNetwork.of(network).isEmpty()
                         && network.path("Name").asString("").equals(reference));
         return local.isPresent() ? Optional.empty() : networks.find(reference).map(NetworkResolver.Found::network);
@@ -159,20 +159,20 @@ final class ContainerCalls implements SwarmEndpoints.Group {
                     "Could not attach to network " + reference + ": rpc error: code = PermissionDenied desc = network "
                             + reference + " not manually attachable");
         }
-        long end = System.nanoTime() + ApiLimits.NETWORK_WAIT.toNanos();
+        long deadline = System.nanoTime() + ApiLimits.NETWORK_WAIT.toNanos();
         try {
             while (true) {
                 var backing = networks.backing(network.get().id());
                 if (backing.isPresent()) {
                     return backing;
                 }
-                if (System.nanoTime() - end >= 0) {
+                if (System.nanoTime() - deadline >= 0) {
                     throw new ApiException(
                             503,
                             "network " + network.get().name()
                                     + " has not been created on this node; run 'stackctl doctor' to find out why");
                 }
-                TimeUnit.NANOSECONDS.sleep(ApiLimits.NETWORK_POLL.toNanos());
+                TimeUnit.NANOSECONDS.sleep(ApiLimits.NETWORK_POLL_INTERVAL.toNanos());
             }
         } catch (RuntimeFailure down) {
             return Optional.empty();

@@ -36,24 +36,27 @@ final class ContainerReads implements SwarmEndpoints.Group {
         try {
             var networks = NetworkTranslation.of(cluster, engine);
             if (networks.pairs().isEmpty()) {
-                return ApiResponse.OfEngine.AS_IT_IS;
+                return ApiResponse.Proxied.UNCHANGED;
             }
             var query = new TreeMap<String, String>();
             path.query()
                     .keySet()
                     .forEach(name -> query.put(name, path.parameter(name).orElse("")));
-            var filters = Filters.any(path);
+            var filters = Filters.parseAnyKeys(path);
             if (filters.has(NETWORK)) {
                 query.put(
                         "filters",
                         filters.with(NETWORK, networks.filterValues(filters.get(NETWORK)))
                                 .json());
             }
-            var containers = String.join(",", engine.edited(path.version(), path.segments(), query, networks::edit));
-            return new ApiResponse.Whole(
-                    200, Bodies.TYPE, path.segments().size() == 2 ? "[" + containers + "]\n" : containers + "\n");
+            var containers =
+                    String.join(",", engine.getAndEdit(path.version(), path.segments(), query, networks::edit));
+            return new ApiResponse.Buffered(
+                    200,
+                    Bodies.JSON_HEADERS,
+                    path.segments().size() == 2 ? "[" + containers + "]\n" : containers + "\n");
         } catch (RuntimeFailure | ApiException failed) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return ApiResponse.Proxied.UNCHANGED;
         }
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 
 /** Lists and inspects secrets or configs. */
 final class ContentReads {
-    private static final List<String> KEYS = List.of("id", "name", "names", Filters.LABEL);
+    private static final List<String> FILTER_KEYS = List.of("id", "name", "names", Filters.LABEL);
 
     private final String kind;
     private final List<Content> all;
@@ -45,16 +45,16 @@ final class ContentReads {
     }
 
     /** Whether the object is being removed with its stack, in which case its name is already free. */
-    private static boolean leaves(ClusterState state, Optional<StackId> stack) {
+    private static boolean isBeingRemoved(ClusterState state, Optional<StackId> stack) {
         return stack.flatMap(state.stacks()::get).filter(Stack::removing).isPresent();
     }
 
-    /** Whether an object with that ID exists and is being removed with its stack; see {@link #leaves}. */
-    static boolean leaves(ClusterState state, ObjectKind kind, String id) {
+    /** Whether an object with that ID exists and is being removed with its stack; see {@link #isBeingRemoved}. */
+    static boolean isBeingRemoved(ClusterState state, ObjectKind kind, String id) {
         var stack = kind == ObjectKind.SECRET
                 ? state.secrets().get(new SecretId(id)).flatMap(StoredSecret::stack)
                 : state.configs().get(new ConfigId(id)).flatMap(StoredConfig::stack);
-        return leaves(state, stack);
+        return isBeingRemoved(state, stack);
     }
 
     static ContentReads secrets(ClusterState state) {
@@ -62,7 +62,7 @@ final class ContentReads {
                 "secret",
                 state.secrets()
                         .values()
-                        .filter(secret -> !leaves(state, secret.stack()))
+                        .filter(secret -> !isBeingRemoved(state, secret.stack()))
                         .map(secret -> new Content(
                                 secret.id().value(),
                                 secret.name(),
@@ -77,7 +77,7 @@ final class ContentReads {
                 "config",
                 state.configs()
                         .values()
-                        .filter(config -> !leaves(state, config.stack()))
+                        .filter(config -> !isBeingRemoved(state, config.stack()))
                         .map(config -> new Content(
                                 config.id().value(),
                                 config.name(),
@@ -100,23 +100,22 @@ final class ContentReads {
     }
 
     Content find(String nameOrId) throws ApiException {
-        var exactly =
-                all.stream().filter(content -> content.id().equals(nameOrId)).findFirst();
-        return exactly.isPresent()
-                ? exactly.get()
-                : ObjectResolver.one(kind, nameOrId, this::newest, Content::id, Content::name);
+        var byId = all.stream().filter(content -> content.id().equals(nameOrId)).findFirst();
+        return byId.isPresent()
+                ? byId.get()
+                : ObjectResolver.resolve(kind, nameOrId, this::newest, Content::id, Content::name);
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
-        var filters = Filters.of(path, KEYS);
-        return newest().filter(
-                        content -> identifies(filters, content) && filters.labels(Filters.LABEL, content.labels()))
-                .map(ContentReads::of)
+        var filters = Filters.of(path, FILTER_KEYS);
+        return newest().filter(content ->
+                        matchesIdOrName(filters, content) && filters.matchesLabels(Filters.LABEL, content.labels()))
+                .map(ContentReads::render)
                 .toList();
     }
 
     /** Unlike with other objects, Docker needs only one of these keys to match, and ignores the case of names. */
-    private static boolean identifies(Filters filters, Content content) {
+    private static boolean matchesIdOrName(Filters filters, Content content) {
         var name = content.name().toLowerCase(Locale.ROOT);
         return !(filters.has("id") || filters.has("name") || filters.has("names"))
                 || filters.get("id").stream().anyMatch(content.id()::startsWith)
@@ -124,7 +123,7 @@ final class ContentReads {
                 || filters.get("names").stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    static Fields of(Content content) {
+    static Fields render(Content content) {
         return ContentDetails.of(
                         content.id(),
                         content.name(),

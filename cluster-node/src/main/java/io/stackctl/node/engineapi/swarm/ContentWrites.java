@@ -21,7 +21,7 @@ import java.util.SortedMap;
 /** Creates, updates and removes secrets and configs. */
 final class ContentWrites implements SwarmEndpoints.Group {
     /** How long to wait for tasks to stop. Longer than most stop grace periods. */
-    private static final Duration TASKS_END = Duration.ofMinutes(1);
+    private static final Duration TASK_STOP_TIMEOUT = Duration.ofMinutes(1);
 
     private final Cluster cluster;
     private final Changes changes;
@@ -55,7 +55,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
                 : Optional.empty();
     }
 
-    private ContentReads all(ObjectKind kind) throws ApiException, InterruptedException {
+    private ContentReads reads(ObjectKind kind) throws ApiException, InterruptedException {
         var state = cluster.state();
         return kind == ObjectKind.SECRET ? ContentReads.secrets(state) : ContentReads.configs(state);
     }
@@ -65,7 +65,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
         // Fail here with the correct status if this node is not a manager, before the secret is sent anywhere.
         cluster.requireLeader();
         try {
-            if (!body.part("Driver").text("Name").isEmpty()) {
+            if (!body.object("Driver").text("Name").isEmpty()) {
                 throw ApiException.invalid("secret drivers are not supported: provide the secret's data directly");
             }
             var id = changes.createContent(
@@ -73,7 +73,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
                     body.text("Name"),
                     body.pairs("Labels"),
                     data(body.text("Data")),
-                    body.part("Templating").given("Name"));
+                    body.object("Templating").optionalText("Name"));
             return Bodies.of(201, new Fields().text("ID", id).value());
         } catch (SpecException invalid) {
             throw ApiException.of(invalid);
@@ -93,14 +93,14 @@ final class ContentWrites implements SwarmEndpoints.Group {
             throws ApiException, InterruptedException {
         long version = Versions.of(kind.text(), request.path());
         var body = new RequestObject(kind == ObjectKind.SECRET ? "SecretSpec" : "ConfigSpec", Bodies.read(request));
-        var content = all(kind).find(nameOrId);
+        var content = reads(kind).find(nameOrId);
         Versions.check(version, SpecHashVersion.ofLabels(content.labels()));
         SortedMap<String, String> labels;
         try {
             var name = body.text("Name");
             boolean renamed = !name.isEmpty() && !name.equals(content.name());
-            boolean other = body.has("Data") && !holds(content, kind, data(body.text("Data")));
-            if (renamed || other) {
+            boolean dataChanged = body.has("Data") && !hasData(content, kind, data(body.text("Data")));
+            if (renamed || dataChanged) {
                 throw ApiException.invalid(
                         "rpc error: code = InvalidArgument desc = only updates to Labels are allowed");
             }
@@ -111,10 +111,10 @@ final class ContentWrites implements SwarmEndpoints.Group {
         if (!labels.equals(content.labels())) {
             changes.labelContent(kind, content.id(), labels);
         }
-        return Bodies.nothing(200);
+        return Bodies.empty(200);
     }
 
-    private boolean holds(ContentReads.Content content, ObjectKind kind, Bytes data)
+    private boolean hasData(ContentReads.Content content, ObjectKind kind, Bytes data)
             throws ApiException, InterruptedException {
         var bytes = data.toArray();
         var key = cluster.state().settings().contentKey();
@@ -130,27 +130,27 @@ final class ContentWrites implements SwarmEndpoints.Group {
      * owns are removed with the stack.
      */
     private ApiResponse remove(ObjectKind kind, String nameOrId) throws ApiException, InterruptedException {
-        if (ContentReads.leaves(cluster.state(), kind, nameOrId)) {
-            return Bodies.nothing(204);
+        if (ContentReads.isBeingRemoved(cluster.state(), kind, nameOrId)) {
+            return Bodies.empty(204);
         }
-        var content = all(kind).find(nameOrId);
-        long end = System.nanoTime() + TASKS_END.toNanos();
+        var content = reads(kind).find(nameOrId);
+        long deadline = System.nanoTime() + TASK_STOP_TIMEOUT.toNanos();
         while (true) {
             try {
                 changes.removeContent(kind, content.id(), StackLabel.of(content.labels()));
-                return Bodies.nothing(204);
+                return Bodies.empty(204);
             } catch (ApiException refused) {
                 var state = cluster.state();
-                if (!isLeftByAll(state, kind, content.name()) || System.nanoTime() > end) {
+                if (!areAllUsersRemoving(state, kind, content.name()) || System.nanoTime() > deadline) {
                     throw refused;
                 }
-                var _ = cluster.after(state, TASKS_END);
+                var _ = cluster.awaitAfter(state, TASK_STOP_TIMEOUT);
             }
         }
     }
 
     /** Whether the object is in use only by services that are being removed. */
-    private static boolean isLeftByAll(ClusterState state, ObjectKind kind, String name) {
+    private static boolean areAllUsersRemoving(ClusterState state, ObjectKind kind, String name) {
         var users = state.services()
                 .values()
                 .filter(service -> uses(state.spec(service).container(), kind, name))

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Copies the engine's events to one client. After an engine outage, it resumes behind the last event that it copied. */
+/** Copies the engine's events to one client. After an engine outage, it resumes after the last event that it copied. */
 final class EngineEventFeed implements AutoCloseable {
     /** This filter is applied here, because the engine knows cluster networks by other IDs and names. */
     private static final String NETWORK = "network";
@@ -49,7 +49,7 @@ final class EngineEventFeed implements AutoCloseable {
                     filters.with(NETWORK, List.of()).json())) {
                 stream = Optional.of(events);
                 if (!closed) {
-                    learnNetworks();
+                    refreshNetworks();
                     copy(events, client);
                 }
             } catch (RuntimeFailure down) {
@@ -58,7 +58,7 @@ final class EngineEventFeed implements AutoCloseable {
             if (until.filter(end -> !end.isAfter(Instant.now())).isPresent()) {
                 return;
             }
-            TimeUnit.NANOSECONDS.sleep(ApiLimits.RESUBSCRIBE.toNanos());
+            TimeUnit.NANOSECONDS.sleep(ApiLimits.RESUBSCRIBE_DELAY.toNanos());
         }
     }
 
@@ -75,7 +75,7 @@ final class EngineEventFeed implements AutoCloseable {
                 if (event.path("Type").asString("").equals(NETWORK)) {
                     translate(actor, event.path("Action").asString(""));
                 }
-                if (SwarmEvent.concerns(
+                if (SwarmEvent.matchesObject(
                         filters,
                         NETWORK,
                         actor.path("ID").asString(""),
@@ -91,7 +91,7 @@ final class EngineEventFeed implements AutoCloseable {
     private void translate(ObjectNode actor, String action) throws RuntimeFailure {
         var id = actor.path("ID").asString("");
         if (!networks.containsKey(id)) {
-            learnNetworks();
+            refreshNetworks();
         }
         var pair = action.equals("destroy") ? networks.remove(id) : networks.get(id);
         if (pair != null) {
@@ -102,10 +102,10 @@ final class EngineEventFeed implements AutoCloseable {
         }
     }
 
-    private void learnNetworks() throws RuntimeFailure {
+    private void refreshNetworks() throws RuntimeFailure {
         var current = NetworkTranslation.of(cluster, engine).pairs();
         // A filter may hide the destroy events that would otherwise remove the entries.
-        if (networks.size() > current.size() + ApiLimits.REMOVED_NETWORKS) {
+        if (networks.size() > current.size() + ApiLimits.MAX_REMOVED_NETWORKS) {
             networks.clear();
         }
         current.forEach(pair -> networks.put(pair.backing().engineId(), pair));

@@ -18,7 +18,7 @@ import java.util.concurrent.locks.ReentrantLock;
 /** Merges cluster events and this node's engine events into one stream. */
 final class EventCalls implements SwarmEndpoints.Group {
     /** Timeout of each wait for a cluster change. */
-    private static final Duration WAIT = Duration.ofSeconds(10);
+    private static final Duration POLL_TIMEOUT = Duration.ofSeconds(10);
 
     private final Cluster cluster;
     private final LocalEngine engine;
@@ -35,10 +35,10 @@ final class EventCalls implements SwarmEndpoints.Group {
 
     private ApiResponse handle(ApiRequest request) throws ApiException, InterruptedException {
         if (cluster.self().state() != LocalNode.State.ACTIVE) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return ApiResponse.Proxied.UNCHANGED;
         }
         var path = request.path();
-        var filters = Filters.any(path);
+        var filters = Filters.parseAnyKeys(path);
         var since = time(path, "since");
         var until = time(path, "until");
         if (since.isPresent() && until.isPresent() && since.get().isAfter(until.get())) {
@@ -48,20 +48,20 @@ final class EventCalls implements SwarmEndpoints.Group {
         }
         var feed = new EngineEventFeed(cluster, engine, filters, since.orElseGet(Instant::now), until);
         // Without quorum, the stream starts from the last known state and continues once there is a leader.
-        var begin = cluster.lastKnown(ApiLimits.QUORUM_WAIT);
-        return new ApiResponse.Flow(200, Bodies.TYPE, client -> {
-            var shared = new SharedSink(client, new ReentrantLock());
-            var copying = Thread.ofVirtual().name("engine-events").start(() -> copy(feed, shared));
+        var initial = cluster.lastKnown(ApiLimits.QUORUM_WAIT);
+        return new ApiResponse.Streamed(200, Bodies.JSON_HEADERS, client -> {
+            var sink = new SharedSink(client, new ReentrantLock());
+            var copier = Thread.ofVirtual().name("engine-events").start(() -> copy(feed, sink));
             try (feed) {
-                if (begin.isPresent()) {
-                    replay(begin.get(), since, until, filters, shared);
-                    if (!follow(begin.get(), until, filters, shared)) {
+                if (initial.isPresent()) {
+                    replay(initial.get(), since, until, filters, sink);
+                    if (!follow(initial.get(), until, filters, sink)) {
                         return;
                     }
                 }
-                copying.join();
+                copier.join();
             } finally {
-                copying.interrupt();
+                copier.interrupt();
             }
         });
     }
@@ -82,15 +82,16 @@ final class EventCalls implements SwarmEndpoints.Group {
     }
 
     /** Returns true once the {@code until} time has passed, and false if this node is no longer a manager. */
-    private boolean follow(ClusterState begin, Optional<Instant> until, Filters filters, SharedSink client)
+    private boolean follow(ClusterState initial, Optional<Instant> until, Filters filters, SharedSink client)
             throws IOException, InterruptedException {
-        var seen = begin;
+        var seen = initial;
         while (true) {
-            var left = until.map(end -> Duration.between(Instant.now(), end)).orElse(WAIT);
-            if (!left.isPositive()) {
+            var remaining =
+                    until.map(end -> Duration.between(Instant.now(), end)).orElse(POLL_TIMEOUT);
+            if (!remaining.isPositive()) {
                 return true;
             }
-            var next = cluster.after(seen, left.compareTo(WAIT) < 0 ? left : WAIT);
+            var next = cluster.awaitAfter(seen, remaining.compareTo(POLL_TIMEOUT) < 0 ? remaining : POLL_TIMEOUT);
             if (next.isEmpty()) {
                 return false;
             }
@@ -104,9 +105,9 @@ final class EventCalls implements SwarmEndpoints.Group {
     private static void copy(EngineEventFeed feed, SharedSink client) {
         try {
             feed.copyTo(client::write);
-        } catch (IOException gone) {
+        } catch (IOException disconnected) {
             // The client has disconnected.
-        } catch (InterruptedException over) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
@@ -114,7 +115,7 @@ final class EventCalls implements SwarmEndpoints.Group {
     /** Lets two threads write to one client, one whole event at a time. */
     private record SharedSink(Sink client, ReentrantLock lock) {
         void write(SwarmEvent event, Filters filters) throws IOException, InterruptedException {
-            if (event.fits(filters)) {
+            if (event.matches(filters)) {
                 write(event.json().getBytes(StandardCharsets.UTF_8));
             }
         }

@@ -58,19 +58,19 @@ final class EventReads {
     }
 
     private static SortedMap<String, String> attributes(Network network) {
-        return named(network.name());
+        return nameAttribute(network.name());
     }
 
     private static SortedMap<String, String> attributes(StoredSecret secret) {
-        return named(secret.name());
+        return nameAttribute(secret.name());
     }
 
     private static SortedMap<String, String> attributes(StoredConfig config) {
-        return named(config.name());
+        return nameAttribute(config.name());
     }
 
     private static SortedMap<String, String> attributes(Node node) {
-        var attributes = named(node.description().hostname());
+        var attributes = nameAttribute(node.description().hostname());
         attributes.put("role", lowerCase(node.role()));
         attributes.put("availability", lowerCase(node.availability()));
         attributes.put("state", lowerCase(node.status().state()));
@@ -84,7 +84,7 @@ final class EventReads {
     /** A removed service's spec exists only in the earlier state. */
     private SortedMap<String, String> attributes(Service service) {
         var spec = (after.specs().contains(service.spec()) ? after : before).spec(service);
-        var attributes = named(service.name());
+        var attributes = nameAttribute(service.name());
         attributes.put("image", spec.container().image());
         if (spec.mode() instanceof Mode.Replicated(int replicas)) {
             attributes.put("replicas", Integer.toString(replicas));
@@ -95,43 +95,46 @@ final class EventReads {
         return attributes;
     }
 
-    private static SortedMap<String, String> named(String name) {
+    private static SortedMap<String, String> nameAttribute(String name) {
         return new TreeMap<>(Map.of("name", name));
     }
 
     /**
      * Adds the events for one table.
      *
-     * @param there whether an object is still visible to clients
+     * @param isVisible whether an object is still visible to clients
      */
     private <K extends Comparable<K>, T> void compare(
             String type,
             Function<ClusterState, Table<K, T>> table,
             Function<K, String> id,
-            Predicate<T> there,
+            Predicate<T> isVisible,
             Function<T, SortedMap<String, String>> attributes) {
         var old = table.apply(before);
         old.forEachChange(
                 table.apply(after),
                 (key, item) -> {
-                    var was = old.get(key).filter(there).map(attributes);
+                    var previous = old.get(key).filter(isVisible).map(attributes);
                     emit(
                             type,
                             id.apply(key),
-                            was,
-                            Optional.of(item).filter(there).map(attributes));
+                            previous,
+                            Optional.of(item).filter(isVisible).map(attributes));
                 },
-                key -> emit(type, id.apply(key), old.get(key).filter(there).map(attributes), Optional.empty()));
+                key -> emit(type, id.apply(key), old.get(key).filter(isVisible).map(attributes), Optional.empty()));
     }
 
     private void emit(
-            String type, String id, Optional<SortedMap<String, String>> was, Optional<SortedMap<String, String>> is) {
-        if (was.isPresent() && is.isPresent()) {
-            add(type, "update", id, changes(was.get(), is.get()));
-        } else if (is.isPresent()) {
-            add(type, "create", id, named(is.get().getOrDefault("name", "")));
-        } else if (was.isPresent()) {
-            add(type, "remove", id, named(was.get().getOrDefault("name", "")));
+            String type,
+            String id,
+            Optional<SortedMap<String, String>> previous,
+            Optional<SortedMap<String, String>> current) {
+        if (previous.isPresent() && current.isPresent()) {
+            add(type, "update", id, changes(previous.get(), current.get()));
+        } else if (current.isPresent()) {
+            add(type, "create", id, nameAttribute(current.get().getOrDefault("name", "")));
+        } else if (previous.isPresent()) {
+            add(type, "remove", id, nameAttribute(previous.get().getOrDefault("name", "")));
         }
     }
 
@@ -141,13 +144,13 @@ final class EventReads {
 
     private static SortedMap<String, String> changes(
             SortedMap<String, String> before, SortedMap<String, String> after) {
-        var changes = named(after.getOrDefault("name", ""));
+        var changes = nameAttribute(after.getOrDefault("name", ""));
         after.forEach((name, value) -> {
-            var was = before.get(name);
-            if (!value.equals(was) && !name.equals("name")) {
+            var previous = before.get(name);
+            if (!value.equals(previous) && !name.equals("name")) {
                 changes.put(name + ".new", value);
-                if (was != null) {
-                    changes.put(name + ".old", was);
+                if (previous != null) {
+                    changes.put(name + ".old", previous);
                 }
             }
         });
@@ -162,22 +165,26 @@ final class EventReads {
         var events = new ArrayList<SwarmEvent>();
         state.networks()
                 .values()
-                .forEach(it -> created(events, "network", it.id().value(), it.name(), it.createdAt()));
-        state.secrets().values().forEach(it -> created(events, "secret", it.id().value(), it.name(), it.createdAt()));
-        state.configs().values().forEach(it -> created(events, "config", it.id().value(), it.name(), it.createdAt()));
+                .forEach(item -> addCreateEvent(events, "network", item.id().value(), item.name(), item.createdAt()));
+        state.secrets()
+                .values()
+                .forEach(item -> addCreateEvent(events, "secret", item.id().value(), item.name(), item.createdAt()));
+        state.configs()
+                .values()
+                .forEach(item -> addCreateEvent(events, "config", item.id().value(), item.name(), item.createdAt()));
         state.services()
                 .values()
-                .forEach(it -> created(events, "service", it.id().value(), it.name(), it.createdAt()));
+                .forEach(item -> addCreateEvent(events, "service", item.id().value(), item.name(), item.createdAt()));
         state.nodes()
                 .values()
-                .forEach(it -> created(
-                        events, "node", it.id().value(), it.description().hostname(), it.createdAt()));
+                .forEach(item -> addCreateEvent(
+                        events, "node", item.id().value(), item.description().hostname(), item.createdAt()));
         events.removeIf(event -> event.at().isBefore(since));
         events.sort(Comparator.comparing(SwarmEvent::at));
         return events;
     }
 
-    private static void created(List<SwarmEvent> events, String type, String id, String name, Instant at) {
-        events.add(new SwarmEvent(type, "create", id, named(name), at));
+    private static void addCreateEvent(List<SwarmEvent> events, String type, String id, String name, Instant at) {
+        events.add(new SwarmEvent(type, "create", id, nameAttribute(name), at));
     }
 }

@@ -28,7 +28,7 @@ final class FilterPattern {
             repeats = repeat.group(1) == null ? repeats + count : Math.max(1, repeats) * count;
         }
         try {
-            return repeats > ApiLimits.REGEX_REPEATS || text.length() > ApiLimits.REGEX_LENGTH
+            return repeats > ApiLimits.MAX_REGEX_REPEATS || text.length() > ApiLimits.MAX_REGEX_LENGTH
                     ? Optional.empty()
                     : Optional.of(Pattern.compile(text));
         } catch (PatternSyntaxException invalid) {

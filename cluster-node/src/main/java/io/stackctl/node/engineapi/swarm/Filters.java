@@ -29,7 +29,7 @@ final class Filters {
      * Parses filters without validating the keys, for requests where they are validated elsewhere or any key is
      * allowed.
      */
-    static Filters any(ApiPath path) throws ApiException {
+    static Filters parseAnyKeys(ApiPath path) throws ApiException {
         var text = path.parameter("filters").orElse("");
         return text.isEmpty()
                 ? new Filters(new TreeMap<>())
@@ -39,9 +39,9 @@ final class Filters {
     }
 
     /** Returns a copy with other values for one key. Without values, the key is removed. */
-    Filters with(String key, List<String> others) {
+    Filters with(String key, List<String> replacement) {
         var changed = new TreeMap<>(values);
-        changed.put(key, others);
+        changed.put(key, replacement);
         changed.values().removeIf(List::isEmpty);
         return new Filters(changed);
     }
@@ -84,13 +84,13 @@ final class Filters {
         throw ApiException.invalid("invalid filter");
     }
 
-    private static List<String> values(JsonNode given) throws ApiException {
+    private static List<String> values(JsonNode json) throws ApiException {
         var values = new ArrayList<String>();
-        if (given.isArray()) {
-            given.forEach(value -> values.add(value.asString("")));
-        } else if (given.isObject()) {
-            given.properties().forEach(value -> values.add(value.getKey()));
-        } else if (!given.isNull()) {
+        if (json.isArray()) {
+            json.forEach(value -> values.add(value.asString("")));
+        } else if (json.isObject()) {
+            json.properties().forEach(value -> values.add(value.getKey()));
+        } else if (!json.isNull()) {
             throw ApiException.invalid("invalid filter");
         }
         return values.stream().distinct().toList();
@@ -105,19 +105,19 @@ final class Filters {
     }
 
     /** Whether the key is absent or one of its values matches. */
-    boolean any(String key, Predicate<String> fits) {
-        return !has(key) || get(key).stream().anyMatch(fits);
+    boolean anyMatch(String key, Predicate<String> predicate) {
+        return !has(key) || get(key).stream().anyMatch(predicate);
     }
 
-    /** Like {@link #any}, for a single-valued attribute of an object. */
-    boolean any(String key, String own, BiPredicate<String, String> fits) {
-        return any(key, wanted -> fits.test(own, wanted));
+    /** Like {@link #anyMatch}, for a single-valued attribute of an object. */
+    boolean anyMatch(String key, String actual, BiPredicate<String, String> predicate) {
+        return anyMatch(key, wanted -> predicate.test(actual, wanted));
     }
 
     /** Whether the key is absent or one of its values matches as a {@link FilterPattern}. */
-    boolean matches(String key, String own) throws ApiException {
+    boolean matches(String key, String actual) throws ApiException {
         for (var wanted : get(key)) {
-            if (new FilterPattern(wanted).matches(own)) {
+            if (new FilterPattern(wanted).matches(actual)) {
                 return true;
             }
         }
@@ -127,13 +127,13 @@ final class Filters {
     /**
      * Returns the values of a filter on an enumeration, in lower case. Docker ignores case and empty values here.
      *
-     * @param known the enumeration's constants, in lower case
+     * @param allowed the enumeration's constants, in lower case
      */
-    List<String> constants(String key, List<String> known) throws ApiException {
+    List<String> constants(String key, List<String> allowed) throws ApiException {
         var constants = new ArrayList<String>();
         for (var wanted : get(key)) {
             var constant = wanted.toLowerCase(Locale.ROOT);
-            if (known.contains(constant)) {
+            if (allowed.contains(constant)) {
                 constants.add(constant);
             } else if (!wanted.isEmpty()) {
                 throw new ApiException(500, "Invalid " + key + " filter: '" + wanted + "'");
@@ -143,22 +143,22 @@ final class Filters {
     }
 
     /** Whether the labels of a swarm object match every filter. {@code key} and {@code key=} both match any value. */
-    boolean labels(String key, SortedMap<String, String> own) {
+    boolean matchesLabels(String key, SortedMap<String, String> actual) {
         return get(key).stream()
                 .map(wanted -> !wanted.isEmpty() && wanted.indexOf('=') == wanted.length() - 1
                         ? wanted.substring(0, wanted.length() - 1)
                         : wanted)
-                .allMatch(wanted -> hasLabel(own, wanted));
+                .allMatch(wanted -> hasLabel(actual, wanted));
     }
 
-    /** Like {@link #labels}, for networks and events, where {@code key=} matches only an empty value. */
-    boolean exactLabels(String key, SortedMap<String, String> own) {
-        return get(key).stream().allMatch(wanted -> hasLabel(own, wanted));
+    /** Like {@link #matchesLabels}, for networks and events, where {@code key=} matches only an empty value. */
+    boolean matchesExactLabels(String key, SortedMap<String, String> actual) {
+        return get(key).stream().allMatch(wanted -> hasLabel(actual, wanted));
     }
 
-    private static boolean hasLabel(SortedMap<String, String> own, String wanted) {
+    private static boolean hasLabel(SortedMap<String, String> actual, String wanted) {
         int equals = wanted.indexOf('=');
-        var value = own.get(equals < 0 ? wanted : wanted.substring(0, equals));
+        var value = actual.get(equals < 0 ? wanted : wanted.substring(0, equals));
         return value != null && (equals < 0 || value.equals(wanted.substring(equals + 1)));
     }
 }

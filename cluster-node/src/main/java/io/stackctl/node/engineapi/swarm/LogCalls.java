@@ -68,7 +68,7 @@ final class LogCalls implements SwarmEndpoints.Group {
                 target.id(), path.flag("follow"), path.flag("stdout"), path.flag("stderr"), since(path), tail(path));
         var frames = new LogFrames(path.flag("details"), path.flag("timestamps"), target.terminal());
         var type = target.terminal() ? "raw-stream" : "multiplexed-stream";
-        return new ApiResponse.Flow(
+        return new ApiResponse.Streamed(
                 200,
                 Map.of("Content-Type", "application/vnd.docker." + type),
                 client -> write(options, frames, client));

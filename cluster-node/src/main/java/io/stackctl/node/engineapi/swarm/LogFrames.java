@@ -13,7 +13,7 @@ import java.time.format.DateTimeFormatterBuilder;
  * @param details whether to prefix each line with its node, service and task IDs
  */
 record LogFrames(boolean details, boolean timestamps, boolean terminal) {
-    private static final int HEAD = 8;
+    private static final int HEADER_BYTES = 8;
     private static final byte STDOUT = 1;
     private static final byte STDERR = 2;
     /** Clients fail with the message in this stream. */
@@ -31,16 +31,16 @@ record LogFrames(boolean details, boolean timestamps, boolean terminal) {
             text.writeBytes(ascii("com.docker.swarm.node.id=" + line.node() + ",com.docker.swarm.service.id="
                     + line.service() + ",com.docker.swarm.task.id=" + line.task() + " "));
         }
-        var written = line.text().toArray();
-        text.writeBytes(written);
-        if (written.length == 0 || written[written.length - 1] != '\n') {
+        var content = line.text().toArray();
+        text.writeBytes(content);
+        if (content.length == 0 || content[content.length - 1] != '\n') {
             text.write('\n');
         }
         return framed(line.stderr() ? STDERR : STDOUT, text.toByteArray());
     }
 
-    byte[] failure(String why) {
-        return framed(ERROR, ("Error grabbing logs: " + why + "\n").getBytes(StandardCharsets.UTF_8));
+    byte[] failure(String reason) {
+        return framed(ERROR, ("Error grabbing logs: " + reason + "\n").getBytes(StandardCharsets.UTF_8));
     }
 
     private static byte[] ascii(String text) {
@@ -50,7 +50,7 @@ record LogFrames(boolean details, boolean timestamps, boolean terminal) {
     private byte[] framed(byte stream, byte[] text) {
         return terminal
                 ? text
-                : ByteBuffer.allocate(HEAD + text.length)
+                : ByteBuffer.allocate(HEADER_BYTES + text.length)
                         .put(stream)
                         .put(new byte[3])
                         .putInt(text.length)

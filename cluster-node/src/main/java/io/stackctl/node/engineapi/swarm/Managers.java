@@ -9,17 +9,17 @@ import java.util.Optional;
  * The managers' status as the leader sees it.
  *
  * @param leader the leader's node ID
- * @param silent the node IDs of the unreachable managers
+ * @param unreachable the node IDs of the unreachable managers
  */
-public record Managers(String leader, List<String> silent) {
+public record Managers(String leader, List<String> unreachable) {
     public Managers {
-        silent = List.copyOf(silent);
+        unreachable = List.copyOf(unreachable);
     }
 
     Optional<NodeDetails.ManagerStatus> status(Node node) {
         var id = node.id().value();
         return node.role() == Node.Role.MANAGER
-                ? Optional.of(new NodeDetails.ManagerStatus(id.equals(leader), !silent.contains(id)))
+                ? Optional.of(new NodeDetails.ManagerStatus(id.equals(leader), !unreachable.contains(id)))
                 : Optional.empty();
     }
 }

@@ -75,25 +75,25 @@ final class NetworkCalls implements SwarmEndpoints.Group {
             }
         }
         NetworkReads.of(cluster, ApiLimits.QUORUM_WAIT)
-                .list(filters, NetworkReads.byUse(filters) ? networks.busy() : Set.of())
+                .list(filters, NetworkReads.filtersByUse(filters) ? networks.locallyUsed() : Set.of())
                 .forEach(network -> all.add(Json.compact(network.value())));
-        return new ApiResponse.Whole(200, Bodies.TYPE, "[" + String.join(",", all) + "]\n");
+        return new ApiResponse.Buffered(200, Bodies.JSON_HEADERS, "[" + String.join(",", all) + "]\n");
     }
 
     private ApiResponse inspect(ApiRequest request) throws ApiException, InterruptedException {
         var name = request.path().segments().getLast();
         var scope = request.path().parameter("scope").orElse("");
         if (!active() || !(scope.isEmpty() || scope.equals(SWARM))) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return ApiResponse.Proxied.UNCHANGED;
         }
-        var found = scope.isEmpty() ? networks.find(name) : networks.inCluster(name);
+        var found = scope.isEmpty() ? networks.find(name) : networks.findInCluster(name);
         if (found.isPresent()) {
             return inspect(found.get(), request.path().flag("verbose"));
         }
         if (scope.equals(SWARM)) {
             return predefined(name).map(Bodies::of).orElseThrow(() -> ApiException.notFound("network", name));
         }
-        return ApiResponse.OfEngine.AS_IT_IS;
+        return ApiResponse.Proxied.UNCHANGED;
     }
 
     /** As in Docker, the containers are those of this node. */
@@ -102,25 +102,25 @@ final class NetworkCalls implements SwarmEndpoints.Group {
                 Json.compact(found.reads().inspect(found.network(), verbose).value()), ObjectNode.class);
         try {
             networks.backing(found.network().id())
-                    .flatMap(backing -> networks.inEngine(backing.engineId()))
+                    .flatMap(backing -> networks.findInEngine(backing.engineId()))
                     .flatMap(network -> network.optional("Containers"))
                     .ifPresent(containers -> json.set("Containers", containers));
         } catch (RuntimeFailure down) {
             // The rest does not depend on the engine.
         }
-        return new ApiResponse.Whole(200, Bodies.TYPE, json + "\n");
+        return new ApiResponse.Buffered(200, Bodies.JSON_HEADERS, json + "\n");
     }
 
     private ApiResponse create(ApiRequest request) throws ApiException, InterruptedException {
         var body = new RequestObject("NetworkCreateRequest", Bodies.read(request));
         try {
             if (!body.text("Driver").equals("overlay") && !body.text("Scope").equals(SWARM)) {
-                return ApiResponse.OfEngine.AS_IT_IS;
+                return ApiResponse.Proxied.UNCHANGED;
             }
             // Fails with Docker's message on a worker and without quorum.
             var _ = cluster.state();
             if (body.flag("Ingress")) {
-                throw ingress();
+                throw ingressError();
             }
             var id = changes.createNetwork(NetworkReader.read(body));
             return Bodies.of(
@@ -134,9 +134,9 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         }
     }
 
-    private ApiException ingress() throws InterruptedException {
+    private ApiException ingressError() throws InterruptedException {
         return NetworkReads.of(cluster, Duration.ZERO)
-                .exactly(NetworkSpec.INGRESS)
+                .findExact(NetworkSpec.INGRESS)
                 .map(network -> new ApiException(
                         409,
                         "rpc error: code = AlreadyExists desc = ingress network ("
@@ -153,13 +153,13 @@ final class NetworkCalls implements SwarmEndpoints.Group {
                     .flatMap(state -> state.networks().values())
                     .anyMatch(network ->
                             network.removing() && network.id().value().equals(nameOrId));
-            return removing ? Bodies.nothing(204) : ApiResponse.OfEngine.AS_IT_IS;
+            return removing ? Bodies.empty(204) : ApiResponse.Proxied.UNCHANGED;
         }
         // Fails with Docker's message on a worker and without quorum.
         var _ = cluster.state();
         var network = found.get().network();
         changes.removeNetwork(network.id().value(), StackLabel.of(network.spec().labels()));
-        return Bodies.nothing(204);
+        return Bodies.empty(204);
     }
 
     /** The engine's predefined networks, which services may also use. */

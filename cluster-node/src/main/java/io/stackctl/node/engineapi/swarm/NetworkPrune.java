@@ -40,8 +40,8 @@ final class NetworkPrune implements SwarmEndpoints.Group {
     /** The networks that a request's filters select. */
     private record Selection(Filters filters, Instant until) {
         boolean includes(SortedMap<String, String> labels, Instant created) {
-            return filters.exactLabels(Filters.LABEL, labels)
-                    && !(filters.has(NOT_LABEL) && filters.exactLabels(NOT_LABEL, labels))
+            return filters.matchesExactLabels(Filters.LABEL, labels)
+                    && !(filters.has(NOT_LABEL) && filters.matchesExactLabels(NOT_LABEL, labels))
                     && !created.isAfter(until);
         }
     }
@@ -63,7 +63,7 @@ final class NetworkPrune implements SwarmEndpoints.Group {
     private ApiResponse prune(ApiRequest request) throws ApiException, InterruptedException {
         var node = cluster.self();
         if (node.state() != LocalNode.State.ACTIVE) {
-            return ApiResponse.OfEngine.AS_IT_IS;
+            return ApiResponse.Proxied.UNCHANGED;
         }
         var selection = selection(Filters.of(request.path(), List.of(Filters.LABEL, NOT_LABEL, UNTIL)));
         // Read first: the agent removes the backing networks of the networks that are pruned below.
@@ -108,7 +108,7 @@ final class NetworkPrune implements SwarmEndpoints.Group {
     /** A stack's networks are removed with the stack, which may need them for a rollback. */
     private List<String> pruneCluster(Selection selection) throws InterruptedException {
         var reads = NetworkReads.of(cluster, Duration.ZERO);
-        var busy = networks.busy();
+        var busy = networks.locallyUsed();
         var deleted = new ArrayList<String>();
         for (var network : reads.all()) {
             if (network.stack().isEmpty()

@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /** Lists and finds the cluster networks that this node knows: all of them on a manager, and its own on a worker. */
 final class NetworkReads {
     private static final String DANGLING = "dangling";
-    private static final List<String> KEYS = List.of("id", "name", "driver", "scope", Filters.LABEL, "type", DANGLING);
+    private static final List<String> FILTER_KEYS =
+            List.of("id", "name", "driver", "scope", Filters.LABEL, "type", DANGLING);
 
     private final NodeId self;
     private final Optional<ClusterState> state;
@@ -49,7 +50,7 @@ final class NetworkReads {
         return new NetworkReads(
                 self,
                 state,
-                state.map(known -> known.networks().values())
+                state.map(current -> current.networks().values())
                         .orElseGet(() -> cluster.assignedNetworks().stream().map(assigned -> network(assigned, self))));
     }
 
@@ -74,7 +75,7 @@ final class NetworkReads {
     }
 
     /** Finds a network by its name or its full ID. */
-    Optional<Network> exactly(String nameOrId) {
+    Optional<Network> findExact(String nameOrId) {
         return networks.stream()
                 .filter(network ->
                         network.name().equals(nameOrId) || network.id().value().equals(nameOrId))
@@ -84,27 +85,27 @@ final class NetworkReads {
     /** Returns empty if the cluster has no such network, in which case it may be one of the engine's. */
     Optional<Network> find(String nameOrId) throws ApiException {
         try {
-            return Optional.of(ObjectResolver.one(
+            return Optional.of(ObjectResolver.resolve(
                     "network",
                     nameOrId,
                     networks::stream,
                     network -> network.id().value(),
                     Network::name));
-        } catch (ApiException none) {
-            if (none.isNotFound()) {
+        } catch (ApiException failure) {
+            if (failure.isNotFound()) {
                 return Optional.empty();
             }
-            throw none;
+            throw failure;
         }
     }
 
     /** Parses and validates the filters of a list request. */
     static Filters filters(ApiPath path) throws ApiException {
-        var filters = Filters.of(path, KEYS);
+        var filters = Filters.of(path, FILTER_KEYS);
         if (filters.get(DANGLING).size() > 1) {
             throw ApiException.invalid("got more than one value for filter key \"dangling\"");
         }
-        if (!filters.any(DANGLING, List.of("true", "1", "false", "0")::contains)) {
+        if (!filters.anyMatch(DANGLING, List.of("true", "1", "false", "0")::contains)) {
             throw ApiException.invalid(
                     "invalid value for filter 'dangling', must be \"true\" (or \"1\"), or \"false\" (or \"0\")");
         }
@@ -117,7 +118,7 @@ final class NetworkReads {
     }
 
     /** Whether the filters select by use, which {@link #list} needs the engine's help with. */
-    static boolean byUse(Filters filters) {
+    static boolean filtersByUse(Filters filters) {
         return filters.has(DANGLING);
     }
 
@@ -127,11 +128,11 @@ final class NetworkReads {
         for (var network : networks) {
             if (filters.matches("id", network.id().value())
                     && filters.matches("name", network.name())
-                    && filters.any("driver", network.spec().driver(), String::equals)
-                    && filters.any("scope", "swarm", String::equals)
-                    && filters.any("type", "custom", String::equals)
-                    && filters.exactLabels(Filters.LABEL, network.spec().labels())
-                    && filters.any(
+                    && filters.anyMatch("driver", network.spec().driver(), String::equals)
+                    && filters.anyMatch("scope", "swarm", String::equals)
+                    && filters.anyMatch("type", "custom", String::equals)
+                    && filters.matchesExactLabels(Filters.LABEL, network.spec().labels())
+                    && filters.anyMatch(
                             DANGLING,
                             wanted -> (wanted.equals("true") || wanted.equals("1")) != isUsed(network, busy))) {
                 found.add(NetworkDetails.of(network, self));
@@ -143,7 +144,7 @@ final class NetworkReads {
     /** Whether a service uses the network, or a container on any node. */
     boolean isUsed(Network network, Set<NetworkId> busy) {
         return busy.contains(network.id())
-                || state.filter(known -> isUsed(network, known)).isPresent();
+                || state.filter(current -> isUsed(network, current)).isPresent();
     }
 
     private static boolean isUsed(Network network, ClusterState state) {
@@ -157,12 +158,12 @@ final class NetworkReads {
     /** Renders a network without its containers. Only managers know its peers and services. */
     Fields inspect(Network network, boolean verbose) {
         var fields = NetworkDetails.of(network, self);
-        state.ifPresent(known -> {
+        state.ifPresent(current -> {
             if (!network.gateways().isEmpty()) {
-                fields.put("Peers", NetworkMembers.peers(known, network));
+                fields.put("Peers", NetworkMembers.peers(current, network));
             }
             if (verbose) {
-                fields.put("Services", NetworkMembers.services(known, network));
+                fields.put("Services", NetworkMembers.services(current, network));
             }
         });
         return fields;

@@ -26,24 +26,24 @@ final class NetworkResolver {
 
     /** Returns empty if the engine should handle the reference. The engine's own networks never wait for a quorum. */
     Optional<Found> find(String nameOrId) throws ApiException, InterruptedException {
-        var known = NetworkReads.of(cluster, Duration.ZERO).exactly(nameOrId).isPresent();
-        var inEngine = known ? Optional.<JsonNode>empty() : inEngine(nameOrId);
+        var known = NetworkReads.of(cluster, Duration.ZERO).findExact(nameOrId).isPresent();
+        var inEngine = known ? Optional.<JsonNode>empty() : findInEngine(nameOrId);
         if (inEngine.filter(NetworkResolver::isLocal).isPresent()) {
             return Optional.empty();
         }
-        return inCluster(inEngine.flatMap(BackingNetwork::of)
+        return findInCluster(inEngine.flatMap(BackingNetwork::of)
                 .map(backing -> backing.network().value())
                 .orElse(nameOrId));
     }
 
     /** Ignores the engine's networks. */
-    Optional<Found> inCluster(String nameOrId) throws ApiException, InterruptedException {
+    Optional<Found> findInCluster(String nameOrId) throws ApiException, InterruptedException {
         var reads = NetworkReads.of(cluster, ApiLimits.QUORUM_WAIT);
         return reads.find(nameOrId).map(network -> new Found(reads, network));
     }
 
     /** Returns the engine's description of a network; empty also while the engine is down. */
-    Optional<JsonNode> inEngine(String nameOrId) {
+    Optional<JsonNode> findInEngine(String nameOrId) {
         try {
             return engine.network(nameOrId);
         } catch (RuntimeFailure unknown) {
@@ -68,7 +68,7 @@ final class NetworkResolver {
     }
 
     /** Returns the cluster networks that running containers on this node are attached to. */
-    Set<NetworkId> busy() {
+    Set<NetworkId> locallyUsed() {
         try {
             return engine.networks("{\"dangling\":[\"false\"]}").stream()
                     .flatMap(network -> BackingNetwork.of(network).stream())

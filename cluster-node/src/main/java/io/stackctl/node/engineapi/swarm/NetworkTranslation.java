@@ -51,12 +51,13 @@ final class NetworkTranslation {
             pairs.stream()
                     .filter(pair -> pair.backing().engineId().equals(mode))
                     .forEach(pair -> host.put("NetworkMode", pair.id()));
-            named(mode).ifPresent(pair -> host.put("NetworkMode", pair.spec().name()));
+            findByEngineName(mode)
+                    .ifPresent(pair -> host.put("NetworkMode", pair.spec().name()));
         }
         if (container.path("NetworkSettings").path("Networks") instanceof ObjectNode networks) {
             var renamed = new LinkedHashMap<String, JsonNode>();
             for (var entry : networks.properties()) {
-                var pair = named(entry.getKey());
+                var pair = findByEngineName(entry.getKey());
                 // A container that never started has no network IDs yet.
                 if (pair.isPresent()
                         && entry.getValue() instanceof ObjectNode endpoint
@@ -71,7 +72,7 @@ final class NetworkTranslation {
         }
     }
 
-    private Optional<Pair> named(String engineName) {
+    private Optional<Pair> findByEngineName(String engineName) {
         return pairs.stream()
                 .filter(pair -> pair.backing().engineName().equals(engineName))
                 .findFirst();
@@ -79,11 +80,11 @@ final class NetworkTranslation {
 
     /** Translates the values of a container list's {@code network} filter, each a name or an ID prefix. */
     List<String> filterValues(List<String> values) {
-        var ofCluster = pairs.stream()
+        var engineNames = pairs.stream()
                 .filter(pair -> values.stream()
                         .anyMatch(value ->
                                 pair.spec().name().equals(value) || pair.id().startsWith(value)))
                 .map(pair -> pair.backing().engineName());
-        return Stream.concat(values.stream(), ofCluster).distinct().toList();
+        return Stream.concat(values.stream(), engineNames).distinct().toList();
     }
 }

@@ -14,7 +14,8 @@ import java.util.SortedMap;
 
 /** Lists and inspects nodes. */
 final class NodeReads {
-    private static final List<String> KEYS = List.of("id", "name", "role", "membership", Filters.LABEL, "node.label");
+    private static final List<String> FILTER_KEYS =
+            List.of("id", "name", "role", "membership", Filters.LABEL, "node.label");
 
     private final ClusterState state;
     private final Managers managers;
@@ -27,7 +28,7 @@ final class NodeReads {
     }
 
     static Node find(ClusterState state, String nameOrId) throws ApiException {
-        return ObjectResolver.one(
+        return ObjectResolver.resolve(
                 "node",
                 nameOrId,
                 () -> state.nodes().values(),
@@ -36,29 +37,30 @@ final class NodeReads {
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
-        var given = Filters.of(path, KEYS);
-        var filters = given.with("role", given.constants("role", List.of("manager", "worker")))
-                .with("membership", given.constants("membership", List.of("accepted", "pending")));
+        var requested = Filters.of(path, FILTER_KEYS);
+        var filters = requested
+                .with("role", requested.constants("role", List.of("manager", "worker")))
+                .with("membership", requested.constants("membership", List.of("accepted", "pending")));
         return state.nodes()
                 .values()
-                .filter(node -> fits(node, filters))
+                .filter(node -> matches(node, filters))
                 .sorted(Comparator.comparing(node -> node.description().hostname()))
-                .map(this::of)
+                .map(this::render)
                 .toList();
     }
 
-    private static boolean fits(Node node, Filters filters) {
+    private static boolean matches(Node node, Filters filters) {
         SortedMap<String, String> engine =
                 node.description().engine().map(Node.Engine::labels).orElseGet(io.stackctl.spec.Immutable::emptyMap);
-        return filters.any("id", node.id().value(), String::startsWith)
-                && filters.any("name", node.description().hostname(), String::startsWith)
-                && filters.any("role", node.role().name().toLowerCase(Locale.ROOT), String::equals)
-                && filters.any("membership", "accepted", String::equals)
-                && filters.labels(Filters.LABEL, engine)
-                && filters.labels("node.label", node.labels());
+        return filters.anyMatch("id", node.id().value(), String::startsWith)
+                && filters.anyMatch("name", node.description().hostname(), String::startsWith)
+                && filters.anyMatch("role", node.role().name().toLowerCase(Locale.ROOT), String::equals)
+                && filters.anyMatch("membership", "accepted", String::equals)
+                && filters.matchesLabels(Filters.LABEL, engine)
+                && filters.matchesLabels("node.label", node.labels());
     }
 
-    Fields of(Node node) {
+    Fields render(Node node) {
         return NodeDetails.of(node, managers.status(node), trust)
                 .object("Version", new Fields().put("Index", Value.of(SpecHashVersion.of(node))));
     }

@@ -38,19 +38,19 @@ final class NodeWrites implements SwarmEndpoints.Group {
         var body = new RequestObject("NodeSpec", Bodies.read(request));
         var node = NodeReads.find(cluster.state(), nameOrId);
         try {
-            var role = EnumValues.of(Node.Role.class, body.text("Role"), "Role");
-            var availability = EnumValues.of(Node.Availability.class, body.text("Availability"), "Availability");
+            var role = EnumValues.parse(Node.Role.class, body.text("Role"), "Role");
+            var availability = EnumValues.parse(Node.Availability.class, body.text("Availability"), "Availability");
             Versions.check(version, SpecHashVersion.of(node));
             changes.updateNode(node, role, availability, body.pairs("Labels"));
         } catch (SpecException invalid) {
             throw ApiException.of(invalid);
         }
-        return Bodies.nothing(200);
+        return Bodies.empty(200);
     }
 
     private ApiResponse remove(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
         var node = NodeReads.find(cluster.state(), nameOrId);
         changes.removeNode(node.id().value(), request.path().flag("force"));
-        return Bodies.nothing(200);
+        return Bodies.empty(200);
     }
 }

@@ -20,7 +20,7 @@ final class ObjectCalls implements SwarmEndpoints.Group {
         if (!method.equals("GET") || path.isEmpty() || path.size() > 2) {
             return Optional.empty();
         }
-        return path.size() == 1 ? list(path.getFirst()) : one(path.getFirst(), path.getLast());
+        return path.size() == 1 ? list(path.getFirst()) : inspect(path.getFirst(), path.getLast());
     }
 
     private Optional<Call> list(String kind) {
@@ -39,25 +39,25 @@ final class ObjectCalls implements SwarmEndpoints.Group {
         };
     }
 
-    private Optional<Call> one(String kind, String name) {
+    private Optional<Call> inspect(String kind, String name) {
         return switch (kind) {
             case "services" -> Optional.of(request -> service(request, name));
             case "tasks" ->
                 Optional.of(_ -> {
                     var state = cluster.state();
-                    return Bodies.of(new TaskReads(state).of(TaskReads.find(state, name)));
+                    return Bodies.of(new TaskReads(state).render(TaskReads.find(state, name)));
                 });
             case "nodes" ->
                 Optional.of(_ -> {
                     var node = NodeReads.find(cluster.state(), name);
-                    return Bodies.of(nodes().of(node));
+                    return Bodies.of(nodes().render(node));
                 });
             case "secrets" ->
-                Optional.of(_ -> Bodies.of(
-                        ContentReads.of(ContentReads.secrets(cluster.state()).find(name))));
+                Optional.of(_ -> Bodies.of(ContentReads.render(
+                        ContentReads.secrets(cluster.state()).find(name))));
             case "configs" ->
-                Optional.of(_ -> Bodies.of(
-                        ContentReads.of(ContentReads.configs(cluster.state()).find(name))));
+                Optional.of(_ -> Bodies.of(ContentReads.render(
+                        ContentReads.configs(cluster.state()).find(name))));
             default -> Optional.empty();
         };
     }
@@ -74,6 +74,6 @@ final class ObjectCalls implements SwarmEndpoints.Group {
         }
         var defaults = request.path().flag("insertDefaults") ? DefaultValues.SHOWN : DefaultValues.LEFT_OUT;
         var state = cluster.state();
-        return Bodies.of(new ServiceReads(state).of(ServiceReads.find(state, name), defaults));
+        return Bodies.of(new ServiceReads(state).render(ServiceReads.find(state, name), defaults));
     }
 }

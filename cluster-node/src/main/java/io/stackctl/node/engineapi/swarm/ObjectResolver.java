@@ -14,10 +14,14 @@ final class ObjectResolver {
      *
      * @param kind the object type, for the error message if there are no matches or several
      */
-    static <T> T one(
-            String kind, String nameOrId, Supplier<Stream<T>> all, Function<T, String> id, Function<T, String> name)
+    static <T> T resolve(
+            String kind,
+            String nameOrId,
+            Supplier<Stream<T>> candidates,
+            Function<T, String> id,
+            Function<T, String> name)
             throws ApiException {
-        var found = Matches.of(nameOrId, all, id, name);
+        var found = Matches.of(nameOrId, candidates, id, name);
         if (found.isEmpty()) {
             throw ApiException.notFound(kind, nameOrId);
         }

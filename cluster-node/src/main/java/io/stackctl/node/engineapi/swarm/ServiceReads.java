@@ -25,14 +25,14 @@ import java.util.stream.Stream;
 
 /** Lists and inspects services. */
 final class ServiceReads {
-    private static final List<String> KEYS = List.of("id", "name", Filters.LABEL, "mode", "runtime");
+    private static final List<String> FILTER_KEYS = List.of("id", "name", Filters.LABEL, "mode", "runtime");
 
     private final ClusterState state;
-    private final StateObjects known;
+    private final StateObjects objects;
 
     ServiceReads(ClusterState state) {
         this.state = state;
-        this.known = new StateObjects(state);
+        this.objects = new StateObjects(state);
     }
 
     static Stream<Service> all(ClusterState state) {
@@ -40,31 +40,31 @@ final class ServiceReads {
     }
 
     static Service find(ClusterState state, String nameOrId) throws ApiException {
-        return ObjectResolver.one(
+        return ObjectResolver.resolve(
                 "service", nameOrId, () -> all(state), service -> service.id().value(), Service::name);
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
-        var filters = Filters.of(path, KEYS);
-        boolean counted = path.flag("status");
-        var down = counted ? down() : List.<NodeId>of();
+        var filters = Filters.of(path, FILTER_KEYS);
+        boolean withStatus = path.flag("status");
+        var down = withStatus ? downNodes() : List.<NodeId>of();
         return all(state)
-                .filter(service -> fits(service, filters))
+                .filter(service -> matches(service, filters))
                 .sorted(Comparator.comparing(Service::name))
                 .map(service -> {
-                    var fields = of(service, DefaultValues.LEFT_OUT);
-                    return counted ? fields.object("ServiceStatus", counts(service, down)) : fields;
+                    var fields = render(service, DefaultValues.LEFT_OUT);
+                    return withStatus ? fields.object("ServiceStatus", counts(service, down)) : fields;
                 })
                 .toList();
     }
 
-    private boolean fits(Service service, Filters filters) {
+    private boolean matches(Service service, Filters filters) {
         var spec = state.spec(service);
-        return filters.any("id", service.id().value(), String::startsWith)
-                && filters.any("name", service.name(), String::startsWith)
-                && filters.labels(Filters.LABEL, spec.labels())
-                && filters.any("mode", mode(spec.mode()), String::equals)
-                && filters.any("runtime", "container", String::equals);
+        return filters.anyMatch("id", service.id().value(), String::startsWith)
+                && filters.anyMatch("name", service.name(), String::startsWith)
+                && filters.matchesLabels(Filters.LABEL, spec.labels())
+                && filters.anyMatch("mode", mode(spec.mode()), String::equals)
+                && filters.anyMatch("runtime", "container", String::equals);
     }
 
     private static String mode(Mode mode) {
@@ -76,15 +76,15 @@ final class ServiceReads {
         };
     }
 
-    Fields of(Service service, DefaultValues defaults) {
+    Fields render(Service service, DefaultValues defaults) {
         var spec = state.spec(service);
         var previous = previous(service);
         var fields = ServiceDetails.of(
                 service,
                 spec,
                 previous,
-                ServiceDetails.addresses(service, known),
-                one -> SubmittedJson.of(one, known, defaults));
+                ServiceDetails.addresses(service, objects),
+                shownSpec -> SubmittedJson.of(shownSpec, objects, defaults));
         if (service.progress() instanceof Progress.Settled && !rolledOut(spec, previous)) {
             fields.without("UpdateStatus");
         }
@@ -124,7 +124,7 @@ final class ServiceReads {
                 .text("LastExecution", service.updatedAt().toString());
     }
 
-    private List<NodeId> down() {
+    private List<NodeId> downNodes() {
         return state.nodes()
                 .values()
                 .filter(node -> node.status().state() == Node.State.DOWN)

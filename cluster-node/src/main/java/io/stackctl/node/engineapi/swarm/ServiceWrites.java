@@ -26,9 +26,9 @@ import java.util.stream.Stream;
 
 /** Creates, updates and removes services. */
 final class ServiceWrites implements SwarmEndpoints.Group {
-    private static final String LOGIN = "X-Registry-Auth";
+    private static final String AUTH_HEADER = "X-Registry-Auth";
     /** An empty JSON object in base64, which clients send when they have no credentials. */
-    private static final String NO_LOGIN = "e30";
+    private static final String EMPTY_AUTH = "e30";
 
     private final Cluster cluster;
     private final Changes changes;
@@ -57,7 +57,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         var state = cluster.state();
         var name = "service-" + UUID.randomUUID().toString().substring(0, 8);
         var spec = read(body, NewService.of(name, "none"), state);
-        var id = changes.createService(spec, login(request), StackLabel.of(spec.labels()));
+        var id = changes.createService(spec, credentials(request), StackLabel.of(spec.labels()));
         return response(201, new Fields().text("ID", id), body.warnings());
     }
 
@@ -79,25 +79,25 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         }
     }
 
-    private static Optional<String> login(ApiRequest request) {
-        return request.header(LOGIN).filter(login -> !login.isBlank() && !login.startsWith(NO_LOGIN));
+    private static Optional<String> credentials(ApiRequest request) {
+        return request.header(AUTH_HEADER).filter(header -> !header.isBlank() && !header.startsWith(EMPTY_AUTH));
     }
 
     private ApiResponse update(ApiRequest request, String nameOrId) throws ApiException, InterruptedException {
         var body = Bodies.read(request);
         long version = Versions.of("service", request.path());
         var rollback = request.path().parameter("rollback").orElse("");
-        var from = request.path().parameter("registryAuthFrom").orElse("");
+        var authFrom = request.path().parameter("registryAuthFrom").orElse("");
         if (!List.of("", "none", "previous").contains(rollback)) {
             throw new ApiException(500, "unrecognized rollback option " + rollback);
         }
-        if (!List.of("", "spec", "previous-spec").contains(from)) {
+        if (!List.of("", "spec", "previous-spec").contains(authFrom)) {
             throw new ApiException(500, "unsupported registryAuthFrom value");
         }
         var state = cluster.state();
         var service = ServiceReads.find(state, nameOrId);
         Versions.check(version, service.version().value());
-        if (from.equals("previous-spec") && service.previous().isEmpty()) {
+        if (authFrom.equals("previous-spec") && service.previous().isEmpty()) {
             throw new ApiException(500, "service does not have a previous spec");
         }
         List<String> warnings;
@@ -105,20 +105,21 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             warnings = changes.rollbackService(service.id().value());
         } else {
             var running = state.spec(service);
-            var given = new RequestObject("ServiceSpec", body);
-            var spec = read(given, running, state);
+            var submitted = new RequestObject("ServiceSpec", body);
+            var spec = read(submitted, running, state);
             check(service, running.mode(), spec);
-            var stack = isFromFile(given, state) ? StackLabel.of(spec.labels()) : Optional.<String>empty();
+            var stack = isFromFile(submitted, state) ? StackLabel.of(spec.labels()) : Optional.<String>empty();
             // A stopped service is reported with 0 replicas, and clients send that value back with their update.
             boolean staysStopped =
                     service.stopped() && stack.isEmpty() && spec.mode().equals(new Mode.Replicated(0));
             var wanted = staysStopped ? spec.withMode(running.mode()) : spec;
-            var all =
-                    changes.updateService(service.id().value(), version, wanted, !staysStopped, login(request), stack);
+            var updateWarnings = changes.updateService(
+                    service.id().value(), version, wanted, !staysStopped, credentials(request), stack);
             // The calls of docker stack deploy form their own release and never join an existing release.
             warnings = stack.isEmpty()
-                    ? Stream.concat(given.warnings().stream(), all.stream()).toList()
-                    : given.warnings();
+                    ? Stream.concat(submitted.warnings().stream(), updateWarnings.stream())
+                            .toList()
+                    : submitted.warnings();
         }
         return response(200, new Fields(), warnings);
     }
@@ -129,7 +130,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
      */
     private static boolean isFromFile(RequestObject spec, ClusterState state) throws ApiException {
         try {
-            var networks = spec.part("TaskTemplate").parts("Networks");
+            var networks = spec.object("TaskTemplate").objects("Networks");
             for (var network : networks) {
                 if (state.networks().contains(new NetworkId(network.text("Target")))) {
                     return false;
@@ -158,7 +159,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
                 .isPresent()) {
             // Clients remove a stack's services one by one, and removing one can end a release that had created
             // another.
-            return Bodies.nothing(200);
+            return Bodies.empty(200);
         }
         var service = ServiceReads.find(state, nameOrId);
         var spec = state.spec(service);
@@ -167,6 +168,6 @@ final class ServiceWrites implements SwarmEndpoints.Group {
                 .map(Stack::name)
                 .or(() -> RunOnce.source(spec).flatMap(_ -> StackLabel.of(spec.labels())));
         changes.removeService(service.id().value(), stack);
-        return Bodies.nothing(200);
+        return Bodies.empty(200);
     }
 }

@@ -39,7 +39,7 @@ final class SwarmCalls implements SwarmEndpoints.Group {
                     case "POST swarm/update" -> Optional.of(this::update);
                     case "POST swarm/leave" -> Optional.of(this::leave);
                     case "POST swarm/init", "POST swarm/join", "POST swarm/unlock" ->
-                        Optional.of(_ -> elsewhere(path.getLast()));
+                        Optional.of(_ -> rejectMembershipCommand(path.getLast()));
                     default -> Optional.empty();
                 };
     }
@@ -55,7 +55,7 @@ final class SwarmCalls implements SwarmEndpoints.Group {
     }
 
     /** Never forwarded to the engine, which would create or join its own Docker swarm by accident. */
-    private ApiResponse elsewhere(String command) throws ApiException, InterruptedException {
+    private ApiResponse rejectMembershipCommand(String command) throws ApiException, InterruptedException {
         if (cluster.self().state() == LocalNode.State.ACTIVE) {
             throw new ApiException(
                     503,
@@ -73,7 +73,7 @@ final class SwarmCalls implements SwarmEndpoints.Group {
                             + "the node with docker node rm");
         }
         changes.leave(request.path().flag("force"));
-        return Bodies.nothing(200);
+        return Bodies.empty(200);
     }
 
     private ApiResponse update(ApiRequest request) throws ApiException, InterruptedException {
@@ -86,14 +86,14 @@ final class SwarmCalls implements SwarmEndpoints.Group {
             if (!settings.equals(SwarmChanges.Settings.NONE)) {
                 changes.update(settings);
             }
-            if (body.part("CAConfig").number("ForceRotate") > 0) {
+            if (body.object("CAConfig").number("ForceRotate") > 0) {
                 changes.rotateRoot();
             }
         } catch (SpecException invalid) {
             throw ApiException.of(invalid);
         }
         rotate(request.path());
-        return Bodies.nothing(200);
+        return Bodies.empty(200);
     }
 
     private void rotate(ApiPath path) throws ApiException, InterruptedException {
@@ -111,33 +111,33 @@ final class SwarmCalls implements SwarmEndpoints.Group {
     /** Clients send all settings. Unchanged and zero values are ignored. */
     private static SwarmChanges.Settings settings(RequestObject spec, ClusterState state)
             throws SpecException, ApiException {
-        long snapshots = spec.part("Raft").number("SnapshotInterval");
+        long snapshots = spec.object("Raft").number("SnapshotInterval");
         if (snapshots != 0 && snapshots != StoreLimits.SNAPSHOT_AFTER_ENTRIES) {
             throw ApiException.invalid("the snapshot interval cannot be changed: managers write a snapshot every "
                     + StoreLimits.SNAPSHOT_AFTER_ENTRIES + " entries");
         }
-        var now = state.settings();
+        var current = state.settings();
         var trust = state.trust();
-        var history = spec.part("Orchestration");
-        var encryption = spec.part("EncryptionConfig");
+        var history = spec.object("Orchestration");
+        var encryption = spec.object("EncryptionConfig");
         return new SwarmChanges.Settings(
                 history.has("TaskHistoryRetentionLimit")
-                        ? other(history.count("TaskHistoryRetentionLimit"), Optional.of(now.taskHistory()))
+                        ? ifChanged(history.count("TaskHistoryRetentionLimit"), Optional.of(current.taskHistory()))
                         : Optional.empty(),
-                spec.part("Dispatcher")
-                        .time("HeartbeatPeriod")
-                        .filter(time -> !time.isZero() && !time.equals(now.nodeDownAfter())),
-                spec.part("CAConfig")
-                        .time("NodeCertExpiry")
+                spec.object("Dispatcher")
+                        .duration("HeartbeatPeriod")
+                        .filter(time -> !time.isZero() && !time.equals(current.nodeDownAfter())),
+                spec.object("CAConfig")
+                        .duration("NodeCertExpiry")
                         .filter(time -> !time.isZero() && !Optional.of(time).equals(trust.map(Trust::certificateLife))),
                 encryption.has("AutoLockManagers")
-                        ? other(
+                        ? ifChanged(
                                 encryption.flag("AutoLockManagers"),
                                 trust.map(known -> known.unlockKey().isPresent()))
                         : Optional.empty());
     }
 
-    private static <T> Optional<T> other(T wanted, Optional<T> now) {
-        return Optional.of(wanted).filter(value -> !Optional.of(value).equals(now));
+    private static <T> Optional<T> ifChanged(T wanted, Optional<T> current) {
+        return Optional.of(wanted).filter(value -> !Optional.of(value).equals(current));
     }
 }

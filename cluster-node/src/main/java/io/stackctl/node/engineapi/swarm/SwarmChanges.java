@@ -20,7 +20,7 @@ public interface SwarmChanges {
     record Settings(
             Optional<Integer> taskHistory,
             Optional<Duration> nodeDownAfter,
-            Optional<Duration> certificateLife,
+            Optional<Duration> certificateLifetime,
             Optional<Boolean> autolock) {
         static final Settings NONE =
                 new Settings(Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());

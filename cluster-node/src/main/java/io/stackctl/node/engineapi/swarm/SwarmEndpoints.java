@@ -64,36 +64,36 @@ public final class SwarmEndpoints implements Endpoints {
         try {
             var version = request.path().version();
             if (version.isPresent() && !engine.supports(version.get())) {
-                return ApiResponse.OfEngine.AS_IT_IS;
+                return ApiResponse.Proxied.UNCHANGED;
             }
         } catch (RuntimeFailure unreachable) {
             // The swarm endpoints do not depend on the engine.
         }
         try {
-            return signed(call.handle(request));
+            return withEngineHeaders(call.handle(request));
         } catch (ApiException refused) {
-            return signed(refused.toResponse());
+            return withEngineHeaders(refused.toResponse());
         }
     }
 
-    private ApiResponse signed(ApiResponse response) {
+    private ApiResponse withEngineHeaders(ApiResponse response) {
         return switch (response) {
-            case ApiResponse.Whole(var status, var headers, var body) ->
-                new ApiResponse.Whole(status, signed(headers), body);
-            case ApiResponse.Flow(var status, var headers, var source) ->
-                new ApiResponse.Flow(status, signed(headers), source);
-            case ApiResponse.OfEngine ofEngine -> ofEngine;
+            case ApiResponse.Buffered(var status, var headers, var body) ->
+                new ApiResponse.Buffered(status, withEngineHeaders(headers), body);
+            case ApiResponse.Streamed(var status, var headers, var source) ->
+                new ApiResponse.Streamed(status, withEngineHeaders(headers), source);
+            case ApiResponse.Proxied proxied -> proxied;
         };
     }
 
     /** Adds the headers that the engine sets on every response. The response's own headers take precedence. */
-    private Map<String, String> signed(Map<String, String> headers) {
-        var all = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
-        all.put("Docker-Experimental", "false");
-        all.put("Ostype", "linux");
-        all.put("Server", "stackctl (linux)");
-        all.put("Api-Version", engine.apiVersion());
-        all.putAll(headers);
-        return all;
+    private Map<String, String> withEngineHeaders(Map<String, String> headers) {
+        var merged = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
+        merged.put("Docker-Experimental", "false");
+        merged.put("Ostype", "linux");
+        merged.put("Server", "stackctl (linux)");
+        merged.put("Api-Version", engine.apiVersion());
+        merged.putAll(headers);
+        return merged;
     }
 }

@@ -34,17 +34,18 @@ record SwarmEvent(String type, String action, String id, SortedMap<String, Strin
     }
 
     /** Whether the event matches. Docker ignores unknown filter keys here. */
-    boolean fits(Filters filters) {
-        return filters.any("type", type, String::equals)
-                && filters.any("scope", "swarm", String::equals)
-                && filters.any("event", action, String::equals)
-                && filters.any("image", id, String::equals)
-                && filters.exactLabels(Filters.LABEL, attributes)
-                && OBJECTS.stream().allMatch(key -> concerns(filters, key, id, attributes.getOrDefault("name", "")));
+    boolean matches(Filters filters) {
+        return filters.anyMatch("type", type, String::equals)
+                && filters.anyMatch("scope", "swarm", String::equals)
+                && filters.anyMatch("event", action, String::equals)
+                && filters.anyMatch("image", id, String::equals)
+                && filters.matchesExactLabels(Filters.LABEL, attributes)
+                && OBJECTS.stream()
+                        .allMatch(key -> matchesObject(filters, key, id, attributes.getOrDefault("name", "")));
     }
 
     /** Docker matches an object filter against a prefix of the ID or the name, whatever the event's type. */
-    static boolean concerns(Filters filters, String key, String id, String name) {
-        return filters.any(key, wanted -> id.startsWith(wanted) || name.startsWith(wanted));
+    static boolean matchesObject(Filters filters, String key, String id, String name) {
+        return filters.anyMatch(key, wanted -> id.startsWith(wanted) || name.startsWith(wanted));
     }
 }

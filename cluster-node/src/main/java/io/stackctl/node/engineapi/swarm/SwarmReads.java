@@ -37,7 +37,7 @@ final class SwarmReads {
                 .text("CreatedAt", created)
                 .text("UpdatedAt", created)
                 .object("Spec", spec(state));
-        trust.ifPresent(known -> fields.object("TLSInfo", TrustRoot.of(known)));
+        trust.ifPresent(current -> fields.object("TLSInfo", TrustRoot.of(current)));
         return fields.put(
                         "RootRotationInProgress",
                         Value.of(trust.flatMap(Trust::rotation).isPresent()))
@@ -62,11 +62,11 @@ final class SwarmReads {
         var settings = state.settings();
         var trust = state.trust();
         var authority = new Fields();
-        trust.ifPresent(known -> authority
-                .put("NodeCertExpiry", Value.of(known.certificateLife().toNanos()))
+        trust.ifPresent(current -> authority
+                .put("NodeCertExpiry", Value.of(current.certificateLife().toNanos()))
                 .objects(
                         "ExternalCAs",
-                        known.externals(),
+                        current.externals(),
                         external -> new Fields().text("Protocol", "cfssl").text("URL", external.url())));
         return new Fields()
                 .text("Name", "default")
@@ -80,7 +80,7 @@ final class SwarmReads {
                                 .put("SnapshotInterval", Value.of(StoreLimits.SNAPSHOT_AFTER_ENTRIES))
                                 .put("KeepOldSnapshots", Value.of(0))
                                 .put("LogEntriesForSlowFollowers", Value.of(StoreLimits.SNAPSHOT_AFTER_ENTRIES))
-                                .put("ElectionTick", Value.of(RaftStore.HEARTBEATS_OF_ELECTION))
+                                .put("ElectionTick", Value.of(RaftStore.HEARTBEATS_PER_ELECTION_TIMEOUT))
                                 .put("HeartbeatTick", Value.of(1)))
                 .object(
                         "Dispatcher",
@@ -112,15 +112,15 @@ final class SwarmReads {
                 .put("ControlAvailable", Value.of(node.manager() && node.state() == LocalNode.State.ACTIVE))
                 .put("Error", Value.of(problem.isEmpty() ? node.problem() : problem))
                 .put("RemoteManagers", managers(node, state));
-        state.ifPresent(known -> {
-            long managing = known.nodes()
+        state.ifPresent(current -> {
+            long managerCount = current.nodes()
                     .values()
-                    .filter(each -> each.role() == Node.Role.MANAGER)
+                    .filter(member -> member.role() == Node.Role.MANAGER)
                     .count();
-            fields.put("Nodes", Value.of(known.nodes().size()))
-                    .put("Managers", Value.of(managing))
-                    .object("Cluster", cluster(known));
-            if (managing == 2) {
+            fields.put("Nodes", Value.of(current.nodes().size()))
+                    .put("Managers", Value.of(managerCount))
+                    .object("Cluster", cluster(current));
+            if (managerCount == 2) {
                 fields.texts("Warnings", List.of(TWO_MANAGERS));
             }
         });
@@ -136,10 +136,11 @@ final class SwarmReads {
     }
 
     private static Value managers(LocalNode node, Optional<ClusterState> state) {
-        var managers = state.map(known -> known.nodes()
+        var managers = state.map(current -> current.nodes()
                         .values()
-                        .filter(each -> each.role() == Node.Role.MANAGER)
-                        .map(each -> manager(each.id().value(), each.status().address()))
+                        .filter(member -> member.role() == Node.Role.MANAGER)
+                        .map(member ->
+                                manager(member.id().value(), member.status().address()))
                         .toList())
                 .orElseGet(() -> node.managers().stream()
                         .map(address -> manager("", address))

@@ -30,7 +30,7 @@ final class SystemCalls implements SwarmEndpoints.Group {
         }
         if (path.equals(List.of("version")) && method.equals("GET")) {
             // Traefik requests the version before each poll, so this must also work while the engine is down.
-            return Optional.of(_ -> new ApiResponse.Whole(200, Bodies.TYPE, engine.version() + "\n"));
+            return Optional.of(_ -> new ApiResponse.Buffered(200, Bodies.JSON_HEADERS, engine.version() + "\n"));
         }
         return path.equals(List.of("info")) && method.equals("GET") ? Optional.of(_ -> info()) : Optional.empty();
     }
@@ -41,16 +41,16 @@ final class SystemCalls implements SwarmEndpoints.Group {
      */
     private ApiResponse ping(ApiRequest request) throws InterruptedException {
         var node = cluster.self();
-        var part = node.state() != LocalNode.State.ACTIVE ? "" : node.manager() ? "/manager" : "/worker";
+        var roleSuffix = node.state() != LocalNode.State.ACTIVE ? "" : node.manager() ? "/manager" : "/worker";
         var headers = new TreeMap<>(engine.pingHeaders());
-        headers.put("Swarm", SwarmReads.stateName(node) + part);
-        return new ApiResponse.Whole(200, headers, request.method().equals("HEAD") ? "" : "OK");
+        headers.put("Swarm", SwarmReads.stateName(node) + roleSuffix);
+        return new ApiResponse.Buffered(200, headers, request.method().equals("HEAD") ? "" : "OK");
     }
 
     private ApiResponse info() throws InterruptedException {
         var info = engineInfo();
         info.set("Swarm", Bodies.JSON.readTree(Json.compact(swarm().value())));
-        return new ApiResponse.Whole(200, Bodies.TYPE, info + "\n");
+        return new ApiResponse.Buffered(200, Bodies.JSON_HEADERS, info + "\n");
     }
 
     /** Falls back to a warning while the engine is down, because the cluster can still be read and changed. */

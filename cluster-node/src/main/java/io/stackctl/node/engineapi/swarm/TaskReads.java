@@ -44,20 +44,20 @@ final class TaskReads {
             "remove",
             "orphaned");
 
-    private static final List<String> KEYS =
+    private static final List<String> FILTER_KEYS =
             List.of("id", "name", "service", "node", DESIRED, Filters.LABEL, "runtime", UP_TO_DATE);
 
     private final ClusterState state;
-    private final StateObjects known;
+    private final StateObjects objects;
 
     TaskReads(ClusterState state) {
         this.state = state;
-        this.known = new StateObjects(state);
+        this.objects = new StateObjects(state);
     }
 
     /** Finds a task by ID or ID prefix, or by its name with or without the ID. */
     static Task find(ClusterState state, String id) throws ApiException {
-        return ObjectResolver.one(
+        return ObjectResolver.resolve(
                 "task",
                 id,
                 () -> state.tasks().values(),
@@ -79,23 +79,23 @@ final class TaskReads {
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
-        var given = Filters.of(path, KEYS);
-        var filters = given.with(DESIRED, given.constants(DESIRED, STATES));
+        var requested = Filters.of(path, FILTER_KEYS);
+        var filters = requested.with(DESIRED, requested.constants(DESIRED, STATES));
         var services = new ArrayList<String>();
-        for (var named : filters.get("service")) {
-            services.add(service(named));
+        for (var nameOrId : filters.get("service")) {
+            services.add(service(nameOrId));
         }
         var nodes = new ArrayList<String>();
-        for (var named : filters.get("node")) {
-            nodes.add(NodeReads.find(state, named).id().value());
+        for (var nameOrId : filters.get("node")) {
+            nodes.add(NodeReads.find(state, nameOrId).id().value());
         }
-        return among(services)
+        return tasksOf(services)
                 .filter(task -> nodes.isEmpty()
                         || task.node()
                                 .filter(node -> nodes.contains(node.value()))
                                 .isPresent())
-                .filter(task -> fits(task, filters))
-                .map(this::of)
+                .filter(task -> matches(task, filters))
+                .map(this::render)
                 .toList();
     }
 
@@ -104,7 +104,7 @@ final class TaskReads {
      * stop.
      */
     private String service(String nameOrId) throws ApiException {
-        return ObjectResolver.one(
+        return ObjectResolver.resolve(
                         "service",
                         nameOrId,
                         () -> Stream.concat(
@@ -116,7 +116,7 @@ final class TaskReads {
                 .value();
     }
 
-    private Stream<Task> among(List<String> services) {
+    private Stream<Task> tasksOf(List<String> services) {
         return services.isEmpty()
                 ? state.tasks().values()
                 : state.services()
@@ -125,16 +125,17 @@ final class TaskReads {
                         .flatMap(service -> state.tasks().of(service.id()).values());
     }
 
-    private boolean fits(Task task, Filters filters) {
+    private boolean matches(Task task, Filters filters) {
         var service = state.services().get(task.service());
-        return filters.any("id", task.id().value(), String::startsWith)
-                && filters.any("name", prefix -> fullName(state, task).startsWith(prefix))
-                && filters.any(DESIRED, stateName(task), String::equals)
-                && filters.labels(Filters.LABEL, state.spec(task.spec()).labels())
-                && filters.any("runtime", "container", String::equals)
-                && filters.any(
+        return filters.anyMatch("id", task.id().value(), String::startsWith)
+                && filters.anyMatch("name", prefix -> fullName(state, task).startsWith(prefix))
+                && filters.anyMatch(DESIRED, stateName(task), String::equals)
+                && filters.matchesLabels(Filters.LABEL, state.spec(task.spec()).labels())
+                && filters.anyMatch("runtime", "container", String::equals)
+                && filters.anyMatch(
                         UP_TO_DATE,
-                        _ -> service.filter(now -> isUpToDate(task, now)).isPresent());
+                        _ -> service.filter(current -> isUpToDate(task, current))
+                                .isPresent());
     }
 
     /** A change to the replica count alone does not replace tasks. Each spec version of a job is a new iteration. */
@@ -164,9 +165,9 @@ final class TaskReads {
         return (task.wanted() ? desired : task.desired()).name().toLowerCase(Locale.ROOT);
     }
 
-    Fields of(Task task) {
+    Fields render(Task task) {
         var spec = state.spec(task.spec());
-        var fields = TaskDetails.of(task, spec, known, DefaultValues.LEFT_OUT)
+        var fields = TaskDetails.of(task, spec, objects, DefaultValues.LEFT_OUT)
                 .object(
                         "Version",
                         new Fields().put("Index", Value.of(task.version().value())))

@@ -21,8 +21,8 @@ final class Versions {
         }
     }
 
-    static void check(long given, long present) throws ApiException {
-        if (given != present) {
+    static void check(long requested, long current) throws ApiException {
+        if (requested != current) {
             throw outOfSequence();
         }
     }

@@ -21,10 +21,10 @@ public final class DownloadedFiles implements Images.Loader, AutoCloseable {
     private final NodeId node;
     private final Supplier<? extends Channel> manager;
     private final BlobStore store;
-    private final Set<Thread> loading = ConcurrentHashMap.newKeySet();
+    private final Set<Thread> loadingThreads = ConcurrentHashMap.newKeySet();
 
     /** Two versions of a path share layers, and a layer has one writer. */
-    private final ReentrantLock writing = new ReentrantLock(true);
+    private final ReentrantLock writeLock = new ReentrantLock(true);
 
     public DownloadedFiles(NodeId node, Supplier<? extends Channel> manager, BlobStore store) {
         this.node = node;
@@ -34,23 +34,23 @@ public final class DownloadedFiles implements Images.Loader, AutoCloseable {
 
     @Override
     public void load(StoredReference reference) throws RuntimeFailure, InterruptedException {
-        loading.add(Thread.currentThread());
+        loadingThreads.add(Thread.currentThread());
         try {
             var download = new ImageDownload(manager, node, reference.text());
             for (var layer : download.describe().layers()) {
-                writing.lockInterruptibly();
+                writeLock.lockInterruptibly();
                 try {
                     if (!isIntact(layer)) {
                         fetch(download, layer);
                     }
                 } finally {
-                    writing.unlock();
+                    writeLock.unlock();
                 }
             }
         } catch (IOException failure) {
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, String.valueOf(failure.getMessage()));
         } finally {
-            loading.remove(Thread.currentThread());
+            loadingThreads.remove(Thread.currentThread());
         }
     }
 
@@ -88,6 +88,6 @@ public final class DownloadedFiles implements Images.Loader, AutoCloseable {
 
     @Override
     public void close() {
-        loading.forEach(Thread::interrupt);
+        loadingThreads.forEach(Thread::interrupt);
     }
 }

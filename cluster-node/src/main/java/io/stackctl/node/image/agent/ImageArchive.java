@@ -20,12 +20,12 @@ import tools.jackson.databind.node.ObjectNode;
  * Streams an image as an archive that both image stores load: the classic store reads {@code manifest.json}, and
  * containerd reads the OCI layout. The manifests come last, so an archive that ends at a damaged layer loads nothing.
  *
- * @param omitted the number of bottom layers that the engine already has
+ * @param omittedLayers the number of bottom layers that the engine already has
  */
-record ImageArchive(String name, StoredImage.Variant image, int omitted, Source source)
+record ImageArchive(String name, StoredImage.Variant image, int omittedLayers, Source source)
         implements EngineImages.Archive {
     private static final int BLOCK = 512;
-    private static final long LARGEST_OCTAL_SIZE = (1L << 33) - 1;
+    private static final long MAX_OCTAL_SIZE = (1L << 33) - 1;
     private static final String BLOBS = "blobs/sha256/";
     private static final String MANIFEST = "application/vnd.oci.image.manifest.v1+json";
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -37,7 +37,7 @@ record ImageArchive(String name, StoredImage.Variant image, int omitted, Source 
 
     @Override
     public void writeTo(OutputStream engine) throws IOException, RuntimeFailure, InterruptedException {
-        var layers = image.layers().stream().skip(omitted).distinct().toList();
+        var layers = image.layers().stream().skip(omittedLayers).distinct().toList();
         for (var blob :
                 Stream.concat(Stream.of(image.config()), layers.stream()).toList()) {
             engine.write(header(BLOBS + blob.digest(), blob.size()));
@@ -105,7 +105,7 @@ record ImageArchive(String name, StoredImage.Variant image, int omitted, Source 
         put(header, 100, "0000644");
         put(header, 108, "0000000");
         put(header, 116, "0000000");
-        if (size <= LARGEST_OCTAL_SIZE) {
+        if (size <= MAX_OCTAL_SIZE) {
             put(header, 124, String.format(Locale.ROOT, "%011o", size));
         } else {
             header.put(124, (byte) 0x80).putLong(128, size);

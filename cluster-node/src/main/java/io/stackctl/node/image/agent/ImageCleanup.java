@@ -38,11 +38,11 @@ public final class ImageCleanup implements AutoCloseable {
 
     /** Returns the references to these repositories in the cluster's retained specs, and those that are image IDs. */
     public interface UsedImages {
-        List<String> in(List<String> repositories) throws StatusException;
+        List<String> find(List<String> repositories) throws StatusException;
 
         static UsedImages from(Supplier<? extends Channel> manager) {
             return repositories -> ImageSourceGrpc.newBlockingV2Stub(manager.get())
-                    .withDeadlineAfter(LoadLimits.SILENCE.toNanos(), TimeUnit.NANOSECONDS)
+                    .withDeadlineAfter(LoadLimits.RESPONSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                     .listUsedImages(ImageNamesMessage.newBuilder()
                             .addAllNames(repositories)
                             .build())
@@ -67,7 +67,7 @@ public final class ImageCleanup implements AutoCloseable {
     private void run() {
         try {
             while (true) {
-                TimeUnit.NANOSECONDS.sleep(LoadLimits.COLLECT.toNanos());
+                TimeUnit.NANOSECONDS.sleep(LoadLimits.CLEANUP_INTERVAL.toNanos());
                 try {
                     collect();
                 } catch (RuntimeFailure | StatusException failure) {
@@ -90,12 +90,12 @@ public final class ImageCleanup implements AutoCloseable {
                 .distinct()
                 .toList();
         // Compared by ID, because specs can name one image by several tags, digests and spellings.
-        var kept = new HashSet<String>();
-        for (var reference : used.in(repositories)) {
-            id(reference).ifPresent(kept::add);
+        var usedIds = new HashSet<String>();
+        for (var reference : used.find(repositories)) {
+            id(reference).ifPresent(usedIds::add);
         }
         var references = entries.stream()
-                .filter(entry -> !kept.contains(entry.id()))
+                .filter(entry -> !usedIds.contains(entry.id()))
                 .collect(Collectors.groupingBy(
                         PulledImages.Entry::id,
                         LinkedHashMap::new,
@@ -121,23 +121,23 @@ public final class ImageCleanup implements AutoCloseable {
 
     /** Returns false if the image stays, because it has a tag that is not ours, or the engine has a container of it. */
     private boolean remove(String id, List<String> references) throws RuntimeFailure {
-        var own = references.stream()
+        var pulledTags = references.stream()
                 .filter(reference -> !reference.contains("@"))
                 .map(StoredReference::normalize)
                 .toList();
-        if (!engine.tags(id).stream().map(StoredReference::normalize).allMatch(own::contains)) {
+        if (!engine.tags(id).stream().map(StoredReference::normalize).allMatch(pulledTags::contains)) {
             return false;
         }
         try {
-            boolean named = false;
+            boolean removedByName = false;
             for (var reference : references) {
                 if (id(reference).equals(Optional.of(id))) {
                     var name = ImageName.parse(reference);
                     engine.remove(name.repository() + (reference.contains("@") ? "@" : ":") + name.version());
-                    named = true;
+                    removedByName = true;
                 }
             }
-            if (!named) {
+            if (!removedByName) {
                 // Its tag has moved to a newer image.
                 engine.remove(id);
             }
@@ -155,6 +155,6 @@ public final class ImageCleanup implements AutoCloseable {
 
     @Override
     public void close() {
-        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
     }
 }

@@ -42,10 +42,10 @@ final class ImageDownload {
         while (true) {
             try {
                 return ImageCodec.fromMessage(ImageSourceGrpc.newBlockingV2Stub(manager.get())
-                        .withDeadlineAfter(LoadLimits.SILENCE.toNanos(), TimeUnit.NANOSECONDS)
+                        .withDeadlineAfter(LoadLimits.RESPONSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                         .describeImage(image));
             } catch (StatusException failure) {
-                pause(failure.getStatus());
+                awaitRetry(failure.getStatus());
             }
         }
     }
@@ -53,7 +53,7 @@ final class ImageDownload {
     /** Writes a blob, and fails afterwards if it does not match its digest. */
     void copy(StoredImage.Blob blob, OutputStream target) throws IOException, RuntimeFailure, InterruptedException {
         var hash = ImageConfig.newDigest();
-        long silence = LoadLimits.SILENCE.toNanos();
+        long timeoutNanos = LoadLimits.RESPONSE_TIMEOUT.toNanos();
         long offset = 0;
         lastProgress = System.nanoTime();
         for (boolean ended = false; !ended; ) {
@@ -65,9 +65,9 @@ final class ImageDownload {
                                     .setOffset(offset))
                             .build());
             try {
-                for (BlobChunk chunk = call.read(silence, TimeUnit.NANOSECONDS);
+                for (BlobChunk chunk = call.read(timeoutNanos, TimeUnit.NANOSECONDS);
                         chunk != null;
-                        chunk = call.read(silence, TimeUnit.NANOSECONDS)) {
+                        chunk = call.read(timeoutNanos, TimeUnit.NANOSECONDS)) {
                     var bytes = BlobChunks.bytes(chunk);
                     offset += bytes.length;
                     if (offset > blob.size()) {
@@ -81,10 +81,10 @@ final class ImageDownload {
             } catch (StatusException failure) {
                 ended = offset == blob.size();
                 if (!ended) {
-                    pause(failure.getStatus());
+                    awaitRetry(failure.getStatus());
                 }
             } catch (TimeoutException _) {
-                pause(Status.DEADLINE_EXCEEDED.withDescription("the manager stopped sending"));
+                awaitRetry(Status.DEADLINE_EXCEEDED.withDescription("the manager stopped sending"));
             } catch (DecodeException _) {
                 throw damaged(blob);
             } finally {
@@ -101,17 +101,18 @@ final class ImageDownload {
     }
 
     /** Waits before the next attempt, or throws if there should be none. */
-    private void pause(Status status) throws RuntimeFailure, InterruptedException {
+    private void awaitRetry(Status status) throws RuntimeFailure, InterruptedException {
         var limit = switch (status.getCode()) {
             case UNAVAILABLE, DEADLINE_EXCEEDED, CANCELLED, ABORTED, UNIMPLEMENTED, INTERNAL, UNKNOWN ->
-                LoadLimits.STALL;
-            case RESOURCE_EXHAUSTED -> LoadLimits.BUSY;
+                LoadLimits.STALL_TIMEOUT;
+            case RESOURCE_EXHAUSTED -> LoadLimits.BUSY_TIMEOUT;
             default -> Duration.ZERO;
         };
         if (System.nanoTime() - lastProgress >= limit.toNanos()) {
-            var why = status.getDescription();
-            throw new RuntimeFailure(Kind.BROKEN, why == null ? status.getCode().name() : why);
+            var reason = status.getDescription();
+            throw new RuntimeFailure(
+                    Kind.BROKEN, reason == null ? status.getCode().name() : reason);
         }
-        TimeUnit.NANOSECONDS.sleep(LoadLimits.RETRY.toNanos());
+        TimeUnit.NANOSECONDS.sleep(LoadLimits.RETRY_DELAY.toNanos());
     }
 }

@@ -31,7 +31,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
     private final Supplier<? extends Channel> manager;
     private final EngineImages engine;
     private final Thread collector = Thread.ofVirtual().name("image-collector").unstarted(this::keepCollecting);
-    private final Set<Thread> loading = ConcurrentHashMap.newKeySet();
+    private final Set<Thread> loadingThreads = ConcurrentHashMap.newKeySet();
 
     /** Oldest first. Guarded by itself. */
     private final SequencedSet<String> names = new LinkedHashSet<>();
@@ -50,7 +50,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
 
     @Override
     public void load(StoredReference reference) throws RuntimeFailure, InterruptedException {
-        loading.add(Thread.currentThread());
+        loadingThreads.add(Thread.currentThread());
         try {
             var download = new ImageDownload(manager, node, reference.text());
             var image = download.describe();
@@ -65,7 +65,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
                 }
             }
         } finally {
-            loading.remove(Thread.currentThread());
+            loadingThreads.remove(Thread.currentThread());
         }
     }
 
@@ -75,7 +75,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
             LOG.info(
                     "loaded image {}: {} of {} layers were downloaded",
                     archive.name(),
-                    archive.image().layers().size() - archive.omitted(),
+                    archive.image().layers().size() - archive.omittedLayers(),
                     archive.image().layers().size());
         } catch (RuntimeFailure failure) {
             if (failure.unreachable()) {
@@ -83,7 +83,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
             }
             // The containerd image store keeps the name of an image that it could not unpack.
             engine.remove(archive.name());
-            if (archive.omitted() == 0) {
+            if (archive.omittedLayers() == 0) {
                 throw failure;
             }
             LOG.debug("loading image {} again with all its layers: {}", archive.name(), failure.text());
@@ -94,20 +94,22 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
     /** Returns how many bottom layers the image shares with one that was loaded earlier. */
     private int sharedLayers(StoredImage.Variant image) throws RuntimeFailure {
         var wanted = image.layers().stream().map(StoredImage.Blob::digest).toList();
-        int most = 0;
-        for (var name : known().reversed().stream().limit(LoadLimits.COMPARED).toList()) {
+        int maxShared = 0;
+        for (var name : loadedNames().reversed().stream()
+                .limit(LoadLimits.MAX_COMPARED_IMAGES)
+                .toList()) {
             var present = engine.layers(name);
             int shared = 0;
             while (shared < Math.min(wanted.size(), present.size())
                     && wanted.get(shared).equals(present.get(shared))) {
                 shared++;
             }
-            most = Math.max(most, shared);
+            maxShared = Math.max(maxShared, shared);
         }
-        return most;
+        return maxShared;
     }
 
-    private List<String> known() throws RuntimeFailure {
+    private List<String> loadedNames() throws RuntimeFailure {
         var found = listed
                 ? List.<String>of()
                 : engine.names().stream().filter(StoredReference::isEngineName).toList();
@@ -121,7 +123,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
     private void keepCollecting() {
         try {
             while (true) {
-                TimeUnit.NANOSECONDS.sleep(LoadLimits.COLLECT.toNanos());
+                TimeUnit.NANOSECONDS.sleep(LoadLimits.CLEANUP_INTERVAL.toNanos());
                 try {
                     collect();
                 } catch (RuntimeFailure | StatusException failure) {
@@ -135,16 +137,16 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
 
     /** Removes the loaded images that no retained revision uses. */
     void collect() throws RuntimeFailure, StatusException {
-        var known = known();
-        if (known.isEmpty()) {
+        var loaded = loadedNames();
+        if (loaded.isEmpty()) {
             return;
         }
         var unused = ImageSourceGrpc.newBlockingV2Stub(manager.get())
-                .withDeadlineAfter(LoadLimits.SILENCE.toNanos(), TimeUnit.NANOSECONDS)
+                .withDeadlineAfter(LoadLimits.RESPONSE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                 .findUnusedImages(
-                        ImageNamesMessage.newBuilder().addAllNames(known).build());
+                        ImageNamesMessage.newBuilder().addAllNames(loaded).build());
         for (var name : unused.getNamesList()) {
-            if (known.contains(name)) {
+            if (loaded.contains(name)) {
                 remove(name);
             }
         }
@@ -167,7 +169,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
 
     @Override
     public void close() {
-        loading.forEach(Thread::interrupt);
-        Threads.end(List.of(collector), Limits.CLOSE_WAIT);
+        loadingThreads.forEach(Thread::interrupt);
+        Threads.interruptAndJoin(List.of(collector), Limits.CLOSE_TIMEOUT);
     }
 }

@@ -24,7 +24,7 @@ public final class DockerImages implements EngineImages {
     private static final String ALGORITHM = "sha256:";
 
     /** How long an engine may take to unpack an archive that it has received. */
-    private static final Duration UNPACK = Duration.ofHours(1);
+    private static final Duration UNPACK_TIMEOUT = Duration.ofHours(1);
 
     private final EngineHttp http;
 
@@ -88,23 +88,23 @@ public final class DockerImages implements EngineImages {
     public void load(Archive archive) throws RuntimeFailure, InterruptedException {
         var call = EngineCall.post("images", "load").with("quiet", true);
         try (var stream = EngineStream.post(http.address(), call.target(http.apiVersionFor(call)))) {
-            var broken = Optional.<IOException>empty();
+            var writeFailure = Optional.<IOException>empty();
             try {
                 archive.writeTo(chunked(stream));
                 stream.writeChunk(new byte[0]);
             } catch (IOException failure) {
                 // An engine with a full disk responds and closes the connection without reading the rest.
-                broken = Optional.of(failure);
+                writeFailure = Optional.of(failure);
             }
-            var error = http.within(UNPACK, call.toString(), () -> error(stream));
+            var error = http.callWithTimeout(UNPACK_TIMEOUT, call.toString(), () -> error(stream));
             if (error.isPresent()) {
                 throw new RuntimeFailure(Kind.BROKEN, error.get());
             }
-            if (broken.isPresent()) {
-                throw broken.get();
+            if (writeFailure.isPresent()) {
+                throw writeFailure.get();
             }
         } catch (IOException failure) {
-            throw http.lost(failure);
+            throw http.connectionLost(failure);
         }
     }
 
@@ -112,15 +112,15 @@ public final class DockerImages implements EngineImages {
     private Optional<String> error(EngineStream stream) throws RuntimeFailure {
         var body = new ByteArrayOutputStream();
         try {
-            stream.requireAgreement();
-            for (byte[] bytes = stream.read(EngineLimits.ERROR_BYTES - body.size());
+            stream.requireSuccess();
+            for (byte[] bytes = stream.read(EngineLimits.MAX_ERROR_BYTES - body.size());
                     bytes.length > 0;
-                    bytes = stream.read(EngineLimits.ERROR_BYTES - body.size())) {
+                    bytes = stream.read(EngineLimits.MAX_ERROR_BYTES - body.size())) {
                 body.writeBytes(bytes);
             }
         } catch (IOException failure) {
             if (body.size() == 0) {
-                throw http.lost(failure);
+                throw http.connectionLost(failure);
             }
         }
         return body.toString(StandardCharsets.UTF_8)

@@ -44,7 +44,7 @@ public final class ImageUsers {
     public synchronized void add(String image, String stack, boolean withCredentials) {
         boolean changed = add(image, stack);
         changed |= withCredentials && add(image, WITH_CREDENTIALS);
-        while (entries.size() > RegistryLimits.IMAGE_USERS) {
+        while (entries.size() > RegistryLimits.MAX_IMAGE_USERS) {
             entries.removeFirst();
         }
         if (changed) {

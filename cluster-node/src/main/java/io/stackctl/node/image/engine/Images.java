@@ -29,16 +29,16 @@ public final class Images {
     private final PullRunner runner;
     private final PulledImages pulled = new PulledImages();
     private final ImageUsers users = new ImageUsers();
-    private final AtomicLong names = new AtomicLong();
+    private final AtomicLong nameGeneration = new AtomicLong();
     /** Guarded by itself. */
-    private final Map<Wanted, SharedPull> running = new HashMap<>();
+    private final Map<PullKey, SharedPull> running = new HashMap<>();
     /** When the registry was last checked for each local image. Guarded by {@link #running}. */
-    private final Map<String, Long> renewed = new LinkedHashMap<>() {
+    private final Map<String, Long> refreshedAt = new LinkedHashMap<>() {
         private static final long serialVersionUID = 1;
 
         @Override
         protected boolean removeEldestEntry(Map.Entry<String, Long> eldest) {
-            return size() > RegistryLimits.REMEMBERED;
+            return size() > RegistryLimits.MAX_CACHED_LOOKUPS;
         }
     };
 
@@ -49,7 +49,7 @@ public final class Images {
     private volatile Loader fileLoader = loader;
 
     public Images(ContainerRuntime runtime) {
-        this(runtime, PullLimits.USUAL);
+        this(runtime, PullLimits.DEFAULT);
     }
 
     public Images(ContainerRuntime runtime, PullLimits limits) {
@@ -76,16 +76,16 @@ public final class Images {
     /**
      * Identifies a pull. It includes the credentials, because they determine whether the pull is allowed.
      *
-     * @param there whether the node already has an image with this name to fall back on
+     * @param hasLocalImage whether the node already has an image with this name to fall back on
      */
-    private record Wanted(String reference, Optional<RegistryLogin> login, boolean there) {}
+    private record PullKey(String reference, Optional<RegistryLogin> credentials, boolean hasLocalImage) {}
 
     /** One task's view of a pull. */
     public static final class Pull {
         private final SharedPull shared;
         private final String reference;
         private final Duration timeout;
-        private final long joined = System.nanoTime();
+        private final long joinedAt = System.nanoTime();
 
         private Pull(SharedPull shared, String reference, Duration timeout) {
             this.shared = shared;
@@ -106,8 +106,8 @@ public final class Images {
                 }
                 return true;
             }
-            if (System.nanoTime() - joined >= timeout.toNanos()
-                    && shared.limitedFor()
+            if (System.nanoTime() - joinedAt >= timeout.toNanos()
+                    && shared.rateLimitedFor()
                             .filter(held -> held.compareTo(timeout) >= 0)
                             .isPresent()) {
                 throw new RuntimeFailure(
@@ -119,7 +119,7 @@ public final class Images {
         }
 
         public boolean rateLimited() {
-            return shared.limitedFor().isPresent();
+            return shared.rateLimitedFor().isPresent();
         }
 
         /** The status message of a task that waits for the pull. */
@@ -138,13 +138,13 @@ public final class Images {
     }
 
     /** Records that an image name may now refer to another image. */
-    public void renamed() {
-        names.incrementAndGet();
+    public void onNamesChanged() {
+        nameGeneration.incrementAndGet();
     }
 
     /** A counter that changes whenever image names may have changed. */
-    public long names() {
-        return names.get();
+    public long nameGeneration() {
+        return nameGeneration.get();
     }
 
     /** Returns whether the image exists locally. */
@@ -156,8 +156,8 @@ public final class Images {
      * Starts pulling the image, or joins the pull in progress. {@code onChange} is called on any thread when the pull has
      * a new message or has ended, until the task is released.
      */
-    public Pull pull(TaskAssignment task, String reference, Optional<RegistryLogin> login, Runnable onChange) {
-        return begin(new Wanted(reference, login, false), task, onChange);
+    public Pull pull(TaskAssignment task, String reference, Optional<RegistryLogin> credentials, Runnable onChange) {
+        return startOrJoin(new PullKey(reference, credentials, false), task, onChange);
     }
 
     /**
@@ -165,17 +165,17 @@ public final class Images {
      * image is the fallback. Returns empty if the registry was checked recently, so that tasks started in sequence
      * share one check.
      */
-    public Optional<Pull> renew(
-            TaskAssignment task, String reference, Optional<RegistryLogin> login, Runnable onChange) {
+    public Optional<Pull> refresh(
+            TaskAssignment task, String reference, Optional<RegistryLogin> credentials, Runnable onChange) {
         if (ImageName.isId(reference) || reference.contains("@")) {
             return Optional.empty();
         }
         synchronized (running) {
-            var last = renewed.get(reference);
-            if (last != null && System.nanoTime() - last < RegistryLimits.FRESH.toNanos()) {
+            var last = refreshedAt.get(reference);
+            if (last != null && System.nanoTime() - last < RegistryLimits.MIN_LOOKUP_INTERVAL.toNanos()) {
                 return Optional.empty();
             }
-            return Optional.of(begin(new Wanted(reference, login, true), task, onChange));
+            return Optional.of(startOrJoin(new PullKey(reference, credentials, true), task, onChange));
         }
     }
 
@@ -194,18 +194,18 @@ public final class Images {
         }
     }
 
-    private Pull begin(Wanted wanted, TaskAssignment task, Runnable onChange) {
+    private Pull startOrJoin(PullKey key, TaskAssignment task, Runnable onChange) {
         synchronized (running) {
-            var pull = running.get(wanted);
+            var pull = running.get(key);
             if (pull == null || !pull.join(task.key(), onChange)) {
                 var started = new SharedPull();
                 var _ = started.join(task.key(), onChange);
-                running.put(wanted, started);
+                running.put(key, started);
                 var stack = FairLimit.stackOf(task.spec());
-                Thread.ofVirtual().name("pull-" + wanted.reference()).start(() -> fetch(wanted, stack, started));
+                Thread.ofVirtual().name("pull-" + key.reference()).start(() -> fetch(key, stack, started));
                 pull = started;
             }
-            return new Pull(pull, wanted.reference(), retryPeriod(task));
+            return new Pull(pull, key.reference(), retryPeriod(task));
         }
     }
 
@@ -213,48 +213,48 @@ public final class Images {
     private Duration retryPeriod(TaskAssignment task) {
         var restart = task.spec().restart();
         boolean replaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
-        return replaced ? limits.timeout() : limits.lastTimeout();
+        return replaced ? limits.rateLimitTimeout() : limits.lastAttemptTimeout();
     }
 
-    private void fetch(Wanted wanted, String stack, SharedPull pull) {
+    private void fetch(PullKey key, String stack, SharedPull pull) {
         var failure = Optional.of(new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the image pull was interrupted"));
         try {
-            var stored = StoredReference.parse(wanted.reference());
+            var stored = StoredReference.parse(key.reference());
             if (stored.isPresent()) {
                 runner.load(
-                        pull, stack, stored.get(), ArchiveConfigs.holdsFiles(wanted.reference()) ? fileLoader : loader);
-            } else if (wanted.there()) {
-                runner.renew(pull, stack, wanted.reference(), wanted.login());
+                        pull, stack, stored.get(), ArchiveConfigs.holdsFiles(key.reference()) ? fileLoader : loader);
+            } else if (key.hasLocalImage()) {
+                runner.refresh(pull, stack, key.reference(), key.credentials());
             } else {
-                runner.pull(pull, stack, wanted.reference(), wanted.login());
+                runner.pull(pull, stack, key.reference(), key.credentials());
             }
             failure = Optional.empty();
-        } catch (RuntimeFailure invalid) {
-            failure = wanted.there()
+        } catch (RuntimeFailure cause) {
+            failure = key.hasLocalImage()
                     ? Optional.empty()
-                    : Optional.of(new RuntimeFailure(invalid.kind(), describeFailure(wanted, invalid)));
+                    : Optional.of(new RuntimeFailure(cause.kind(), describeFailure(key, cause)));
         } catch (InterruptedException _) {
             // The daemon is stopping.
         } finally {
             synchronized (running) {
-                running.remove(wanted, pull);
-                if (wanted.there()) {
-                    renewed.put(wanted.reference(), System.nanoTime());
+                running.remove(key, pull);
+                if (key.hasLocalImage()) {
+                    refreshedAt.put(key.reference(), System.nanoTime());
                 }
             }
             pull.end(failure);
         }
     }
 
-    private static String describeFailure(Wanted wanted, RuntimeFailure invalid) {
-        if (ArchiveConfigs.holdsFiles(wanted.reference())) {
-            return "cannot download the upload of a bound path: " + invalid.text();
+    private static String describeFailure(PullKey key, RuntimeFailure cause) {
+        if (ArchiveConfigs.holdsFiles(key.reference())) {
+            return "cannot download the upload of a bound path: " + cause.text();
         }
-        var text = "cannot pull image " + wanted.reference() + ": " + invalid.text();
-        return invalid.kind() == RuntimeFailure.Kind.LOGIN
+        var text = "cannot pull image " + key.reference() + ": " + cause.text();
+        return cause.kind() == RuntimeFailure.Kind.LOGIN
                 ? text + "; "
                         + RegistryAccess.remedy(
-                                wanted.reference(), wanted.login().isPresent())
+                                key.reference(), key.credentials().isPresent())
                 : text;
     }
 }

@@ -5,26 +5,26 @@ import java.time.Duration;
 /**
  * The timeouts of image pulls. Tests use shorter ones.
  *
- * @param check how often a pull checks the other timeouts
+ * @param checkInterval how often a pull checks the other timeouts
  * @param linger how long a pull continues without a task, because a replacement may need the same image
- * @param stall how long a download may make no progress
- * @param unpack how long the engine may be silent while it unpacks layers, or downloads those of other pulls
- * @param report the minimum interval between progress reports; each is a write to the cluster state
- * @param backoffFirst the pause after a registry first reports a rate limit; it doubles up to {@code backoffLongest}
- * @param timeout how long a rate limit holds a task that would be replaced, possibly on a node that has the image
- * @param lastTimeout how long it holds a task whose restart policy might not replace it; Docker Hub's window
+ * @param stallTimeout how long a download may make no progress
+ * @param unpackTimeout how long the engine may be silent while it unpacks layers, or downloads those of other pulls
+ * @param reportInterval the minimum interval between progress reports; each is a write to the cluster state
+ * @param initialBackoff the pause after a registry first reports a rate limit; it doubles up to {@code maxBackoff}
+ * @param rateLimitTimeout how long a rate limit holds a task that would be replaced, possibly on a node that has the image
+ * @param lastAttemptTimeout how long it holds a task whose restart policy might not replace it; Docker Hub's window
  */
 public record PullLimits(
-        Duration check,
+        Duration checkInterval,
         Duration linger,
-        Duration stall,
-        Duration unpack,
-        Duration report,
-        Duration backoffFirst,
-        Duration backoffLongest,
-        Duration timeout,
-        Duration lastTimeout) {
-    public static final PullLimits USUAL = new PullLimits(
+        Duration stallTimeout,
+        Duration unpackTimeout,
+        Duration reportInterval,
+        Duration initialBackoff,
+        Duration maxBackoff,
+        Duration rateLimitTimeout,
+        Duration lastAttemptTimeout) {
+    public static final PullLimits DEFAULT = new PullLimits(
             Duration.ofSeconds(1),
             Duration.ofSeconds(3),
             Duration.ofMinutes(2),

@@ -18,24 +18,24 @@ final class PullProgress {
     private final LongSupplier nanos;
     private final Map<String, PullEvent> layers = new HashMap<>();
     private final Map<String, Long> sizes = new HashMap<>();
-    private long progressed;
+    private long lastProgressAt;
 
     PullProgress(LongSupplier nanos) {
         this.nanos = nanos;
-        this.progressed = nanos.getAsLong();
+        this.lastProgressAt = nanos.getAsLong();
     }
 
     /** Returns whether the event shows progress. The containerd image store repeats its lines while nothing arrives. */
     synchronized boolean add(PullEvent event) {
         var status = event.status();
-        boolean ofLayer = status.equals(DOWNLOADING) || QUEUED.contains(status) || DOWNLOADED.contains(status);
-        if (!ofLayer || event.equals(layers.put(event.id(), event))) {
+        boolean isLayerEvent = status.equals(DOWNLOADING) || QUEUED.contains(status) || DOWNLOADED.contains(status);
+        if (!isLayerEvent || event.equals(layers.put(event.id(), event))) {
             return false;
         }
         if (status.equals(DOWNLOADING)) {
             sizes.put(event.id(), event.total());
         }
-        progressed = nanos.getAsLong();
+        lastProgressAt = nanos.getAsLong();
         return true;
     }
 
@@ -43,43 +43,45 @@ final class PullProgress {
      * The engine downloads only a few layers at a time for all pulls together. A pull whose layers are all queued is
      * therefore not stalled while any other pull progresses.
      *
-     * @param anyProgress when any pull on this node last made progress
+     * @param nodeProgressAt when any pull on this node last made progress
      */
-    synchronized boolean stalled(PullLimits limits, long anyProgress) {
-        if (silence().compareTo(limits.unpack()) >= 0) {
+    synchronized boolean stalled(PullLimits limits, long nodeProgressAt) {
+        if (idleTime().compareTo(limits.unpackTimeout()) >= 0) {
             return true;
         }
-        if (unpacks()) {
+        if (isUnpacking()) {
             return false;
         }
         boolean queued = !layers.isEmpty()
                 && layers.values().stream().noneMatch(layer -> layer.status().equals(DOWNLOADING));
-        return silence().compareTo(limits.stall()) >= 0
-                && (!queued || nanos.getAsLong() - anyProgress >= limits.stall().toNanos());
+        return idleTime().compareTo(limits.stallTimeout()) >= 0
+                && (!queued
+                        || nanos.getAsLong() - nodeProgressAt
+                                >= limits.stallTimeout().toNanos());
     }
 
-    synchronized Duration silence() {
-        return Duration.ofNanos(nanos.getAsLong() - progressed);
+    synchronized Duration idleTime() {
+        return Duration.ofNanos(nanos.getAsLong() - lastProgressAt);
     }
 
-    /** {@code quiet} is the silence that is worth a mention. */
-    synchronized String describe(Duration quiet) {
-        if (unpacks()) {
+    /** {@code idleThreshold} is the idle time from which the text reports a lack of progress. */
+    synchronized String describe(Duration idleThreshold) {
+        if (isUnpacking()) {
             return "unpacking";
         }
         long bytes = 0;
         for (var layer : layers.values()) {
             bytes += layer.status().equals(DOWNLOADING) ? layer.current() : sizes.getOrDefault(layer.id(), 0L);
         }
-        var done = layers.isEmpty()
+        var summary = layers.isEmpty()
                 ? "waiting for the registry"
                 : downloaded() + " of " + layers.size() + " layers, " + bytes / MEGABYTE + " MB";
-        return silence().compareTo(quiet) < 0
-                ? done
-                : done + ", no progress for " + silence().toSeconds() + " s";
+        return idleTime().compareTo(idleThreshold) < 0
+                ? summary
+                : summary + ", no progress for " + idleTime().toSeconds() + " s";
     }
 
-    private boolean unpacks() {
+    private boolean isUnpacking() {
         return !layers.isEmpty() && downloaded() == layers.size();
     }
 

@@ -23,12 +23,12 @@ final class PullRunner {
     private final PullLimits limits;
     private final PulledImages pulled;
     private final RateLimits rates;
-    private final FairLimit pulls = new FairLimit(EngineLimits.PULLS_IN_FLIGHT);
+    private final FairLimit pulls = new FairLimit(EngineLimits.MAX_PULLS_IN_FLIGHT);
 
     /** Stored images do not come from a registry, so they never wait for one. */
-    private final FairLimit loads = new FairLimit(EngineLimits.LOADS_IN_FLIGHT);
+    private final FairLimit loads = new FairLimit(EngineLimits.MAX_LOADS_IN_FLIGHT);
 
-    private volatile long anyProgress = System.nanoTime();
+    private volatile long nodeProgressAt = System.nanoTime();
 
     /** Runs at each check of a transfer, and ends it by throwing. */
     private interface Watchdog {
@@ -45,7 +45,7 @@ final class PullRunner {
     /** The loader has its own timeouts. */
     void load(SharedPull pull, String stack, StoredReference reference, Images.Loader loader)
             throws RuntimeFailure, InterruptedException {
-        try (var _ = turn(loads, pull, stack)) {
+        try (var _ = acquirePermit(loads, pull, stack)) {
             Callable<Boolean> transfer = () -> {
                 loader.load(reference);
                 return true;
@@ -59,71 +59,73 @@ final class PullRunner {
     }
 
     /** Pulls the image, and retries for as long as a rate limit refuses it and a task needs it. */
-    void pull(SharedPull pull, String stack, String image, Optional<RegistryLogin> login)
+    void pull(SharedPull pull, String stack, String image, Optional<RegistryLogin> credentials)
             throws RuntimeFailure, InterruptedException {
-        while (!attempt(pull, stack, image, login)) {
-            for (var pause = rates.pause(image, login); pause.isPresent(); pause = rates.pause(image, login)) {
+        while (!attempt(pull, stack, image, credentials)) {
+            for (var pause = rates.pauseReason(image, credentials);
+                    pause.isPresent();
+                    pause = rates.pauseReason(image, credentials)) {
                 requireNeeded(pull);
-                pull.limited(RATE_LIMITED + " (" + pause.get() + ")");
-                TimeUnit.NANOSECONDS.sleep(limits.check().toNanos());
+                pull.reportRateLimit(RATE_LIMITED + " (" + pause.get() + ")");
+                TimeUnit.NANOSECONDS.sleep(limits.checkInterval().toNanos());
             }
             requireNeeded(pull);
         }
     }
 
     /** Pulls the image if the registry has a different one under its name, unless a rate limit is in the way. */
-    void renew(SharedPull pull, String stack, String image, Optional<RegistryLogin> login)
+    void refresh(SharedPull pull, String stack, String image, Optional<RegistryLogin> credentials)
             throws RuntimeFailure, InterruptedException {
-        if (rates.pause(image, login).isEmpty() && hasNewer(image, login)) {
-            var _ = attempt(pull, stack, image, login);
+        if (rates.pauseReason(image, credentials).isEmpty() && hasNewer(image, credentials)) {
+            var _ = attempt(pull, stack, image, credentials);
         }
     }
 
-    private boolean hasNewer(String image, Optional<RegistryLogin> login) throws RuntimeFailure {
+    private boolean hasNewer(String image, Optional<RegistryLogin> credentials) throws RuntimeFailure {
         try {
-            var remote = runtime.lookUp(image, login);
+            var remote = runtime.lookUp(image, credentials);
             return remote.isPresent()
                     && runtime.image(image)
                             .filter(local ->
                                     local.digests().contains(remote.get().digest()))
                             .isEmpty();
         } catch (RuntimeFailure failure) {
-            var _ = rates.failed(image, login, failure);
+            var _ = rates.recordFailure(image, credentials, failure);
             throw failure;
         }
     }
 
     /** Returns false if a rate limit prevents the pull. */
-    private boolean attempt(SharedPull pull, String stack, String image, Optional<RegistryLogin> login)
+    private boolean attempt(SharedPull pull, String stack, String image, Optional<RegistryLogin> credentials)
             throws RuntimeFailure, InterruptedException {
-        if (rates.pause(image, login).isPresent()) {
+        if (rates.pauseReason(image, credentials).isPresent()) {
             return false;
         }
-        try (var _ = turn(pulls, pull, stack)) {
+        try (var _ = acquirePermit(pulls, pull, stack)) {
             // The pull that had the turn before may have reached the limit.
-            if (rates.pause(image, login).isPresent()) {
+            if (rates.pauseReason(image, credentials).isPresent()) {
                 return false;
             }
-            download(pull, image, login);
-            rates.succeeded(image, login);
+            download(pull, image, credentials);
+            rates.recordSuccess(image, credentials);
             return true;
         } catch (RuntimeFailure failure) {
-            if (rates.failed(image, login, failure)) {
+            if (rates.recordFailure(image, credentials, failure)) {
                 return false;
             }
             throw failure;
         }
     }
 
-    private void download(SharedPull pull, String image, Optional<RegistryLogin> login)
+    private void download(SharedPull pull, String image, Optional<RegistryLogin> credentials)
             throws RuntimeFailure, InterruptedException {
         var progress = new PullProgress(System::nanoTime);
         Callable<Boolean> transfer = () -> {
             var before = runtime.image(image);
             var existing = existingImages();
-            runtime.pull(image, login, event -> {
+            runtime.pull(image, credentials, event -> {
                 if (progress.add(event)) {
-                    anyProgress = System.nanoTime();
+                    nodeProgressAt = System.nanoTime();
                 }
             });
             runtime.image(image)
@@ -132,12 +134,12 @@ final class PullRunner {
             return true;
         };
         watch(pull, transfer, reportDue -> {
-            if (progress.stalled(limits, anyProgress)) {
+            if (progress.stalled(limits, nodeProgressAt)) {
                 throw new RuntimeFailure(
-                        Kind.BROKEN, "no progress for " + progress.silence().toSeconds() + " s");
+                        Kind.BROKEN, "no progress for " + progress.idleTime().toSeconds() + " s");
             }
             if (reportDue) {
-                pull.report(progress.describe(limits.report()));
+                pull.report(progress.describe(limits.reportInterval()));
             }
         });
     }
@@ -152,10 +154,10 @@ final class PullRunner {
         }
     }
 
-    private FairLimit.Permit turn(FairLimit limit, SharedPull pull, String stack)
+    private FairLimit.Permit acquirePermit(FairLimit limit, SharedPull pull, String stack)
             throws RuntimeFailure, InterruptedException {
         var queued = "waiting for other images on this node";
-        var permit = limit.acquire(stack, limits.check(), () -> {
+        var permit = limit.acquire(stack, limits.checkInterval(), () -> {
             if (!pull.detail().equals(queued)) {
                 pull.report(queued);
             }
@@ -170,15 +172,15 @@ final class PullRunner {
         var result = new FutureTask<>(transfer);
         Thread.ofVirtual().name("image-transfer").start(result);
         // An earlier detail, such as a rate limit, is outdated as soon as the transfer proves to last.
-        long reportAt =
-                System.nanoTime() + (pull.detail().isEmpty() ? limits.report().toNanos() / 3 : 0);
+        long reportAt = System.nanoTime()
+                + (pull.detail().isEmpty() ? limits.reportInterval().toNanos() / 3 : 0);
         try {
-            while (!ended(result)) {
+            while (!awaitDone(result)) {
                 requireNeeded(pull);
                 boolean reportDue = System.nanoTime() - reportAt >= 0;
                 watchdog.check(reportDue);
                 if (reportDue) {
-                    reportAt = System.nanoTime() + limits.report().toNanos();
+                    reportAt = System.nanoTime() + limits.reportInterval().toNanos();
                 }
             }
         } finally {
@@ -186,14 +188,14 @@ final class PullRunner {
         }
     }
 
-    private boolean ended(FutureTask<Boolean> result) throws RuntimeFailure, InterruptedException {
+    private boolean awaitDone(FutureTask<Boolean> result) throws RuntimeFailure, InterruptedException {
         try {
-            return result.get(limits.check().toNanos(), TimeUnit.NANOSECONDS);
+            return result.get(limits.checkInterval().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {
             return false;
         } catch (ExecutionException failure) {
-            if (failure.getCause() instanceof RuntimeFailure ofEngine) {
-                throw ofEngine;
+            if (failure.getCause() instanceof RuntimeFailure engineFailure) {
+                throw engineFailure;
             }
             if (failure.getCause() instanceof InterruptedException interrupted) {
                 throw interrupted;

@@ -54,7 +54,7 @@ public final class PulledImages {
             return;
         }
         entries.addLast(new Entry(after.id(), reference));
-        if (entries.size() > RegistryLimits.PULLED_IMAGES) {
+        if (entries.size() > RegistryLimits.MAX_PULLED_IMAGES) {
             entries.removeFirst();
         }
         file.ifPresent(this::save);

@@ -19,10 +19,10 @@ final class RateLimits {
     private final SequencedMap<Account, Pause> backoffs = new LinkedHashMap<>();
 
     /** Registries count requests by credentials, and anonymous requests by address. */
-    private record Account(String registry, Optional<RegistryLogin> login) {}
+    private record Account(String registry, Optional<RegistryLogin> credentials) {}
 
     private record Pause(long until, int failures, String message) {
-        boolean lasts() {
+        boolean isActive() {
             return until - System.nanoTime() > 0;
         }
     }
@@ -32,33 +32,33 @@ final class RateLimits {
     }
 
     /** Starts a pause if the failure is a rate limit, and returns whether it is. */
-    synchronized boolean failed(String image, Optional<RegistryLogin> login, RuntimeFailure failure) {
+    synchronized boolean recordFailure(String image, Optional<RegistryLogin> credentials, RuntimeFailure failure) {
         if (failure.unreachable() || !MESSAGE.matcher(failure.text()).find()) {
             return false;
         }
-        var account = new Account(ImageRegistry.of(image), login);
+        var account = new Account(ImageRegistry.of(image), credentials);
         var before = backoffs.get(account);
-        if (before == null || !before.lasts()) {
+        if (before == null || !before.isActive()) {
             int failures = before == null ? 1 : before.failures() + 1;
-            var pause = new Backoff(limits.backoffFirst(), limits.backoffLongest()).after(failures);
+            var pause = new Backoff(limits.initialBackoff(), limits.maxBackoff()).after(failures);
             backoffs.putLast(
                     account,
                     new Pause(System.nanoTime() + pause.toNanos(), failures, RegistryAccess.safeMessage(failure)));
         }
-        if (backoffs.size() > RegistryLimits.REMEMBERED) {
+        if (backoffs.size() > RegistryLimits.MAX_CACHED_LOOKUPS) {
             backoffs.pollFirstEntry();
         }
         return true;
     }
 
-    synchronized void succeeded(String image, Optional<RegistryLogin> login) {
-        backoffs.remove(new Account(ImageRegistry.of(image), login));
+    synchronized void recordSuccess(String image, Optional<RegistryLogin> credentials) {
+        backoffs.remove(new Account(ImageRegistry.of(image), credentials));
     }
 
     /** Returns the registry's message while it must not be contacted. */
-    synchronized Optional<String> pause(String image, Optional<RegistryLogin> login) {
-        return Optional.ofNullable(backoffs.get(new Account(ImageRegistry.of(image), login)))
-                .filter(Pause::lasts)
+    synchronized Optional<String> pauseReason(String image, Optional<RegistryLogin> credentials) {
+        return Optional.ofNullable(backoffs.get(new Account(ImageRegistry.of(image), credentials)))
+                .filter(Pause::isActive)
                 .map(Pause::message);
     }
 }

@@ -37,9 +37,9 @@ public final class RegistryAccess {
     /** Reclassifies an authentication error as {@link Kind#LOGIN}. */
     public static RuntimeFailure classify(RuntimeFailure failure) {
         var text = failure.text().toLowerCase(Locale.ROOT);
-        boolean login = AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
+        boolean isAuthError = AUTHENTICATION_PHRASES.stream().anyMatch(text::contains)
                 || DENIED.matcher(text).find();
-        return login && !failure.unreachable() ? new RuntimeFailure(Kind.LOGIN, failure.text()) : failure;
+        return isAuthError && !failure.unreachable() ? new RuntimeFailure(Kind.LOGIN, failure.text()) : failure;
     }
 
     /**
@@ -53,15 +53,15 @@ public final class RegistryAccess {
                 .map(code -> Character.isISOControl(code) || Character.getType(code) == Character.FORMAT ? ' ' : code)
                 .forEach(line::appendCodePoint);
         var clean = CREDENTIALS.matcher(line).replaceAll("$1$2***");
-        return Strings.atMost(
-                clean.strip().replaceAll(" {2,}", " ").replaceFirst("\\.$", ""), RegistryLimits.MESSAGE_LENGTH);
+        return Strings.truncate(
+                clean.strip().replaceAll(" {2,}", " ").replaceFirst("\\.$", ""), RegistryLimits.MAX_MESSAGE_LENGTH);
     }
 
-    /** Returns the remedy for the user. {@code known} means that credentials were sent and rejected. */
-    public static String remedy(String image, boolean known) {
+    /** Returns the remedy for the user. {@code credentialsSent} means that credentials were sent and rejected. */
+    public static String remedy(String image, boolean credentialsSent) {
         var registry = ImageRegistry.of(image);
         var login = "docker login" + (registry.equals(ImageRegistry.HUB) ? "" : " " + registry);
-        return known
+        return credentialsSent
                 ? "the registry rejected the credentials: run " + login
                         + " again, then deploy with --with-registry-auth"
                 : "if the image is private, run " + login + ", then deploy with --with-registry-auth";

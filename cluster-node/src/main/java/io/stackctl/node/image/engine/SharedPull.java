@@ -12,12 +12,12 @@ import java.util.OptionalLong;
 /** The state of one pull, and the tasks that wait for it. Thread-safe. */
 final class SharedPull {
     private final Map<TaskKey, Runnable> tasks = new HashMap<>();
-    private long lastLeft = System.nanoTime();
+    private long lastLeaveAt = System.nanoTime();
     private boolean cancelled;
     private boolean done;
     private Optional<RuntimeFailure> failure = Optional.empty();
     private String detail = "";
-    private OptionalLong limitedSince = OptionalLong.empty();
+    private OptionalLong rateLimitedSince = OptionalLong.empty();
 
     /** Returns false if the pull has been cancelled or has ended. {@code onChange} is called on the pull's thread. */
     synchronized boolean join(TaskKey task, Runnable onChange) {
@@ -30,13 +30,13 @@ final class SharedPull {
 
     synchronized void leave(TaskKey task) {
         if (tasks.remove(task) != null) {
-            lastLeft = System.nanoTime();
+            lastLeaveAt = System.nanoTime();
         }
     }
 
     /** Cancels the pull if it has had no task for this long. */
     synchronized boolean needed(Duration linger) {
-        cancelled |= tasks.isEmpty() && System.nanoTime() - lastLeft >= linger.toNanos();
+        cancelled |= tasks.isEmpty() && System.nanoTime() - lastLeaveAt >= linger.toNanos();
         return !cancelled;
     }
 
@@ -58,15 +58,15 @@ final class SharedPull {
     }
 
     /** How long a rate limit has held the pull; empty if none does now. */
-    synchronized Optional<Duration> limitedFor() {
-        return limitedSince.isPresent() && detail.startsWith(PullRunner.RATE_LIMITED)
-                ? Optional.of(Duration.ofNanos(System.nanoTime() - limitedSince.getAsLong()))
+    synchronized Optional<Duration> rateLimitedFor() {
+        return rateLimitedSince.isPresent() && detail.startsWith(PullRunner.RATE_LIMITED)
+                ? Optional.of(Duration.ofNanos(System.nanoTime() - rateLimitedSince.getAsLong()))
                 : Optional.empty();
     }
 
-    void limited(String text) {
+    void reportRateLimit(String text) {
         synchronized (this) {
-            limitedSince = OptionalLong.of(limitedSince.orElseGet(System::nanoTime));
+            rateLimitedSince = OptionalLong.of(rateLimitedSince.orElseGet(System::nanoTime));
         }
         report(text);
     }

@@ -27,13 +27,13 @@ final class BlobErrors {
                 + (failure instanceof BlobRefusal ? failure.getMessage() : "cannot access its images: " + failure);
     }
 
-    static StatusException invalid(String why) {
-        return Status.INVALID_ARGUMENT.withDescription(why).asException();
+    static StatusException invalid(String reason) {
+        return Status.INVALID_ARGUMENT.withDescription(reason).asException();
     }
 
     static void requireDigests(List<String> digests) throws StatusException {
-        if (digests.size() > ImageLimits.BLOBS) {
-            throw invalid("an image may have at most " + ImageLimits.BLOBS + " layers on all its platforms");
+        if (digests.size() > ImageLimits.MAX_BLOBS) {
+            throw invalid("an image may have at most " + ImageLimits.MAX_BLOBS + " layers on all its platforms");
         }
         if (!digests.stream().allMatch(ImageConfig::isDigest)) {
             throw invalid("a digest must have 64 lowercase hexadecimal digits");

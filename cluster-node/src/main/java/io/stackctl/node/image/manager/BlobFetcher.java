@@ -33,10 +33,10 @@ final class BlobFetcher implements AutoCloseable {
     private final BlobStore store;
     private final Managers managers;
     private final ExecutorService threads = Executors.newFixedThreadPool(
-            ImageLimits.FETCHES, Thread.ofVirtual().name("blob-fetch").factory());
+            ImageLimits.MAX_FETCHES, Thread.ofVirtual().name("blob-fetch").factory());
 
     /** Each result is why this manager cannot store the blob. Guarded by this. */
-    private final Map<String, Future<Optional<String>>> started = new HashMap<>();
+    private final Map<String, Future<Optional<String>>> fetches = new HashMap<>();
 
     BlobFetcher(BlobStore store, Managers managers) {
         this.store = store;
@@ -45,11 +45,11 @@ final class BlobFetcher implements AutoCloseable {
 
     /** Copies the blobs in the background and waits for a while. Returns why this manager cannot store one of them. */
     Optional<String> request(List<String> digests, Duration wait) throws InterruptedException {
-        long end = System.nanoTime() + wait.toNanos();
+        long deadline = System.nanoTime() + wait.toNanos();
         var refusal = Optional.<String>empty();
         for (var copy : start(digests)) {
             try {
-                var result = copy.getValue().get(Math.max(0, end - System.nanoTime()), TimeUnit.NANOSECONDS);
+                var result = copy.getValue().get(Math.max(0, deadline - System.nanoTime()), TimeUnit.NANOSECONDS);
                 refusal = refusal.or(() -> result);
                 forget(copy);
             } catch (TimeoutException _) {
@@ -63,14 +63,14 @@ final class BlobFetcher implements AutoCloseable {
     }
 
     private synchronized List<Map.Entry<String, Future<Optional<String>>>> start(List<String> digests) {
-        if (started.size() >= ImageLimits.WAITING_FETCHES) {
-            started.values().removeIf(Future::isDone);
+        if (fetches.size() >= ImageLimits.MAX_WAITING_FETCHES) {
+            fetches.values().removeIf(Future::isDone);
         }
         var copies = new ArrayList<Map.Entry<String, Future<Optional<String>>>>();
         for (var digest : digests) {
-            if (!threads.isShutdown() && started.size() < ImageLimits.WAITING_FETCHES) {
+            if (!threads.isShutdown() && fetches.size() < ImageLimits.MAX_WAITING_FETCHES) {
                 var copy =
-                        started.computeIfAbsent(digest, _ -> threads.submit(Context.ROOT.wrap(() -> fetch(digest, 0))));
+                        fetches.computeIfAbsent(digest, _ -> threads.submit(Context.ROOT.wrap(() -> fetch(digest, 0))));
                 copies.add(Map.entry(digest, copy));
             }
         }
@@ -78,16 +78,16 @@ final class BlobFetcher implements AutoCloseable {
     }
 
     private synchronized void forget(Map.Entry<String, Future<Optional<String>>> copy) {
-        started.remove(copy.getKey(), copy.getValue());
+        fetches.remove(copy.getKey(), copy.getValue());
     }
 
     /** Tries each other manager once. Returns why this manager cannot store the blob; empty also if no manager sent it. */
-    Optional<String> fetch(String digest, long leastSize) throws InterruptedException {
+    Optional<String> fetch(String digest, long minSize) throws InterruptedException {
         for (var source : managers.sources()) {
             try {
                 var channel = managers.channel(source);
                 if (channel.isPresent() && store.size(digest).isEmpty()) {
-                    copy(channel.get(), digest, leastSize);
+                    copy(channel.get(), digest, minSize);
                 }
             } catch (StatusException | TimeoutException | DecodeException failure) {
                 LOG.debug("cannot copy layer {} from manager {}: {}", digest, source, failure.toString());
@@ -100,7 +100,7 @@ final class BlobFetcher implements AutoCloseable {
         return Optional.empty();
     }
 
-    private void copy(Channel source, String digest, long leastSize)
+    private void copy(Channel source, String digest, long minSize)
             throws IOException, StatusException, TimeoutException, DecodeException, InterruptedException {
         long offset = store.partialSize(digest);
         var call = ImageReplicasGrpc.newBlockingV2Stub(source)
@@ -108,12 +108,12 @@ final class BlobFetcher implements AutoCloseable {
                         .setDigest(digest)
                         .setOffset(offset)
                         .build());
-        long silence = ImageLimits.PEER_SILENCE.toNanos();
+        long timeoutNanos = ImageLimits.PEER_TIMEOUT.toNanos();
         try {
             // Read first, so that a blob that no manager has does not block its upload.
-            BlobChunk chunk = call.read(silence, TimeUnit.NANOSECONDS);
-            try (var writer = store.write(digest, offset, leastSize)) {
-                for (; chunk != null; chunk = call.read(silence, TimeUnit.NANOSECONDS)) {
+            BlobChunk chunk = call.read(timeoutNanos, TimeUnit.NANOSECONDS);
+            try (var writer = store.write(digest, offset, minSize)) {
+                for (; chunk != null; chunk = call.read(timeoutNanos, TimeUnit.NANOSECONDS)) {
                     writer.write(BlobChunks.bytes(chunk));
                 }
                 writer.finish();

@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 final class BlobSender {
     private final BlobStore store;
     private final Managers managers;
-    private final Semaphore reads = new Semaphore(ImageLimits.READS, true);
+    private final Semaphore reads = new Semaphore(ImageLimits.MAX_READS, true);
 
     /** Runs before a read, and may refuse it. */
     interface Precondition {
@@ -38,7 +38,7 @@ final class BlobSender {
         var reader = new Outbox<>((ServerCallStreamObserver<BlobChunk>) observer);
         Thread.ofVirtual()
                 .name("blob-read")
-                .start(() -> Bug.in(() -> run(request, reader, precondition))
+                .start(() -> Bug.catching(() -> run(request, reader, precondition))
                         .ifPresent(bug -> reader.fail(Replies.internal(bug))));
     }
 
@@ -64,7 +64,7 @@ final class BlobSender {
 
     private void stream(ReadBlobRequest request, Outbox<BlobChunk> reader)
             throws StatusException, IOException, InterruptedException {
-        if (reads.getQueueLength() >= ImageLimits.WAITING_READS
+        if (reads.getQueueLength() >= ImageLimits.MAX_WAITING_READS
                 || !reads.tryAcquire(ImageLimits.READ_WAIT.toNanos(), TimeUnit.NANOSECONDS)) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the manager is busy sending images to other nodes")
@@ -75,7 +75,7 @@ final class BlobSender {
             if (!store.read(
                     request.getDigest(),
                     request.getOffset(),
-                    (bytes, length) -> reader.send(chunks.next(bytes, length), ImageLimits.READER_STALL))) {
+                    (bytes, length) -> reader.send(chunks.next(bytes, length), ImageLimits.READER_STALL_TIMEOUT))) {
                 throw unavailable("the receiver stopped reading");
             }
         } finally {
@@ -83,7 +83,7 @@ final class BlobSender {
         }
     }
 
-    private static StatusException unavailable(String why) {
-        return Status.UNAVAILABLE.withDescription(why).asException();
+    private static StatusException unavailable(String reason) {
+        return Status.UNAVAILABLE.withDescription(reason).asException();
     }
 }

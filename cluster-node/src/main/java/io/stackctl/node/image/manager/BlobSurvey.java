@@ -21,7 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 
 /** Asks this leader and the responding managers which blobs they have. */
-record BlobSurvey(Managers managers, ReplicaService own) {
+record BlobSurvey(Managers managers, ReplicaService localReplica) {
     /** What a survey does to the blobs. */
     enum Purpose {
         LIST,
@@ -57,7 +57,7 @@ record BlobSurvey(Managers managers, ReplicaService own) {
     List<Disk> query(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
         var request = request(digests, purpose);
         var pending = send(request);
-        var disks = new ArrayList<>(List.of(Disk.of(managers.self(), own.survey(request))));
+        var disks = new ArrayList<>(List.of(Disk.of(managers.self(), localReplica.survey(request))));
         for (var reply : pending.entrySet()) {
             try {
                 disks.add(Disk.of(reply.getKey(), reply.getValue().get()));
@@ -80,7 +80,7 @@ record BlobSurvey(Managers managers, ReplicaService own) {
                 .flatMap(image -> image.blobs().stream())
                 .map(StoredImage.Blob::digest)
                 .distinct()
-                .gather(Gatherers.windowFixed(ImageLimits.BLOBS))
+                .gather(Gatherers.windowFixed(ImageLimits.MAX_BLOBS))
                 .toList();
     }
 
@@ -106,7 +106,7 @@ record BlobSurvey(Managers managers, ReplicaService own) {
                     .ifPresent(channel -> pending.put(
                             manager,
                             ImageReplicasGrpc.newFutureStub(channel)
-                                    .withDeadlineAfter(ImageLimits.SURVEY.toNanos(), TimeUnit.NANOSECONDS)
+                                    .withDeadlineAfter(ImageLimits.SURVEY_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                                     .surveyBlobs(request)));
         }
         return pending;

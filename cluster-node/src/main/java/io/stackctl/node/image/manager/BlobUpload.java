@@ -46,7 +46,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
                 digest = start.getDigest();
                 writer = Optional.of(store.write(digest, start.getOffset(), start.getLeastSize()));
             } else if (part.hasChunk()) {
-                started().write(BlobChunks.bytes(part.getChunk()));
+                requireWriter().write(BlobChunks.bytes(part.getChunk()));
             } else {
                 throw BlobErrors.invalid("an upload consists of one start and its chunks");
             }
@@ -56,7 +56,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
     @Override
     public void onCompleted() {
         attempt(() -> {
-            started().finish();
+            requireWriter().finish();
             // The blob then survives this leader, even if the rest of the push does not.
             survey.announce(digest);
             client.onNext(UploadBlobReply.getDefaultInstance());
@@ -69,7 +69,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
         close();
     }
 
-    private BlobWriter started() throws StatusException {
+    private BlobWriter requireWriter() throws StatusException {
         return writer.orElseThrow(() -> BlobErrors.invalid("an upload must begin with its start"));
     }
 
@@ -97,15 +97,15 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
             if (writer.isPresent()) {
                 writer.get().abandon();
             }
-        } catch (IOException also) {
-            failure.addSuppressed(also);
+        } catch (IOException cleanupFailure) {
+            failure.addSuppressed(cleanupFailure);
         }
     }
 
-    private void fail(StatusException why) {
+    private void fail(StatusException failure) {
         failed = true;
         close();
-        client.onError(why);
+        client.onError(failure);
     }
 
     private void close() {

@@ -25,10 +25,10 @@ import java.util.stream.Stream;
 /** Records an uploaded image once the leader and a majority of all managers have its blobs on disk. */
 record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
     CommitImageReply attempt(CommitImageRequest request) throws StatusException, DecodeException, InterruptedException {
-        if (request.getName().length() > ImageLimits.NAME_LENGTH
-                || request.getStack().length() > ImageLimits.NAME_LENGTH) {
+        if (request.getName().length() > ImageLimits.MAX_NAME_LENGTH
+                || request.getStack().length() > ImageLimits.MAX_NAME_LENGTH) {
             throw BlobErrors.invalid(
-                    "the name of the image or stack exceeds " + ImageLimits.NAME_LENGTH + " characters");
+                    "the name of the image or stack exceeds " + ImageLimits.MAX_NAME_LENGTH + " characters");
         }
         if (request.getVariantsCount() > ImageConfig.MAX_PLATFORMS) {
             throw BlobErrors.invalid("an image may have at most " + ImageConfig.MAX_PLATFORMS + " platforms");
@@ -48,14 +48,15 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 .map(Disk::refusal)
                 .filter(refusal -> !refusal.isEmpty())
                 .toList();
-        var own = disks.getFirst();
-        if (own.has(digests) && disks.stream().filter(disk -> disk.has(digests)).count() >= majority) {
+        var localDisk = disks.getFirst();
+        if (localDisk.has(digests)
+                && disks.stream().filter(disk -> disk.has(digests)).count() >= majority) {
             return CommitImageReply.newBuilder()
-                    .setReference(record(request, own))
+                    .setReference(record(request, localDisk))
                     .addAllWarnings(refusals)
                     .build();
         }
-        if (!own.refusal().isEmpty() || (!refusals.isEmpty() && disks.size() - refusals.size() < majority)) {
+        if (!localDisk.refusal().isEmpty() || (!refusals.isEmpty() && disks.size() - refusals.size() < majority)) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the leader and a majority of managers must store the image, but "
                             + String.join("; ", refusals))
@@ -76,11 +77,11 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 .build();
     }
 
-    private String record(CommitImageRequest request, Disk own)
+    private String record(CommitImageRequest request, Disk localDisk)
             throws StatusException, DecodeException, InterruptedException {
         var configs = new ArrayList<ImageConfig>();
         for (var variant : request.getVariantsList()) {
-            configs.add(config(variant, own));
+            configs.add(config(variant, localDisk));
         }
         var reference = StoredReference.of(request.getName(), ImageConfig.imageId(configs))
                 .orElseThrow(() -> BlobErrors.invalid("invalid image name: " + request.getName()))
@@ -89,8 +90,10 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 .sorted(Comparator.comparing(ImageConfig::digest))
                 .map(config -> new StoredImage.Variant(
                         config.platform(),
-                        blob(config.digest(), own),
-                        config.layers().stream().map(layer -> blob(layer, own)).toList()))
+                        blob(config.digest(), localDisk),
+                        config.layers().stream()
+                                .map(layer -> blob(layer, localDisk))
+                                .toList()))
                 .toList();
         var _ = Replies.await(loop.submit(new ImageRequests.Add(
                 new RequestId(request.getRequestId()),
@@ -102,9 +105,9 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
         return reference;
     }
 
-    private ImageConfig config(ImageDigestsMessage variant, Disk own)
+    private ImageConfig config(ImageDigestsMessage variant, Disk localDisk)
             throws StatusException, DecodeException, InterruptedException {
-        if (blob(variant.getConfig(), own).size() > ImageConfig.MAX_BYTES) {
+        if (blob(variant.getConfig(), localDisk).size() > ImageConfig.MAX_BYTES) {
             throw BlobErrors.invalid("the image's config exceeds " + (ImageConfig.MAX_BYTES >> 20) + " MiB");
         }
         var json = new ByteArrayOutputStream();
@@ -124,7 +127,8 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
         return config;
     }
 
-    private static StoredImage.Blob blob(String digest, Disk own) {
-        return new StoredImage.Blob(digest, Objects.requireNonNull(own.sizes().get(digest)));
+    private static StoredImage.Blob blob(String digest, Disk localDisk) {
+        return new StoredImage.Blob(
+                digest, Objects.requireNonNull(localDisk.sizes().get(digest)));
     }
 }

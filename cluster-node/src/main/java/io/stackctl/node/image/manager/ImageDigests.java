@@ -32,7 +32,7 @@ public final class ImageDigests {
          *
          * @throws RuntimeFailure if the lookup fails
          */
-        Optional<RegistryImage> lookUp(String image, Optional<RegistryLogin> login) throws RuntimeFailure;
+        Optional<RegistryImage> lookUp(String image, Optional<RegistryLogin> credentials) throws RuntimeFailure;
     }
 
     /** A spec with its images pinned where a digest was found, and the images that could not be checked. */
@@ -49,13 +49,13 @@ public final class ImageDigests {
         this.registry = registry;
     }
 
-    public Resolved<StackSpec> resolved(
-            StackSpec stack, ResolveImageMessage resolve, ClusterState state, RequestLogins logins) {
+    public Resolved<StackSpec> resolve(
+            StackSpec stack, ResolveImageMessage resolve, ClusterState state, RequestLogins credentials) {
         var stored = new TreeMap<String, ServiceSpec>();
         for (var service : stack.services()) {
             ImageCatalog.resolve(state, stack.name(), service).ifPresent(pinned -> stored.put(service.name(), pinned));
         }
-        var running = running(stack, state, resolve);
+        var running = runningImages(stack, state, resolve);
         var requested = resolve == ResolveImageMessage.RESOLVE_IMAGE_NEVER
                 ? List.<ServiceSpec>of()
                 : stack.services().stream()
@@ -63,7 +63,7 @@ public final class ImageDigests {
                         .filter(service -> !running.containsKey(service.name()))
                         .filter(service -> needsLookup(service, state))
                         .toList();
-        var lookups = RegistryLookups.of(registry, requested, logins);
+        var lookups = RegistryLookups.of(registry, requested, credentials);
         var services = new ArrayList<ServiceSpec>();
         for (var service : stack.services()) {
             if (stored.containsKey(service.name())) {
@@ -78,9 +78,9 @@ public final class ImageDigests {
     }
 
     /** Returns the service with its image pinned to a digest, if the registry provides one. */
-    public Resolved<ServiceSpec> resolved(ServiceSpec service, ClusterState state, RequestLogins logins) {
+    public Resolved<ServiceSpec> resolve(ServiceSpec service, ClusterState state, RequestLogins credentials) {
         var requested = needsLookup(service, state) ? List.of(service) : List.<ServiceSpec>of();
-        var lookups = RegistryLookups.of(registry, requested, logins);
+        var lookups = RegistryLookups.of(registry, requested, credentials);
         return new Resolved<>(pinned(service, lookups, state), UncheckedImages.of(requested, lookups));
     }
 
@@ -103,7 +103,7 @@ public final class ImageDigests {
         var container = service.container();
         return pinnable(service)
                 || (container.pull() != PullPolicy.NEVER
-                        && Lookup.named(state, service.name())
+                        && Lookup.serviceByName(state, service.name())
                                 .map(state::spec)
                                 .filter(live -> live.container().image().equals(container.image()))
                                 .isEmpty());
@@ -113,14 +113,14 @@ public final class ImageDigests {
      * Returns the running image, by service name, for services whose image name is unchanged since the previous deploy
      * and needs no new lookup.
      */
-    private static Map<String, String> running(StackSpec stack, ClusterState state, ResolveImageMessage resolve) {
+    private static Map<String, String> runningImages(StackSpec stack, ClusterState state, ResolveImageMessage resolve) {
         var images = new TreeMap<String, String>();
         if (resolve != ResolveImageMessage.RESOLVE_IMAGE_CHANGED
                 && resolve != ResolveImageMessage.RESOLVE_IMAGE_NEVER) {
             return images;
         }
         for (var service : stack.services()) {
-            Lookup.named(state, service.name())
+            Lookup.serviceByName(state, service.name())
                     .map(state::spec)
                     .filter(spec -> spec.labels()
                             .getOrDefault(IMAGE_LABEL, "")

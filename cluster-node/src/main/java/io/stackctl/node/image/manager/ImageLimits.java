@@ -7,38 +7,38 @@ import java.time.Duration;
 final class ImageLimits {
     private ImageLimits() {}
 
-    static final int IMAGES = 2_000;
-    static final int NAME_LENGTH = 400;
+    static final int MAX_IMAGES = 2_000;
+    static final int MAX_NAME_LENGTH = 400;
 
     /** The blobs of one image, on all its platforms. */
-    static final int BLOBS = ImageConfig.MAX_PLATFORMS * (ImageConfig.MAX_LAYERS + 1);
+    static final int MAX_BLOBS = ImageConfig.MAX_PLATFORMS * (ImageConfig.MAX_LAYERS + 1);
 
     /** Blobs that a manager sends at once, to nodes and to other managers each. Further readers wait. */
-    static final int READS = 16;
+    static final int MAX_READS = 16;
 
-    static final int WAITING_READS = 4_096;
+    static final int MAX_WAITING_READS = 4_096;
     static final Duration READ_WAIT = Duration.ofSeconds(20);
 
     /** Blobs that a manager copies at once for pushes. */
-    static final int FETCHES = 4;
+    static final int MAX_FETCHES = 4;
 
-    static final int WAITING_FETCHES = 4 * BLOBS;
+    static final int MAX_WAITING_FETCHES = 4 * MAX_BLOBS;
 
     /** How long a reader may accept nothing. An engine pauses while it writes to a slow disk. */
-    static final Duration READER_STALL = Duration.ofMinutes(2);
+    static final Duration READER_STALL_TIMEOUT = Duration.ofMinutes(2);
 
-    static final Duration PEER_SILENCE = Duration.ofSeconds(30);
+    static final Duration PEER_TIMEOUT = Duration.ofSeconds(30);
 
     /** How long a survey waits for the copies that it has started. */
     static final Duration FETCH_WAIT = Duration.ofSeconds(1);
 
-    static final Duration SURVEY = Duration.ofSeconds(10);
+    static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long an untagged image waits for its deploy. */
-    static final Duration UNUSED = Duration.ofHours(1);
+    static final Duration UNTAGGED_RETENTION = Duration.ofHours(1);
 
-    static final Duration MAINTENANCE = Duration.ofSeconds(2);
+    static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(2);
 
     /** How often the disk is compared with the recorded images while they do not change. */
-    static final Duration DISK_CHECK = Duration.ofSeconds(30);
+    static final Duration DISK_CHECK_INTERVAL = Duration.ofSeconds(30);
 }

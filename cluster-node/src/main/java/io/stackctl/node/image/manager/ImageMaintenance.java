@@ -27,26 +27,30 @@ final class ImageMaintenance implements Runnable {
     private final Managers managers;
     private final BlobFetcher fetcher;
     private final ControlLoop loop;
-    private final ImageStorage.FreshState fresh;
+    private final ImageStorage.FreshState freshState;
     private Table<String, StoredImage> checked = Table.empty();
     private long nextCheck = System.nanoTime();
     private String lastWarning = "";
 
     ImageMaintenance(
-            BlobStore store, Managers managers, BlobFetcher fetcher, ControlLoop loop, ImageStorage.FreshState fresh) {
+            BlobStore store,
+            Managers managers,
+            BlobFetcher fetcher,
+            ControlLoop loop,
+            ImageStorage.FreshState freshState) {
         this.store = store;
         this.managers = managers;
         this.fetcher = fetcher;
         this.loop = loop;
-        this.fresh = fresh;
+        this.freshState = freshState;
     }
 
     @Override
     public void run() {
         try {
             while (true) {
-                TimeUnit.NANOSECONDS.sleep(ImageLimits.MAINTENANCE.toNanos());
-                Bug.in(this::attempt).ifPresent(bug -> warn("internal error: " + bug.cause()));
+                TimeUnit.NANOSECONDS.sleep(ImageLimits.MAINTENANCE_INTERVAL.toNanos());
+                Bug.catching(this::attempt).ifPresent(bug -> warn("internal error: " + bug.cause()));
             }
         } catch (InterruptedException _) {
             // The manager is stopping.
@@ -56,7 +60,7 @@ final class ImageMaintenance implements Runnable {
     private void attempt() {
         try {
             var state = managers.state().get();
-            if (loop.leading()
+            if (loop.isLeader()
                     && !loop.inSafeMode()
                     && !ImageCatalog.collect(state, InstantSource.system().instant())
                             .isEmpty()) {
@@ -65,7 +69,7 @@ final class ImageMaintenance implements Runnable {
             }
             if (!state.images().equals(checked) || System.nanoTime() - nextCheck >= 0) {
                 checked = state.images();
-                nextCheck = System.nanoTime() + ImageLimits.DISK_CHECK.toNanos();
+                nextCheck = System.nanoTime() + ImageLimits.DISK_CHECK_INTERVAL.toNanos();
                 checkDisk(state);
             }
         } catch (StatusException noQuorum) {
@@ -81,7 +85,7 @@ final class ImageMaintenance implements Runnable {
         var needed = blobs(state);
         if (!store.garbage(needed.keySet()).isEmpty()) {
             // A manager that is starting or partitioned does not know every image.
-            needed = blobs(fresh.await());
+            needed = blobs(freshState.await());
             store.collect(needed.keySet());
         }
         boolean complete = true;
@@ -107,11 +111,11 @@ final class ImageMaintenance implements Runnable {
     }
 
     /** Figures such as the free space change with every attempt, and do not make a warning new. */
-    private void warn(String why) {
-        var kind = why.replaceAll("\\d+", "");
+    private void warn(String reason) {
+        var kind = reason.replaceAll("\\d+", "");
         if (!kind.equals(lastWarning)) {
             lastWarning = kind;
-            LOG.warn("cannot maintain the stored images: {}", why);
+            LOG.warn("cannot maintain the stored images: {}", reason);
         }
     }
 }

@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /** The requests that change the recorded images. */
 final class ImageRequests {
-    private static final int SHORTEST_ID = 4;
+    private static final int MIN_ID_PREFIX_LENGTH = 4;
 
     private ImageRequests() {}
 
@@ -33,20 +33,21 @@ final class ImageRequests {
         public Planned<Revision> plan(ClusterState state, Context context) {
             var now = context.now();
             // The hold protects an image until its first deploy. One that is uploaded again has had that.
-            var hold = Optional.of(now.plus(ImageLimits.UNUSED))
+            var hold = Optional.of(now.plus(ImageLimits.UNTAGGED_RETENTION))
                     .filter(_ -> !tag && !ImageCatalog.users(state).containsKey(reference));
             var image = new StoredImage(stack, name, reference, variants, tag, now, hold);
-            if (state.images().size() >= ImageLimits.IMAGES && !state.images().contains(image.key())) {
+            if (state.images().size() >= ImageLimits.MAX_IMAGES
+                    && !state.images().contains(image.key())) {
                 return refused(
                         RequestError.Kind.CONFLICT,
-                        "the cluster already stores " + ImageLimits.IMAGES
+                        "the cluster already stores " + ImageLimits.MAX_IMAGES
                                 + " images, which is the limit; remove some with stackctl image rm");
             }
             return accepted(ImageCatalog.add(state, image));
         }
 
         @Override
-        public Revision again(Answered result) {
+        public Revision replyToRetry(Answered result) {
             return result.revision();
         }
     }
@@ -60,17 +61,22 @@ final class ImageRequests {
 
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
-            var named = state.images().values().filter(this::matches).toList();
-            var own = named.stream().filter(one -> one.stack().equals(stack)).toList();
-            var tagged =
-                    own.stream().filter(one -> one.tagged() && hasName(one)).toList();
-            var found = tagged.isEmpty() ? own : tagged;
+            var matching = state.images().values().filter(this::matches).toList();
+            var inStack = matching.stream()
+                    .filter(candidate -> candidate.stack().equals(stack))
+                    .toList();
+            var tagged = inStack.stream()
+                    .filter(candidate -> candidate.tagged() && hasName(candidate))
+                    .toList();
+            var found = tagged.isEmpty() ? inStack : tagged;
             if (found.isEmpty()) {
-                boolean elsewhere = stack.isEmpty() && !named.isEmpty();
+                boolean belongsToStack = stack.isEmpty() && !matching.isEmpty();
                 return refused(
                         RequestError.Kind.NOT_FOUND,
                         "no such image: " + image
-                                + (elsewhere ? "; it belongs to a stack, which you must specify with --stack" : ""));
+                                + (belongsToStack
+                                        ? "; it belongs to a stack, which you must specify with --stack"
+                                        : ""));
             }
             if (found.size() > 1) {
                 return refused(
@@ -97,21 +103,21 @@ final class ImageRequests {
                                     : "; it is removed with the last such revision"));
         }
 
-        private boolean matches(StoredImage one) {
+        private boolean matches(StoredImage candidate) {
             var prefix =
                     image.startsWith(ImageConfig.ALGORITHM) ? image.substring(ImageConfig.ALGORITHM.length()) : image;
-            return hasName(one)
-                    || one.reference().equals(image)
-                    || (prefix.length() >= SHORTEST_ID
-                            && one.reference().contains("@" + ImageConfig.ALGORITHM + prefix));
+            return hasName(candidate)
+                    || candidate.reference().equals(image)
+                    || (prefix.length() >= MIN_ID_PREFIX_LENGTH
+                            && candidate.reference().contains("@" + ImageConfig.ALGORITHM + prefix));
         }
 
-        private boolean hasName(StoredImage one) {
-            return one.name().equals(StoredReference.normalize(image));
+        private boolean hasName(StoredImage candidate) {
+            return candidate.name().equals(StoredReference.normalize(image));
         }
 
         @Override
-        public Revision again(Answered result) {
+        public Revision replyToRetry(Answered result) {
             return result.revision();
         }
     }
@@ -129,7 +135,7 @@ final class ImageRequests {
         }
 
         @Override
-        public Revision again(Answered result) {
+        public Revision replyToRetry(Answered result) {
             return result.revision();
         }
     }
@@ -138,7 +144,7 @@ final class ImageRequests {
         return new Request.Planned.Accepted<>(changes, revision -> revision);
     }
 
-    private static Request.Planned<Revision> refused(RequestError.Kind kind, String why) {
-        return new Request.Planned.Refused<>(RequestError.of(kind, why));
+    private static Request.Planned<Revision> refused(RequestError.Kind kind, String message) {
+        return new Request.Planned.Refused<>(RequestError.of(kind, message));
     }
 }

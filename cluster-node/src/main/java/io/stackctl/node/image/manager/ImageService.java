@@ -89,7 +89,7 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
     @Override
     public void removeImage(RemoveImageRequest request, StreamObserver<RemoveImageReply> observer) {
         Replies.respond(observer, () -> {
-            if (request.getImage().length() > 2 * ImageLimits.NAME_LENGTH) {
+            if (request.getImage().length() > 2 * ImageLimits.MAX_NAME_LENGTH) {
                 throw BlobErrors.invalid("the image name is too long");
             }
             var _ = Replies.await(loop.submit(new ImageRequests.Remove(

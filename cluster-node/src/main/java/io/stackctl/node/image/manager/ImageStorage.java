@@ -32,7 +32,7 @@ public final class ImageStorage implements AutoCloseable {
         FreshState loaded = () -> {
             var latest = fresh.await();
             // A single manager needs no quorum, but has no state until it has replayed its log and leads.
-            if (latest.settings().id().isEmpty() || (managers.count() == 1 && !loop.leading())) {
+            if (latest.settings().id().isEmpty() || (managers.count() == 1 && !loop.isLeader())) {
                 throw Replies.noLeader();
             }
             return state.get();
@@ -77,7 +77,7 @@ public final class ImageStorage implements AutoCloseable {
         fetcher.close();
         try {
             if (maintenance.isAlive()) {
-                var _ = maintenance.join(Limits.CLOSE_WAIT);
+                var _ = maintenance.join(Limits.CLOSE_TIMEOUT);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

@@ -46,7 +46,7 @@ record Managers(Peers peers, Supplier<ClusterState> state) {
     }
 
     Optional<? extends Channel> channel(NodeId manager) {
-        return peers.channels().to(manager);
+        return peers.channels().channelTo(manager);
     }
 
     private List<NodeId> others(Stream<NodeId> managers) {

@@ -52,14 +52,14 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
                 Callable<Optional<RegistryImage>> lookup = () -> registry.lookUp(image, login);
                 pending.put(image, executor.submit(lookup));
             });
-            long end = System.nanoTime() + WAIT_NANOS;
+            long deadline = System.nanoTime() + WAIT_NANOS;
             pending.forEach((image, response) -> {
                 try {
-                    await(response, end - System.nanoTime()).ifPresent(there -> found.put(image, there));
+                    await(response, deadline - System.nanoTime()).ifPresent(result -> found.put(image, result));
                 } catch (RuntimeFailure failure) {
-                    boolean known =
+                    boolean credentialsSent =
                             queries.getOrDefault(image, Optional.empty()).isPresent();
-                    refused.put(image, reason(image, failure, known));
+                    refused.put(image, reason(image, failure, credentialsSent));
                 }
             });
             executor.shutdownNow();
@@ -67,10 +67,10 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
         return new RegistryLookups(found, refused);
     }
 
-    private static String reason(String image, RuntimeFailure failure, boolean known) {
+    private static String reason(String image, RuntimeFailure failure, boolean credentialsSent) {
         return RegistryAccess.safeMessage(failure) + "; "
                 + (failure.kind() == RuntimeFailure.Kind.LOGIN
-                        ? RegistryAccess.remedy(image, known)
+                        ? RegistryAccess.remedy(image, credentialsSent)
                         : "cannot check for a newer image");
     }
 

@@ -47,14 +47,14 @@ public final class RequestLogins {
     /** Returns the credentials for looking up the service's image. */
     Optional<RegistryLogin> find(ServiceSpec service) {
         var registry = ImageRegistry.of(service.container().image());
-        return Optional.ofNullable(sent.get(registry)).or(() -> kept(service.name(), registry));
+        return Optional.ofNullable(sent.get(registry)).or(() -> findStored(service.name(), registry));
     }
 
-    private Optional<RegistryLogin> kept(String service, String registry) {
+    private Optional<RegistryLogin> findStored(String service, String registry) {
         if (state.logins().isEmpty()) {
             return Optional.empty();
         }
-        return Lookup.named(state, service)
+        return Lookup.serviceByName(state, service)
                 .flatMap(live -> state.logins().get(live.id()))
                 .flatMap(logins -> Optional.ofNullable(logins.registries().get(registry)))
                 .map(login -> LoginVault.of(state).open(state, service, registry, login));

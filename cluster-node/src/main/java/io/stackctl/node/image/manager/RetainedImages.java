@@ -12,7 +12,7 @@ public final class RetainedImages {
     private RetainedImages() {}
 
     /** Returns the references to these repositories, and those that are image IDs. See {@link ImageUsers#repository}. */
-    public static List<String> in(ClusterState state, Set<String> repositories) {
+    public static List<String> find(ClusterState state, Set<String> repositories) {
         return state.specs()
                 .values()
                 .flatMap(spec -> Stream.concat(

@@ -32,14 +32,14 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
     private final BlobSurvey survey;
     private final BlobFetcher fetcher;
     private final BlobSender sender;
-    private final ImageStorage.FreshState fresh;
+    private final ImageStorage.FreshState freshState;
 
-    SourceService(BlobStore store, BlobSurvey survey, BlobFetcher fetcher, ImageStorage.FreshState fresh) {
+    SourceService(BlobStore store, BlobSurvey survey, BlobFetcher fetcher, ImageStorage.FreshState freshState) {
         this.store = store;
         this.survey = survey;
         this.fetcher = fetcher;
         this.sender = new BlobSender(store, survey.managers());
-        this.fresh = fresh;
+        this.freshState = freshState;
     }
 
     @Override
@@ -64,7 +64,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
     @Override
     public void findUnusedImages(ImageNamesMessage request, StreamObserver<ImageNamesMessage> observer) {
         Replies.respond(observer, () -> {
-            var used = ImageCatalog.users(fresh.await()).keySet().stream()
+            var used = ImageCatalog.users(freshState.await()).keySet().stream()
                     .map(StoredReference::inEngine)
                     .collect(Collectors.toSet());
             return ImageNamesMessage.newBuilder()
@@ -80,7 +80,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
         Replies.respond(
                 observer,
                 () -> ImageNamesMessage.newBuilder()
-                        .addAllNames(RetainedImages.in(fresh.await(), Set.copyOf(request.getNamesList())))
+                        .addAllNames(RetainedImages.find(freshState.await(), Set.copyOf(request.getNamesList())))
                         .build());
     }
 
@@ -116,10 +116,10 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
             throws StatusException, InterruptedException {
         var id = new NodeId(request.getNodeId());
         Caller.requireNode(caller, id);
-        var state = fresh.await();
+        var state = freshState.await();
         var node = state.nodes()
                 .get(id)
-                .filter(_ -> runs(state, id, request.getReference()))
+                .filter(_ -> hasTaskUsing(state, id, request.getReference()))
                 .orElseThrow(() -> Replies.notFound("no task on this node uses the image"));
         var image = ImageCatalog.any(state, request.getReference())
                 .orElseThrow(() -> Replies.notFound("it is not stored in the cluster"));
@@ -132,11 +132,11 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
                         Replies.notFound("it was not built for " + platform.os() + "/" + platform.architecture()));
     }
 
-    private static boolean runs(ClusterState state, NodeId node, String reference) {
-        var here = Optional.of(node);
+    private static boolean hasTaskUsing(ClusterState state, NodeId node, String reference) {
+        var assignedNode = Optional.of(node);
         return state.tasks()
                 .values()
-                .filter(task -> task.node().equals(here))
+                .filter(task -> task.node().equals(assignedNode))
                 .flatMap(task -> state.specs().get(task.spec()).stream())
                 .anyMatch(spec -> ImageCatalog.references(spec).contains(reference));
     }

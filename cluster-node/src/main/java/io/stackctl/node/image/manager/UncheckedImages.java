@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 public record UncheckedImages(List<String> services, List<String> warnings) {
     public static final UncheckedImages NONE = new UncheckedImages(List.of(), List.of());
 
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED_SERVICES = 5;
 
     public UncheckedImages {
         services = List.copyOf(services);
@@ -33,15 +33,16 @@ public record UncheckedImages(List<String> services, List<String> warnings) {
                 return; // The compose file already pins this image.
             }
             services.addAll(names);
-            warnings.add("cannot resolve the digest of image " + image + " for " + named(names) + ": " + reason);
+            warnings.add(
+                    "cannot resolve the digest of image " + image + " for " + formatServices(names) + ": " + reason);
         });
         return new UncheckedImages(services, warnings);
     }
 
-    private static String named(List<String> services) {
-        int more = services.size() - NAMED;
+    private static String formatServices(List<String> services) {
+        int more = services.size() - MAX_LISTED_SERVICES;
         return (services.size() == 1 ? "service " : "services ")
-                + services.stream().limit(NAMED).collect(Collectors.joining(", "))
+                + services.stream().limit(MAX_LISTED_SERVICES).collect(Collectors.joining(", "))
                 + (more > 0 ? " and " + more + " more" : "");
     }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 final class BlobLimits {
     private BlobLimits() {}
 
-    static final long BLOB_BYTES = 32L << 30;
+    static final long MAX_BLOB_BYTES = 32L << 30;
 
     /** The space that uploads leave free, because the Raft log is on the same disk. */
     static final long RESERVE_BYTES = 1L << 30;
@@ -14,17 +14,17 @@ final class BlobLimits {
     /** A single sync of gigabytes would delay the syncs of the Raft log. */
     static final long SYNC_BYTES = 32L << 20;
 
-    static final int WRITERS = 64;
+    static final int MAX_WRITERS = 64;
 
     /** The number of uploaded blobs that may wait for an image to be recorded. */
-    static final int UNRECORDED = 20_000;
+    static final int MAX_UNRECORDED = 20_000;
 
     /** How long a writer may be idle before another may take over its blob. */
-    static final Duration WRITER_IDLE = Duration.ofSeconds(10);
+    static final Duration WRITER_IDLE_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long a blob is kept after a push has asked for it. Covers the time until the image is recorded. */
-    static final Duration HOLD = Duration.ofMinutes(1);
+    static final Duration HOLD_DURATION = Duration.ofMinutes(1);
 
     /** How long an interrupted push can be resumed. */
-    static final Duration ABANDONED = Duration.ofHours(24);
+    static final Duration ABANDONED_RETENTION = Duration.ofHours(24);
 }

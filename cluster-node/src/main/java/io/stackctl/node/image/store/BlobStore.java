@@ -98,30 +98,30 @@ public final class BlobStore {
      * Continues an unfinished blob, or starts it.
      *
      * @param offset must be its {@link #partialSize}
-     * @param leastSize a lower bound of its final size
+     * @param minSize a lower bound of its final size
      */
-    public synchronized BlobWriter write(String digest, long offset, long leastSize) throws IOException {
+    public synchronized BlobWriter write(String digest, long offset, long minSize) throws IOException {
         var other = writers.get(digest);
-        if (other != null && !other.closeIfIdle(BlobLimits.WRITER_IDLE)) {
+        if (other != null && !other.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT)) {
             throw new BlobRefusal(Kind.BUSY, "another transfer is writing layer " + digest);
         }
-        if (writers.size() >= BlobLimits.WRITERS) {
-            List.copyOf(writers.values()).forEach(writer -> writer.closeIfIdle(BlobLimits.WRITER_IDLE));
+        if (writers.size() >= BlobLimits.MAX_WRITERS) {
+            List.copyOf(writers.values()).forEach(writer -> writer.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT));
         }
-        if (writers.size() >= BlobLimits.WRITERS) {
-            throw new BlobRefusal(Kind.BUSY, BlobLimits.WRITERS + " layers are being transferred already");
+        if (writers.size() >= BlobLimits.MAX_WRITERS) {
+            throw new BlobRefusal(Kind.BUSY, BlobLimits.MAX_WRITERS + " layers are being transferred already");
         }
         if (partialSize(digest) != offset) {
             throw new BlobRefusal(Kind.BUSY, "another transfer has changed layer " + digest);
         }
-        if (unrecorded >= BlobLimits.UNRECORDED) {
+        if (unrecorded >= BlobLimits.MAX_UNRECORDED) {
             throw new BlobRefusal(
                     Kind.NO_ROOM,
                     "unfinished pushes have left " + unrecorded + " layers, which are deleted after "
-                            + BlobLimits.ABANDONED.toHours() + " hours");
+                            + BlobLimits.ABANDONED_RETENTION.toHours() + " hours");
         }
         DurableFiles.createPrivateDirectory(directory);
-        requireRoom(offset, Math.max(offset, leastSize) - offset);
+        requireSpace(offset, Math.max(offset, minSize) - offset);
         var file = FileChannel.open(
                 partial(digest), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         var writer = new BlobWriter(this, digest, file);
@@ -198,29 +198,29 @@ public final class BlobStore {
     public synchronized void collect(Set<String> needed) throws IOException {
         for (var file : garbage(needed)) {
             var writer = writers.get(name(file).replace(PARTIAL, ""));
-            if (writer == null || writer.closeIfIdle(BlobLimits.WRITER_IDLE)) {
+            if (writer == null || writer.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT)) {
                 Files.deleteIfExists(file);
             }
         }
     }
 
     private boolean expired(Path file) {
-        var kept = recorded.contains(name(file)) ? BlobLimits.HOLD : BlobLimits.ABANDONED;
+        var retention = recorded.contains(name(file)) ? BlobLimits.HOLD_DURATION : BlobLimits.ABANDONED_RETENTION;
         try {
-            return Files.getLastModifiedTime(file).toInstant().plus(kept).isBefore(clock.instant());
+            return Files.getLastModifiedTime(file).toInstant().plus(retention).isBefore(clock.instant());
         } catch (IOException _) {
             // A writer has just renamed or deleted it.
             return false;
         }
     }
 
-    void requireRoom(long size, long more) throws IOException {
-        if (more > BlobLimits.BLOB_BYTES - size) {
+    void requireSpace(long size, long additional) throws IOException {
+        if (additional > BlobLimits.MAX_BLOB_BYTES - size) {
             throw new BlobRefusal(
-                    Kind.NO_ROOM, "a layer exceeds the limit of " + (BlobLimits.BLOB_BYTES >> 30) + " GiB");
+                    Kind.NO_ROOM, "a layer exceeds the limit of " + (BlobLimits.MAX_BLOB_BYTES >> 30) + " GiB");
         }
         long free = space.bytes();
-        if (free - more < BlobLimits.RESERVE_BYTES) {
+        if (free - additional < BlobLimits.RESERVE_BYTES) {
             throw new BlobRefusal(
                     Kind.NO_ROOM,
                     ("the disk that holds %s is full: %d MiB are free, the layer needs at least %d MiB more, and %d MiB"
@@ -229,7 +229,7 @@ public final class BlobStore {
                             .formatted(
                                     directory,
                                     free / MEBIBYTE,
-                                    Math.ceilDiv(more, MEBIBYTE),
+                                    Math.ceilDiv(additional, MEBIBYTE),
                                     BlobLimits.RESERVE_BYTES / MEBIBYTE));
         }
     }

@@ -34,7 +34,7 @@ public final class BlobWriter implements AutoCloseable {
         begin();
         try {
             hashEarlierBytes();
-            store.requireRoom(file.position(), bytes.length);
+            store.requireSpace(file.position(), bytes.length);
             var buffer = ByteBuffer.wrap(bytes);
             while (buffer.hasRemaining()) {
                 file.write(buffer);

@@ -54,14 +54,14 @@ public final class ClusterJoin {
         var dataPath = dataPath(request, address);
         var availability = NodeCodec.toMessage(ClusterInit.availability(request.getAvailability()));
         try {
-            NodeEndpoint.check(listen);
+            NodeEndpoint.checkAvailable(listen);
             var parameters =
                     new JoinClient.JoinParameters(ids.next(), token, availability, Host.name(), address.toString());
             var joined = new JoinClient(loops, InstantSource.system()).join(parameters, managers);
             var certificate = joined.credentials().certificate();
             var identity = new NodeIdentity(certificate.cluster(), certificate.node(), 1, listen, address, dataPath);
             new CertificateFiles(config.dataDirectory().resolve(Membership.CERTIFICATES)).write(joined.credentials());
-            keep(managers, joined.managers());
+            saveManagers(managers, joined.managers());
             // Write the identity last, so that a directory with an identity is always complete.
             identity.write(config.dataDirectory());
             return new Joined(identity, joined.warning());
@@ -78,7 +78,7 @@ public final class ClusterJoin {
      *
      * @param files where the certificate is stored
      */
-    public Optional<String> again(JoinClusterRequest request, NodeCertificate ended, CertificateFiles files)
+    public Optional<String> rejoin(JoinClusterRequest request, NodeCertificate expired, CertificateFiles files)
             throws StatusException, StoreException {
         var token = JoinToken.parse(request.getToken()).orElseThrow(() -> invalid("invalid join token"));
         var managers = managers(request);
@@ -89,9 +89,9 @@ public final class ClusterJoin {
                     NodeAvailabilityMessage.NODE_AVAILABILITY_UNSPECIFIED,
                     Host.name(),
                     "",
-                    Optional.of(ended));
+                    Optional.of(expired));
             var joined = new JoinClient(loops, InstantSource.system()).join(parameters, managers);
-            keep(managers, joined.managers());
+            saveManagers(managers, joined.managers());
             files.write(joined.credentials());
             return joined.warning();
         } catch (TrustException refused) {
@@ -112,10 +112,10 @@ public final class ClusterJoin {
      * Also saves the addresses that the user specified, because the state may not have a moved manager's new address
      * yet.
      */
-    private void keep(List<PeerAddress> named, List<PeerAddress> announced) throws IOException {
+    private void saveManagers(List<PeerAddress> specified, List<PeerAddress> announced) throws IOException {
         KnownManagers.write(
                 config.dataDirectory().resolve(Membership.MANAGERS),
-                Stream.concat(announced.stream(), named.stream()).distinct().toList());
+                Stream.concat(announced.stream(), specified.stream()).distinct().toList());
     }
 
     private static List<PeerAddress> managers(JoinClusterRequest request) throws StatusException {
@@ -134,16 +134,16 @@ public final class ClusterJoin {
     private static PeerAddress listen(JoinClusterRequest request) throws StatusException {
         try {
             return HostAddresses.listening(request.getListenAddress());
-        } catch (HostAddresses.InvalidAddressException unclear) {
-            throw invalid(String.valueOf(unclear.getMessage()));
+        } catch (HostAddresses.InvalidAddressException failure) {
+            throw invalid(String.valueOf(failure.getMessage()));
         }
     }
 
     private static String dataPath(JoinClusterRequest request, PeerAddress address) throws StatusException {
         try {
             return HostAddresses.dataPath(request.getDataPathAddress(), address);
-        } catch (HostAddresses.InvalidAddressException unclear) {
-            throw invalid(String.valueOf(unclear.getMessage()));
+        } catch (HostAddresses.InvalidAddressException failure) {
+            throw invalid(String.valueOf(failure.getMessage()));
         }
     }
 
@@ -154,8 +154,8 @@ public final class ClusterJoin {
         }
         try {
             return HostAddresses.advertised(request.getAdvertiseAddress(), listen);
-        } catch (HostAddresses.InvalidAddressException unclear) {
-            throw invalid(String.valueOf(unclear.getMessage()));
+        } catch (HostAddresses.InvalidAddressException failure) {
+            throw invalid(String.valueOf(failure.getMessage()));
         }
     }
 }

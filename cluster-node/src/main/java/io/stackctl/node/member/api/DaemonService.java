@@ -57,7 +57,7 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
         var restore = new RestoreUpload.Restore() {
             @Override
             public void check() throws StatusException, InterruptedException {
-                operations.checkAlone();
+                operations.requireNoCluster();
             }
 
             @Override
@@ -77,8 +77,8 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
     @Override
     public void leaveCluster(LeaveClusterRequest request, StreamObserver<LeaveClusterReply> observer) {
         respond(observer, () -> {
-            var left = operations.leave(request.getForce());
-            return LeaveClusterReply.newBuilder().addAllWarnings(left).build();
+            var warnings = operations.leave(request.getForce());
+            return LeaveClusterReply.newBuilder().addAllWarnings(warnings).build();
         });
     }
 

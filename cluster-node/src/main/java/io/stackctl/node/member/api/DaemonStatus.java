@@ -30,8 +30,8 @@ public final class DaemonStatus {
             Optional<Membership> membership,
             Optional<String> problem) {
         var reply = DaemonStatusReply.newBuilder()
-                .setVersion(Build.THIS.version())
-                .setCommit(Build.THIS.commit())
+                .setVersion(Build.CURRENT.version())
+                .setCommit(Build.CURRENT.commit())
                 .setReadsFormat(LogFormat.HIGHEST)
                 .setState(locked.isPresent() ? "locked" : membership.isPresent() ? "active" : "inactive")
                 .setHostname(Host.name())

@@ -13,12 +13,12 @@ import java.util.function.Supplier;
 
 /** Builds the warning for a manager that is about to leave: Docker's message, plus how to leave safely. */
 public final class LeaveWarning {
-    private static final String BEGINNING =
+    private static final String PREFIX =
             "You are attempting to leave the swarm on a node that is participating as a manager. ";
-    private static final String LAST =
+    private static final String LAST_MANAGER =
             "Removing the last manager erases all current state of the swarm. Use `--force` to"
                     + " ignore this message.";
-    private static final String END =
+    private static final String SUFFIX =
             "The only way to restore a swarm that has lost consensus is to reinitialize it with"
                     + " `--force-new-cluster`. Use `--force` to suppress this message.";
 
@@ -26,35 +26,35 @@ public final class LeaveWarning {
 
     /** {@code manager} opens a channel to a manager. */
     public static String of(Supplier<ManagedChannel> manager) {
-        var home = manager.get();
+        var channel = manager.get();
         try {
-            return of(home);
+            return of(channel);
         } finally {
-            home.shutdownNow();
+            channel.shutdownNow();
         }
     }
 
     private static String of(Channel control) {
         try {
             return of(ControlGrpc.newBlockingStub(control)
-                    .withDeadlineAfter(DisasterLimits.MANAGERS_LISTED.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(DisasterLimits.LIST_MANAGERS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .listNodes(ListNodesRequest.getDefaultInstance()));
         } catch (StatusRuntimeException noLeader) {
-            return BEGINNING + END;
+            return PREFIX + SUFFIX;
         }
     }
 
     public static String of(ListNodesReply nodes) {
-        long all = nodes.getNodesList().stream()
+        long managers = nodes.getNodesList().stream()
                 .filter(node -> node.getRole() == NodeRoleMessage.NODE_ROLE_MANAGER)
                 .count();
-        long left = all - nodes.getSilentCount() - 1;
-        if (all <= 1) {
-            return BEGINNING + LAST;
+        long remaining = managers - nodes.getSilentCount() - 1;
+        if (managers <= 1) {
+            return PREFIX + LAST_MANAGER;
         }
-        return left > all / 2
-                ? BEGINNING + "To leave safely, demote it first: stackctl node demote " + nodes.getSelf() + ". " + END
-                : BEGINNING + "Removing this node leaves " + left + " managers out of " + all
-                        + ". Without a Raft quorum your swarm will be inaccessible. " + END;
+        return remaining > managers / 2
+                ? PREFIX + "To leave safely, demote it first: stackctl node demote " + nodes.getSelf() + ". " + SUFFIX
+                : PREFIX + "Removing this node leaves " + remaining + " managers out of " + managers
+                        + ". Without a Raft quorum your swarm will be inaccessible. " + SUFFIX;
     }
 }

@@ -81,7 +81,7 @@ public final class MembershipOperations {
             if (key.isEmpty() || !keys.unlock(key.get())) {
                 throw DaemonRefusals.of("swarm could not be unlocked: invalid key provided");
             }
-            return current.unlocked();
+            return current.resumeUnlocked();
         });
     }
 
@@ -89,12 +89,12 @@ public final class MembershipOperations {
         return current.exclusively(() -> {
             var before = current.locked()
                     .or(() -> current.get().map(Membership::identity))
-                    .orElseThrow(() -> DaemonRefusals.noMember());
+                    .orElseThrow(() -> DaemonRefusals.notMember());
             var move = NodeMove.of(request, before);
             move.write(config);
             var next = move.identity();
             LOG.info("this node now listens on {} and advertises {}", next.listen(), next.address());
-            current.moved(next);
+            current.resumeAt(next);
             return MoveNodeReply.newBuilder()
                     .setAddress(next.address().toString())
                     .build();
@@ -114,7 +114,7 @@ public final class MembershipOperations {
         return current.exclusively(() -> {
             requireUnlocked();
             departures.finishCleanup();
-            if (current.get().isPresent() && current.get().orElseThrow().founded()) {
+            if (current.get().isPresent() && current.get().orElseThrow().isInitialized()) {
                 throw DaemonRefusals.alreadyMember();
             }
             var ids = new RandomIds();
@@ -122,12 +122,12 @@ public final class MembershipOperations {
                     ? current.get().orElseThrow().identity()
                     : ClusterInit.identity(config, request, ids);
             var id = new RequestId(request.getRequestId().isEmpty() ? ids.next() : request.getRequestId());
-            var found = ClusterInit.read(request, id, identity, engines);
+            var initialize = ClusterInit.read(request, id, identity, engines);
             if (current.get().isEmpty()) {
                 identity.write(config.dataDirectory());
                 current.open(identity);
             }
-            return current.get().orElseThrow().found(found);
+            return current.get().orElseThrow().initCluster(initialize);
         });
     }
 
@@ -138,24 +138,24 @@ public final class MembershipOperations {
             departures.finishCleanup();
             var join = new ClusterJoin(config, loops, new RandomIds());
             if (current.get().isPresent()) {
-                return joinAgain(join, request, current.get().orElseThrow());
+                return rejoin(join, request, current.get().orElseThrow());
             }
             var joined = join.run(request);
-            return MembershipReplies.joinedFirst(current.open(joined.identity()), joined.warning());
+            return MembershipReplies.newlyJoined(current.open(joined.identity()), joined.warning());
         });
     }
 
     /** Obtains a new certificate for a node whose certificate has expired, then resumes as after a daemon restart. */
-    private JoinClusterReply joinAgain(ClusterJoin join, JoinClusterRequest request, Membership before)
+    private JoinClusterReply rejoin(ClusterJoin join, JoinClusterRequest request, Membership before)
             throws StoreException, StatusException {
-        var ended = before.endedCertificate().orElseThrow(DaemonRefusals::alreadyMember);
-        var warning = join.again(request, ended, Membership.certificates(config, keys));
+        var expired = before.invalidCertificate().orElseThrow(DaemonRefusals::alreadyMember);
+        var warning = join.rejoin(request, expired, Membership.certificates(config, keys));
         var reopened = current.reopenOrExit(before::close, before.identity(), "cannot resume with the new certificate");
         return MembershipReplies.joined(reopened, warning);
     }
 
     /** Fails if this node already belongs to a cluster. */
-    public void checkAlone() throws StatusException, InterruptedException {
+    public void requireNoCluster() throws StatusException, InterruptedException {
         current.ready().await();
         requireUnlocked();
         if (current.get().isPresent()) {
@@ -166,15 +166,15 @@ public final class MembershipOperations {
     public RestoreClusterReply restore(Path backup, RestoreOptionsMessage options)
             throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
-            checkAlone();
+            requireNoCluster();
             departures.finishCleanup();
             var restored = new ClusterRestore(config).run(backup, options);
-            keys.reread();
+            keys.reload();
             LOG.info(
                     "restored cluster {} as of revision {}",
                     restored.label().cluster(),
                     restored.label().revision());
-            return current.open(restored.identity()).restored(restored);
+            return current.open(restored.identity()).awaitRestored(restored);
         });
     }
 
@@ -182,7 +182,7 @@ public final class MembershipOperations {
             throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
             requireUnlocked();
-            var member = current.get().filter(Membership::managing).orElseThrow(DaemonRefusals::noManagerToRecover);
+            var member = current.get().filter(Membership::isManager).orElseThrow(DaemonRefusals::noManagerToRecover);
             return member.recover(new RequestId(request.getRequestId()));
         });
     }
@@ -196,8 +196,8 @@ public final class MembershipOperations {
             if (current.locked().isPresent()) {
                 return leaveLocked(force);
             }
-            var member = current.get().orElseThrow(DaemonRefusals::noMember);
-            if (!force && member.managing()) {
+            var member = current.get().orElseThrow(DaemonRefusals::notMember);
+            if (!force && member.isManager()) {
                 throw DaemonRefusals.of(LeaveWarning.of(dial));
             }
             current.depart(member, Departure.Reason.LEFT);

@@ -31,15 +31,15 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
     public static NodeMove of(MoveNodeRequest request, NodeIdentity before) throws StatusException {
         try {
             var listen = listen(request, before);
-            var next = before.at(listen, address(request, before, listen));
+            var next = before.withAddresses(listen, address(request, before, listen));
             return new NodeMove(
                     request.getDataPathAddress().isEmpty()
                             ? next
                             : next.withDataPath(HostAddresses.dataPath(request.getDataPathAddress(), next.address())),
                     manager(request),
                     ports(request));
-        } catch (HostAddresses.InvalidAddressException unclear) {
-            throw ClusterInit.invalid(String.valueOf(unclear.getMessage()));
+        } catch (HostAddresses.InvalidAddressException failure) {
+            throw ClusterInit.invalid(String.valueOf(failure.getMessage()));
         }
     }
 
@@ -48,8 +48,9 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
         if (!request.getListenAddress().isEmpty()) {
             return HostAddresses.listening(request.getListenAddress());
         }
-        boolean onlyThere = before.listen().host().equals(before.address().host());
-        if (request.getAdvertiseAddress().isEmpty() || !onlyThere) {
+        boolean listensOnAdvertised =
+                before.listen().host().equals(before.address().host());
+        if (request.getAdvertiseAddress().isEmpty() || !listensOnAdvertised) {
             return before.listen();
         }
         // The node listened only on its old advertise address, which the host no longer has.

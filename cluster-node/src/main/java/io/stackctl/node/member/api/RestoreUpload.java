@@ -40,7 +40,7 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
     private Optional<RestoreOptionsMessage> options = Optional.empty();
     private Optional<FileChannel> channel = Optional.empty();
     private long received;
-    private boolean over;
+    private boolean finished;
 
     /** {@code file} is the temporary file. A leftover from an earlier call is replaced. */
     public RestoreUpload(Path file, Restore restore, StreamObserver<RestoreClusterReply> observer) {
@@ -51,13 +51,13 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
 
     @Override
     public void onNext(RestoreClusterRequest part) {
-        if (over) {
+        if (finished) {
             return;
         }
         try {
             switch (part.getPartCase()) {
                 case OPTIONS -> begin(part.getOptions());
-                case CONTENT -> take(part.getContent().asReadOnlyByteBuffer());
+                case CONTENT -> append(part.getContent().asReadOnlyByteBuffer());
                 case PART_NOT_SET -> throw invalid("the CLI sent a message that this daemon does not support");
             }
         } catch (StatusException refused) {
@@ -86,30 +86,30 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))));
     }
 
-    private void take(java.nio.ByteBuffer piece) throws StatusException, IOException {
-        var to = channel.orElseThrow(() -> invalid("restore options must be sent first"));
-        received += piece.remaining();
-        if (received > DisasterLimits.BACKUP_BYTES) {
-            throw invalid("the backup is larger than " + DisasterLimits.BACKUP_BYTES + " bytes");
+    private void append(java.nio.ByteBuffer chunk) throws StatusException, IOException {
+        var output = channel.orElseThrow(() -> invalid("restore options must be sent first"));
+        received += chunk.remaining();
+        if (received > DisasterLimits.MAX_BACKUP_BYTES) {
+            throw invalid("the backup is larger than " + DisasterLimits.MAX_BACKUP_BYTES + " bytes");
         }
-        while (piece.hasRemaining()) {
-            to.write(piece);
+        while (chunk.hasRemaining()) {
+            output.write(chunk);
         }
     }
 
-    private static StatusException invalid(String sentence) {
-        return Status.INVALID_ARGUMENT.withDescription(sentence).asException();
+    private static StatusException invalid(String message) {
+        return Status.INVALID_ARGUMENT.withDescription(message).asException();
     }
 
     @Override
     public void onCompleted() {
-        if (over) {
+        if (finished) {
             return;
         }
         try {
             var message = options.orElseThrow(() -> invalid("restore options must be sent first"));
             var reply = restore.run(file, message);
-            over = true;
+            finished = true;
             observer.onNext(reply);
             observer.onCompleted();
         } catch (StatusException refused) {
@@ -127,15 +127,15 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
     }
 
     @Override
-    public void onError(Throwable gone) {
-        over = true;
+    public void onError(Throwable cause) {
+        finished = true;
         discard();
     }
 
-    private void fail(StatusException why) {
-        over = true;
+    private void fail(StatusException failure) {
+        finished = true;
         discard();
-        observer.onError(why);
+        observer.onError(failure);
     }
 
     private void discard() {

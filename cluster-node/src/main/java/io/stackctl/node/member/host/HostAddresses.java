@@ -33,29 +33,29 @@ public final class HostAddresses {
         }
     }
 
-    private record Found(String face, String address) {}
+    private record DeviceAddress(String device, String address) {}
 
     /**
      * Resolves the advertise address.
      *
-     * @param message the user's address or interface, with an optional port; empty to choose automatically
+     * @param requested the user's address or interface, with an optional port; empty to choose automatically
      * @param listen the listen address, which supplies the default port, and the default host if it is a specific
      *     address
      */
-    public static PeerAddress advertised(String message, PeerAddress listen) throws InvalidAddressException {
-        if (message.isEmpty()) {
-            return new PeerAddress(isOne(listen.host()) ? listen.host() : chosen(), listen.port());
+    public static PeerAddress advertised(String requested, PeerAddress listen) throws InvalidAddressException {
+        if (requested.isEmpty()) {
+            return new PeerAddress(isSpecificAddress(listen.host()) ? listen.host() : autodetect(), listen.port());
         }
         var parsed =
-                PeerAddress.parse(message).filter(address -> !address.host().isEmpty());
+                PeerAddress.parse(requested).filter(address -> !address.host().isEmpty());
         if (parsed.isEmpty()) {
-            throw new InvalidAddressException("invalid advertise address " + message
+            throw new InvalidAddressException("invalid advertise address " + requested
                     + ": expected an IP address or interface, with an optional :PORT");
         }
-        boolean withPort = message.matches(".*[^:]:\\d+") || message.matches("\\[.*]:\\d+");
+        boolean withPort = requested.matches(".*[^:]:\\d+") || requested.matches("\\[.*]:\\d+");
         var address = withPort ? parsed.get() : new PeerAddress(parsed.get().host(), listen.port());
-        if (!isOne(address.host()) && !face(address.host()).isEmpty()) {
-            return address.withHost(of(address.host()));
+        if (!isSpecificAddress(address.host()) && !addressesOf(address.host()).isEmpty()) {
+            return address.withHost(singleAddressOf(address.host()));
         }
         if (address.host().equals("0.0.0.0") || address.host().equals("::")) {
             throw new InvalidAddressException(
@@ -69,69 +69,72 @@ public final class HostAddresses {
      * Resolves the listen address from an address or interface with an optional port. Empty means all addresses and
      * Docker's default port.
      */
-    public static PeerAddress listening(String message) throws InvalidAddressException {
-        if (message.isEmpty()) {
+    public static PeerAddress listening(String requested) throws InvalidAddressException {
+        if (requested.isEmpty()) {
             return new PeerAddress("0.0.0.0", PeerAddress.DEFAULT_PORT);
         }
-        var parsed = PeerAddress.parse(message)
-                .orElseThrow(() -> new InvalidAddressException("invalid listen address " + message
+        var parsed = PeerAddress.parse(requested)
+                .orElseThrow(() -> new InvalidAddressException("invalid listen address " + requested
                         + ": expected an IP address or interface, with an optional :PORT"));
         if (parsed.host().isEmpty()) {
             return parsed.withHost("0.0.0.0");
         }
-        return face(parsed.host()).isEmpty() ? parsed : parsed.withHost(of(parsed.host()));
+        return addressesOf(parsed.host()).isEmpty() ? parsed : parsed.withHost(singleAddressOf(parsed.host()));
     }
 
     /**
      * Validates the data path address: a host address, or an interface whose address may change later. Empty means the
      * advertise address, which is also the only address that the host need not have, as behind NAT.
      */
-    public static String dataPath(String message, PeerAddress advertised) throws InvalidAddressException {
-        if (message.isEmpty()) {
+    public static String dataPath(String requested, PeerAddress advertised) throws InvalidAddressException {
+        if (requested.isEmpty()) {
             return "";
         }
-        var address = face(message).isEmpty() ? message : of(message);
-        if (!isOne(address) || all().stream().noneMatch(own -> own.address.equals(address))) {
-            if (message.equals(advertised.host()) && Ipv4Address.parse(message).isPresent()) {
+        var address = addressesOf(requested).isEmpty() ? requested : singleAddressOf(requested);
+        if (!isSpecificAddress(address) || all().stream().noneMatch(local -> local.address.equals(address))) {
+            if (requested.equals(advertised.host())
+                    && Ipv4Address.parse(requested).isPresent()) {
                 return "";
             }
             throw new InvalidAddressException(
-                    "invalid data path address " + message
+                    "invalid data path address " + requested
                             + ": specify an IPv4 address or interface name of this host; behind NAT, pass the public address as --advertise-addr");
         }
-        return message;
+        return requested;
     }
 
-    private static boolean isOne(String host) {
+    private static boolean isSpecificAddress(String host) {
         return !host.isEmpty() && !host.equals("0.0.0.0") && !host.equals("::") && host.matches("[0-9a-fA-F.:]+");
     }
 
-    private static String of(String face) throws InvalidAddressException {
-        var found = face(face);
+    private static String singleAddressOf(String device) throws InvalidAddressException {
+        var found = addressesOf(device);
         if (found.size() > 1) {
-            throw new InvalidAddressException("interface " + face + " has more than one address ("
-                    + String.join(" and ", found.stream().map(Found::address).toList()) + ")");
+            throw new InvalidAddressException("interface " + device + " has more than one address ("
+                    + String.join(
+                            " and ", found.stream().map(DeviceAddress::address).toList()) + ")");
         }
         return found.getFirst().address;
     }
 
-    private static String chosen() throws InvalidAddressException {
+    private static String autodetect() throws InvalidAddressException {
         var all = all();
         if (all.isEmpty()) {
             return LOOPBACK;
         }
-        var outward = outward().map(HostAddresses::face).orElse(List.of());
-        var candidates = outward.isEmpty() ? all : outward;
+        var onDefaultRoute =
+                defaultRouteInterface().map(HostAddresses::addressesOf).orElse(List.of());
+        var candidates = onDefaultRoute.isEmpty() ? all : onDefaultRoute;
         if (candidates.size() == 1) {
             return candidates.getFirst().address;
         }
-        var faces = candidates.stream().map(Found::face).distinct().toList();
-        var where = faces.size() == 1
-                ? "on interface " + faces.getFirst() + " ("
-                        + candidates.stream().map(Found::address).collect(Collectors.joining(" and ")) + ")"
+        var devices = candidates.stream().map(DeviceAddress::device).distinct().toList();
+        var where = devices.size() == 1
+                ? "on interface " + devices.getFirst() + " ("
+                        + candidates.stream().map(DeviceAddress::address).collect(Collectors.joining(" and ")) + ")"
                 : "on different interfaces ("
                         + candidates.stream()
-                                .map(found -> found.address + " on " + found.face)
+                                .map(found -> found.address + " on " + found.device)
                                 .collect(Collectors.joining(" and "))
                         + ")";
         throw new InvalidAddressException(
@@ -139,26 +142,26 @@ public final class HostAddresses {
                         + " - specify one with --advertise-addr");
     }
 
-    private static Optional<String> outward() {
+    private static Optional<String> defaultRouteInterface() {
         try {
-            return Underlay.outward().map(NetworkInterface::getName);
+            return Underlay.defaultRouteInterface().map(NetworkInterface::getName);
         } catch (SocketException e) {
             return Optional.empty();
         }
     }
 
     /** Returns the host's addresses by which others may reach it. */
-    public static List<String> own() {
-        return all().stream().map(Found::address).toList();
+    public static List<String> reachable() {
+        return all().stream().map(DeviceAddress::address).toList();
     }
 
     /** Skips bridges and their ports, which belong to containers. */
-    private static List<Found> all() {
-        var found = new ArrayList<Found>();
+    private static List<DeviceAddress> all() {
+        var found = new ArrayList<DeviceAddress>();
         try {
-            for (var face : NetworkInterface.networkInterfaces().toList()) {
-                if (face.isUp() && !face.isLoopback() && !isOfContainers(face.getName())) {
-                    found.addAll(addresses(face));
+            for (var device : NetworkInterface.networkInterfaces().toList()) {
+                if (device.isUp() && !device.isLoopback() && !isBridgeOrPort(device.getName())) {
+                    found.addAll(addresses(device));
                 }
             }
         } catch (SocketException e) {
@@ -167,27 +170,27 @@ public final class HostAddresses {
         return found;
     }
 
-    private static boolean isOfContainers(String face) {
-        return Files.exists(INTERFACES.resolve(face).resolve("bridge"))
-                || Files.exists(INTERFACES.resolve(face).resolve("brport"));
+    private static boolean isBridgeOrPort(String device) {
+        return Files.exists(INTERFACES.resolve(device).resolve("bridge"))
+                || Files.exists(INTERFACES.resolve(device).resolve("brport"));
     }
 
-    private static List<Found> face(String name) {
+    private static List<DeviceAddress> addressesOf(String name) {
         try {
             return NetworkInterface.networkInterfaces()
-                    .filter(face -> face.getName().equals(name))
-                    .flatMap(face -> addresses(face).stream())
+                    .filter(device -> device.getName().equals(name))
+                    .flatMap(device -> addresses(device).stream())
                     .toList();
         } catch (SocketException e) {
             return List.of();
         }
     }
 
-    private static List<Found> addresses(NetworkInterface face) {
-        return face.inetAddresses()
+    private static List<DeviceAddress> addresses(NetworkInterface device) {
+        return device.inetAddresses()
                 .filter(Inet4Address.class::isInstance)
                 .map(InetAddress::getHostAddress)
-                .map(address -> new Found(face.getName(), address))
+                .map(address -> new DeviceAddress(device.getName(), address))
                 .toList();
     }
 }

@@ -13,7 +13,7 @@ final class MountUsers {
     private static final Path PROCESSES = Path.of("/proc");
 
     /** The number of processes listed by name. The rest are only counted. */
-    private static final int NAMED = 5;
+    private static final int MAX_LISTED = 5;
 
     private MountUsers() {}
 
@@ -21,19 +21,19 @@ final class MountUsers {
     static String of(Path directory) {
         var users = new ArrayList<String>();
         for (var process : entries(PROCESSES)) {
-            var number = String.valueOf(process.getFileName());
-            if (number.chars().allMatch(Character::isDigit) && uses(process, directory)) {
-                users.add("process " + number + name(process));
+            var pid = String.valueOf(process.getFileName());
+            if (pid.chars().allMatch(Character::isDigit) && uses(process, directory)) {
+                users.add("process " + pid + name(process));
             }
         }
-        return users.stream().limit(NAMED).collect(Collectors.joining(", "))
-                + (users.size() > NAMED ? " and " + (users.size() - NAMED) + " more" : "");
+        return users.stream().limit(MAX_LISTED).collect(Collectors.joining(", "))
+                + (users.size() > MAX_LISTED ? " and " + (users.size() - MAX_LISTED) + " more" : "");
     }
 
     private static boolean uses(Path process, Path directory) {
         return pointsInto(process.resolve("cwd"), directory)
                 || pointsInto(process.resolve("root"), directory)
-                || entries(process.resolve("fd")).stream().anyMatch(open -> pointsInto(open, directory));
+                || entries(process.resolve("fd")).stream().anyMatch(descriptor -> pointsInto(descriptor, directory));
     }
 
     /** A process may exit during the check, in which case it uses nothing. */

@@ -24,12 +24,12 @@ public final class NodeCleanup {
     }
 
     /** Waits until the graceful shutdown has removed everything, or until the timeout. */
-    public void await(Duration limit) throws InterruptedException {
+    public void await(Duration timeout) throws InterruptedException {
         if (!engineResponds()) {
             return;
         }
-        long deadline = System.nanoTime() + limit.toNanos();
-        while (!gone() && System.nanoTime() - deadline < 0) {
+        long deadline = System.nanoTime() + timeout.toNanos();
+        while (!isDone() && System.nanoTime() - deadline < 0) {
             TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
         }
     }
@@ -45,7 +45,7 @@ public final class NodeCleanup {
     }
 
     /** If the engine is unreachable, there is nothing to wait for. */
-    private boolean gone() {
+    private boolean isDone() {
         try {
             return runtime.containers().isEmpty() && runtime.networks().isEmpty();
         } catch (RuntimeFailure failure) {
@@ -59,7 +59,7 @@ public final class NodeCleanup {
             for (var container : runtime.containers()) {
                 calls.execute(() -> new Removal(container.name(), () -> runtime.stop(container.container(), grace))
                         .failure()
-                        .ifPresent(why -> LOG.warn("cannot stop container {}", why)));
+                        .ifPresent(reason -> LOG.warn("cannot stop container {}", reason)));
             }
         } catch (RuntimeFailure failure) {
             LOG.warn("cannot stop this node's containers: {}", failure.getMessage());
@@ -71,7 +71,7 @@ public final class NodeCleanup {
      *
      * @return what could not be removed, with reasons
      */
-    public List<String> force() {
+    public List<String> forceRemove() {
         try {
             var removals = new ArrayList<Removal>();
             for (var container : runtime.containers()) {
@@ -80,11 +80,11 @@ public final class NodeCleanup {
                 }
                 removals.add(new Removal("container " + container.name(), () -> runtime.remove(container.container())));
             }
-            var left = new ArrayList<>(done(removals));
-            left.addAll(done(runtime.networks().stream()
+            var leftovers = new ArrayList<>(runAll(removals));
+            leftovers.addAll(runAll(runtime.networks().stream()
                     .map(network -> new Removal("network " + network, () -> runtime.removeNetwork(network)))
                     .toList()));
-            return List.copyOf(left);
+            return List.copyOf(leftovers);
         } catch (RuntimeFailure failure) {
             return List.of("cannot list this node's containers and networks (" + failure.text() + ")");
         }
@@ -94,24 +94,24 @@ public final class NodeCleanup {
         void run() throws RuntimeFailure;
     }
 
-    private record Removal(String what, Work work) {
+    private record Removal(String description, Work work) {
         Optional<String> failure() {
             try {
                 work.run();
                 return Optional.empty();
             } catch (RuntimeFailure failure) {
-                return Optional.of(what + " (" + failure.text() + ")");
+                return Optional.of(description + " (" + failure.text() + ")");
             }
         }
     }
 
     /** Runs the removals concurrently, so that a slow or failed removal blocks no other. Returns the failures. */
-    private static List<String> done(List<Removal> removals) {
+    private static List<String> runAll(List<Removal> removals) {
         try (var calls = Executors.newVirtualThreadPerTaskExecutor()) {
-            var ends = removals.stream()
+            var results = removals.stream()
                     .map(removal -> CompletableFuture.supplyAsync(removal::failure, calls))
                     .toList();
-            return ends.stream()
+            return results.stream()
                     .map(CompletableFuture::join)
                     .flatMap(Optional::stream)
                     .toList();

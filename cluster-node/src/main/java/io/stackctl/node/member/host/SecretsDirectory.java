@@ -19,7 +19,7 @@ public final class SecretsDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(SecretsDirectory.class);
 
     /** The host's root directory, even for a daemon in a container, which shares the host's PID namespace. */
-    private static final Path HOST = Path.of("/proc/1/root");
+    private static final Path HOST_ROOT = Path.of("/proc/1/root");
 
     private final Path run;
     private final Path link;
@@ -37,7 +37,7 @@ public final class SecretsDirectory {
     public Path prepare() throws IOException {
         Files.createDirectories(run);
         Files.createDirectories(directory);
-        if (onHost(run) && !onHost(parent)) {
+        if (isVisibleOnHost(run) && !isVisibleOnHost(parent)) {
             LOG.warn(
                     "the Docker Engine cannot see {}, so secrets stay in {}, where a task that mounts {} can read them; recreate the daemon's container with -v {}:{}:rshared",
                     parent,
@@ -61,12 +61,12 @@ public final class SecretsDirectory {
 
     /** Running containers keep their files, because it stays the same file system. Safe to repeat after a crash. */
     private void move() throws IOException {
-        var memory = new TmpfsMount();
-        if (memory.mounted(link)) {
+        var tmpfs = new TmpfsMount();
+        if (tmpfs.mounted(link)) {
             if (!Files.isSameFile(link, directory)) {
-                memory.bind(link, directory);
+                tmpfs.bind(link, directory);
             }
-            memory.detach(link);
+            tmpfs.detach(link);
         }
         try {
             // Deleting the mount point also removes the tmpfs from running containers that mounted the run directory.
@@ -77,14 +77,14 @@ public final class SecretsDirectory {
     }
 
     /** Unmounts the tmpfs and returns the reason if it is still mounted. */
-    public Optional<String> drop() {
-        var left = SecretsTmpfs.drop(directory);
-        return left.isPresent() || Files.isSymbolicLink(link) ? left : SecretsTmpfs.drop(link);
+    public Optional<String> unmount() {
+        var problem = SecretsTmpfs.unmount(directory);
+        return problem.isPresent() || Files.isSymbolicLink(link) ? problem : SecretsTmpfs.unmount(link);
     }
 
-    private static boolean onHost(Path path) {
+    private static boolean isVisibleOnHost(Path path) {
         try {
-            return Files.isSameFile(path, Path.of(HOST + path.toRealPath().toString()));
+            return Files.isSameFile(path, Path.of(HOST_ROOT + path.toRealPath().toString()));
         } catch (IOException absentOrForbidden) {
             return false;
         }

@@ -20,17 +20,17 @@ final class SecretsTmpfs {
      *
      * @return the reason if it is still mounted
      */
-    static Optional<String> drop(Path directory) {
-        var memory = new TmpfsMount();
+    static Optional<String> unmount(Path directory) {
+        var tmpfs = new TmpfsMount();
         try {
-            if (!Files.exists(directory) || !memory.mounted(directory)) {
+            if (!Files.exists(directory) || !tmpfs.mounted(directory)) {
                 return Optional.empty();
             }
         } catch (IOException unreadable) {
             return Optional.of("cannot check " + directory + ": " + unreadable.getMessage());
         }
         try {
-            memory.unmount(directory);
+            tmpfs.unmount(directory);
             return Optional.empty();
         } catch (IOException busy) {
             var users = MountUsers.of(directory);
@@ -38,14 +38,14 @@ final class SecretsTmpfs {
                     "{} is in use{}; it will be released when no process uses it",
                     directory,
                     users.isEmpty() ? "" : " by " + users);
-            return detach(memory, directory, users);
+            return detach(tmpfs, directory, users);
         }
     }
 
-    private static Optional<String> detach(TmpfsMount memory, Path directory, String users) {
+    private static Optional<String> detach(TmpfsMount tmpfs, Path directory, String users) {
         try {
             DurableFiles.clear(directory);
-            memory.detach(directory);
+            tmpfs.detach(directory);
             return Optional.empty();
         } catch (IOException failure) {
             return Optional.of(failure.getMessage() + (users.isEmpty() ? "" : "; in use by " + users));

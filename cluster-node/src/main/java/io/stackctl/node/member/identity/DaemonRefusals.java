@@ -8,11 +8,11 @@ import io.stackctl.node.control.request.InitializeCluster;
 public final class DaemonRefusals {
     private DaemonRefusals() {}
 
-    public static StatusException of(String sentence) {
-        return Status.FAILED_PRECONDITION.withDescription(sentence).asException();
+    public static StatusException of(String message) {
+        return Status.FAILED_PRECONDITION.withDescription(message).asException();
     }
 
-    public static StatusException noMember() {
+    public static StatusException notMember() {
         return of("This node is not part of a swarm");
     }
 

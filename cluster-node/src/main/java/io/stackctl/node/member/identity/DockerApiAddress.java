@@ -12,9 +12,9 @@ import java.util.regex.Pattern;
  * @param names additional names that clients use for this host
  */
 public record DockerApiAddress(InetSocketAddress listen, List<String> names) {
-    private static final Pattern SHAPE = Pattern.compile("(?:(?:\\[([0-9a-fA-F:]+)]|([0-9.]*)):)?(\\d{1,5})");
+    private static final Pattern SYNTAX = Pattern.compile("(?:(?:\\[([0-9a-fA-F:]+)]|([0-9.]*)):)?(\\d{1,5})");
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9_]([a-zA-Z0-9_.-]{0,252})");
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     public DockerApiAddress {
         names = List.copyOf(names);
@@ -22,13 +22,13 @@ public record DockerApiAddress(InetSocketAddress listen, List<String> names) {
 
     /** Parses {@code PORT}, {@code ADDRESS:PORT} or {@code [IPV6]:PORT}. */
     static Optional<DockerApiAddress> parse(String text, List<String> names) {
-        var matcher = SHAPE.matcher(text.strip());
+        var matcher = SYNTAX.matcher(text.strip());
         if (!matcher.matches()) {
             return Optional.empty();
         }
         var host = matcher.group(1) != null ? matcher.group(1) : matcher.group(2);
         int port = Integer.parseInt(matcher.group(3));
-        if (port > LAST_PORT) {
+        if (port > MAX_PORT) {
             return Optional.empty();
         }
         if (host == null || host.isEmpty()) {

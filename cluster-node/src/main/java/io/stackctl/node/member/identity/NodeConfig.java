@@ -50,9 +50,9 @@ public record NodeConfig(
     }
 
     private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
-    private static final String DATA = "/var/lib/stackctl";
-    private static final String RUN = "/run/stackctl";
-    private static final String ENGINE = "unix:///var/run/docker.sock";
+    private static final String DEFAULT_DATA_DIRECTORY = "/var/lib/stackctl";
+    private static final String DEFAULT_RUN_DIRECTORY = "/run/stackctl";
+    private static final String DEFAULT_ENGINE = "unix:///var/run/docker.sock";
     private static final String UNIX = "unix://";
 
     /** The result of parsing the arguments. */
@@ -60,7 +60,7 @@ public record NodeConfig(
         record Valid(NodeConfig config) implements Parsed {}
 
         /** The message states the error and what is allowed. */
-        record Invalid(String sentence) implements Parsed {}
+        record Invalid(String message) implements Parsed {}
 
         record Help() implements Parsed {}
     }
@@ -103,15 +103,15 @@ public record NodeConfig(
         var listen = Optional.<String>empty();
         var names = Optional.<String>empty();
         boolean safeMode = false;
-        for (int at = 0; at < arguments.length; at++) {
-            var name = arguments[at];
+        for (int index = 0; index < arguments.length; index++) {
+            var name = arguments[index];
             Optional<String> value = Optional.empty();
             int equals = name.indexOf('=');
             if (equals > 0) {
                 value = Optional.of(name.substring(equals + 1));
                 name = name.substring(0, equals);
-            } else if (at + 1 < arguments.length) {
-                value = Optional.of(arguments[at + 1]);
+            } else if (index + 1 < arguments.length) {
+                value = Optional.of(arguments[index + 1]);
             }
             if (name.equals("--help") || name.equals("-h")) {
                 return new Parsed.Help();
@@ -138,19 +138,20 @@ public record NodeConfig(
                     return new Parsed.Invalid("unknown option " + name + "; see stackd --help");
                 }
             }
-            at += equals > 0 ? 0 : 1;
+            index += equals > 0 ? 0 : 1;
         }
-        var own = names.map(text -> List.of(text.split(",", -1))).orElse(List.of());
+        var hostnames = names.map(text -> List.of(text.split(",", -1))).orElse(List.of());
         if (listen.isEmpty() && names.isPresent()) {
             return new Parsed.Invalid("--docker-name needs --docker-listen; see stackd --help");
         }
-        var problem =
-                own.stream().filter(name -> !DockerApiAddress.isName(name)).findFirst();
-        if (problem.isPresent()) {
+        var invalidName = hostnames.stream()
+                .filter(name -> !DockerApiAddress.isName(name))
+                .findFirst();
+        if (invalidName.isPresent()) {
             return new Parsed.Invalid(
-                    "--docker-name takes hostnames or IP addresses of this host, not " + problem.get());
+                    "--docker-name takes hostnames or IP addresses of this host, not " + invalidName.get());
         }
-        var dockerApi = listen.flatMap(address -> DockerApiAddress.parse(address, own));
+        var dockerApi = listen.flatMap(address -> DockerApiAddress.parse(address, hostnames));
         if (listen.isPresent() && dockerApi.isEmpty()) {
             return new Parsed.Invalid("--docker-listen takes PORT or ADDRESS:PORT, not " + listen.get());
         }
@@ -174,23 +175,23 @@ public record NodeConfig(
             Optional<Path> credentials,
             Optional<DockerApiAddress> dockerApi,
             boolean safeMode) {
-        var runDirectory = Path.of(run.orElse(RUN)).toAbsolutePath();
+        var runDirectory = Path.of(run.orElse(DEFAULT_RUN_DIRECTORY)).toAbsolutePath();
         if (host.isPresent() && !host.get().startsWith(UNIX)) {
             return new Parsed.Invalid("--host takes unix://PATH, not " + host.get());
         }
-        var served = metrics.flatMap(MetricsAddress::parse);
-        if (metrics.isPresent() && served.isEmpty()) {
+        var metricsAddress = metrics.flatMap(MetricsAddress::parse);
+        if (metrics.isPresent() && metricsAddress.isEmpty()) {
             return new Parsed.Invalid("--metrics-addr takes PORT or HOST:PORT, not " + metrics.get());
         }
         var socket = host.map(address -> Path.of(address.substring(UNIX.length())))
                 .orElse(runDirectory.resolve("stackctl.sock"));
         return new Parsed.Valid(new NodeConfig(
-                Path.of(data.orElse(DATA)).toAbsolutePath(),
+                Path.of(data.orElse(DEFAULT_DATA_DIRECTORY)).toAbsolutePath(),
                 runDirectory,
                 socket.toAbsolutePath(),
-                engine.orElse(ENGINE),
+                engine.orElse(DEFAULT_ENGINE),
                 credentials,
-                served,
+                metricsAddress,
                 dockerApi,
                 safeMode));
     }

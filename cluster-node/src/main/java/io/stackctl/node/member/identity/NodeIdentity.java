@@ -69,13 +69,13 @@ public record NodeIdentity(
     }
 
     /** Returns a copy with another incarnation. */
-    public NodeIdentity as(int next) {
+    public NodeIdentity withIncarnation(int next) {
         return new NodeIdentity(cluster, node, next, listen, address, dataPath);
     }
 
     /** Returns a copy with other listen and advertise addresses. */
-    public NodeIdentity at(PeerAddress nowListening, PeerAddress nowReached) {
-        return new NodeIdentity(cluster, node, incarnation, nowListening, nowReached, dataPath);
+    public NodeIdentity withAddresses(PeerAddress newListen, PeerAddress newAddress) {
+        return new NodeIdentity(cluster, node, incarnation, newListen, newAddress, dataPath);
     }
 
     /** Returns a copy with another data path address or interface. */
@@ -104,7 +104,7 @@ public record NodeIdentity(
     }
 
     /** Deletes the identity, so that the directory belongs to no cluster. */
-    public static void forget(Path dataDirectory) throws IOException {
+    public static void delete(Path dataDirectory) throws IOException {
         Files.deleteIfExists(dataDirectory.resolve(FILE));
     }
 }

@@ -8,15 +8,17 @@ import java.util.function.Consumer;
 /**
  * Forwards certificate renewals as role changes and root confirmations.
  *
- * @param managing the node's current manager incarnation; 0 for a worker
+ * @param managerIncarnation the node's current manager incarnation; 0 for a worker
  */
-public record CertificateChangeListener(int managing, Consumer<Node.Role> onRole, Consumer<String> onCertified)
+public record CertificateChangeListener(
+        int managerIncarnation, Consumer<Node.Role> onRole, Consumer<String> onCertified)
         implements CertificateKeeper.Listener {
     @Override
     public void renewed(NodeCertificate certificate) {
-        boolean manages = certificate.role() == Node.Role.MANAGER;
-        boolean another = manages && managing < certificate.subject().incarnation();
-        if (manages != managing > 0 || another) {
+        boolean isManager = certificate.role() == Node.Role.MANAGER;
+        boolean newIncarnation =
+                isManager && managerIncarnation < certificate.subject().incarnation();
+        if (isManager != managerIncarnation > 0 || newIncarnation) {
             onRole.accept(certificate.role());
         }
     }

@@ -23,33 +23,34 @@ import java.util.stream.Collectors;
 public final class JoinConnectivityCheck {
     private final NodeId self;
     private final ManagerChannels managers;
-    private final Supplier<Optional<Boolean>> others;
+    private final Supplier<Optional<Boolean>> hasOtherNodes;
 
-    /** {@code others} supplies whether there are other nodes to reach; empty until the managers have sent that. */
-    public JoinConnectivityCheck(NodeId self, ManagerChannels managers, Supplier<Optional<Boolean>> others) {
+    /** {@code hasOtherNodes} supplies whether there are other nodes to reach; empty until the managers have sent that. */
+    public JoinConnectivityCheck(NodeId self, ManagerChannels managers, Supplier<Optional<Boolean>> hasOtherNodes) {
         this.self = self;
         this.managers = managers;
-        this.others = others;
+        this.hasOtherNodes = hasOtherNodes;
     }
 
     /** Returns a warning for the operator; empty if connectivity works or cannot be checked now. */
     public Optional<String> warning() throws InterruptedException {
-        long end = System.nanoTime() + MemberLimits.FIRST_PACKETS.toNanos();
-        long known = System.nanoTime() + MemberLimits.FIRST_STATE_WAIT.toNanos();
+        long deadline = System.nanoTime() + MemberLimits.CONNECTIVITY_TIMEOUT.toNanos();
+        long stateDeadline = System.nanoTime() + MemberLimits.FIRST_STATE_TIMEOUT.toNanos();
         var warning = Optional.<String>empty();
-        while (System.nanoTime() - end < 0) {
-            var there = others.get();
-            if (there.equals(Optional.of(false)) || (there.isEmpty() && System.nanoTime() - known > 0)) {
+        while (System.nanoTime() - deadline < 0) {
+            var othersExist = hasOtherNodes.get();
+            if (othersExist.equals(Optional.of(false))
+                    || (othersExist.isEmpty() && System.nanoTime() - stateDeadline > 0)) {
                 return Optional.empty();
             }
-            var found = there.isPresent() ? requestProbe() : Optional.<ProbeNodesReply>empty();
-            if (found.isPresent()) {
-                warning = text(found.get());
-                if (warning.isEmpty() && found.get().getPathsCount() > 0) {
+            var reply = othersExist.isPresent() ? requestProbe() : Optional.<ProbeNodesReply>empty();
+            if (reply.isPresent()) {
+                warning = warningFor(reply.get());
+                if (warning.isEmpty() && reply.get().getPathsCount() > 0) {
                     return Optional.empty();
                 }
             }
-            TimeUnit.NANOSECONDS.sleep(MemberLimits.FIRST_PACKETS_PAUSE.toNanos());
+            TimeUnit.NANOSECONDS.sleep(MemberLimits.CONNECTIVITY_CHECK_INTERVAL.toNanos());
         }
         return warning;
     }
@@ -57,7 +58,7 @@ public final class JoinConnectivityCheck {
     private Optional<ProbeNodesReply> requestProbe() {
         try {
             return Optional.of(AgentsGrpc.newBlockingStub(managers.current())
-                    .withDeadlineAfter(MemberLimits.FIRST_PACKETS_CALL.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(MemberLimits.CONNECTIVITY_CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .probeOwnWays(ProbeOwnPathsRequest.newBuilder()
                             .setNodeId(self.value())
                             .build()));
@@ -72,22 +73,22 @@ public final class JoinConnectivityCheck {
     }
 
     /** Returns a warning about the network paths that lose container packets. {@code doctor} gives details. */
-    private Optional<String> text(ProbeNodesReply reply) {
-        var lost = new TreeSet<String>();
+    private Optional<String> warningFor(ProbeNodesReply reply) {
+        var unreachable = new TreeSet<String>();
         for (var path : reply.getPathsList()) {
             if (path.getTunnel()
                     && (!path.getDatagrams()
                             || path.getPasses() < path.getMtu()
                             || !path.getStreamProblem().isEmpty())) {
-                lost.add(path.getFrom().equals(self.value()) ? path.getTo() : path.getFrom());
+                unreachable.add(path.getFrom().equals(self.value()) ? path.getTo() : path.getFrom());
             }
         }
         var names = reply.getNodesList().stream()
-                .filter(node -> lost.contains(node.getNodeId()))
+                .filter(node -> unreachable.contains(node.getNodeId()))
                 .map(ProbedNodeMessage::getHostname)
                 .sorted()
                 .collect(Collectors.joining(", "));
-        return lost.isEmpty()
+        return unreachable.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         "overlay network traffic does not pass between this node and " + names

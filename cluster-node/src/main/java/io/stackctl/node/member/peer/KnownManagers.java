@@ -35,36 +35,36 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     private final Path file;
     private final Supplier<Optional<Dialer>> dialer;
-    private final Optional<ManagedChannel> home;
+    private final Optional<ManagedChannel> localChannel;
     private final Consumer<MembershipUpdate> onMembership;
     private List<PeerAddress> addresses;
     private volatile boolean unsaved;
     private Optional<PeerAddress> leader = Optional.empty();
-    private Optional<PeerAddress> dialled = Optional.empty();
+    private Optional<PeerAddress> dialed = Optional.empty();
     private Optional<ManagedChannel> channel = Optional.empty();
     /** Connections to managers that were not the leader. They are kept until one is found, to save their TLS handshakes. */
     private final Map<PeerAddress, ManagedChannel> followers = new HashMap<>();
     /** Whether the local manager was tried last and knows no leader. */
-    private boolean homeIsLost;
+    private boolean localHasNoLeader;
     /** This node's own address, which is skipped because the local manager is tried directly. */
-    private Optional<PeerAddress> own = Optional.empty();
+    private Optional<PeerAddress> ownAddress = Optional.empty();
 
     /**
      * @param file where the list is stored
      * @param dialer empty while the node has no certificate
-     * @param home the channel to the local manager, which this object takes ownership of
+     * @param localChannel the channel to the local manager, which this object takes ownership of
      */
     public KnownManagers(
             Path file,
             Supplier<Optional<Dialer>> dialer,
-            Optional<ManagedChannel> home,
+            Optional<ManagedChannel> localChannel,
             Consumer<MembershipUpdate> onMembership)
             throws IOException {
         this.file = file;
         this.dialer = dialer;
-        this.home = home;
+        this.localChannel = localChannel;
         this.onMembership = onMembership;
-        this.addresses = Files.exists(file) ? parsed(Files.readAllLines(file)) : List.of();
+        this.addresses = Files.exists(file) ? parseAddresses(Files.readAllLines(file)) : List.of();
     }
 
     /** Saves the list for a node that has just joined. */
@@ -76,7 +76,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     }
 
     /** Returns the last known manager addresses, as HOST:PORT. */
-    public synchronized List<String> known() {
+    public synchronized List<String> addresses() {
         return addresses.stream().map(PeerAddress::toString).toList();
     }
 
@@ -84,11 +84,11 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     public synchronized Channel current() {
         if (channel.isEmpty()) {
             closeDisconnectedFollowers();
-            dialled = target();
-            channel = dialled.flatMap(address -> Optional.ofNullable(followers.remove(address))
-                    .or(() -> dialer.get().map(by -> by.dial(address))));
+            dialed = target();
+            channel = dialed.flatMap(address -> Optional.ofNullable(followers.remove(address))
+                    .or(() -> dialer.get().map(available -> available.dial(address))));
         }
-        return channel.or(() -> home)
+        return channel.or(() -> localChannel)
                 .orElseThrow(() -> new IllegalStateException("a worker must know at least one manager"));
     }
 
@@ -96,25 +96,25 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
      * Returns the channel to the remote manager that the node has its session with; empty for no session or a local
      * session.
      */
-    synchronized Optional<Channel> elsewhere() {
+    synchronized Optional<Channel> remoteChannel() {
         return channel.map(Channel.class::cast);
     }
 
     /** Returns empty for the local manager. */
     private Optional<PeerAddress> target() {
-        if (leader.isPresent() || (home.isPresent() && !homeIsLost)) {
+        if (leader.isPresent() || (localChannel.isPresent() && !localHasNoLeader)) {
             return leader;
         }
         var others = new ArrayList<>(addresses);
-        own.ifPresent(others::remove);
+        ownAddress.ifPresent(others::remove);
         if (others.size() > 1) {
-            var there = reachable(others);
-            if (!there.isEmpty()) {
-                others.retainAll(there);
+            var responding = reachable(others);
+            if (!responding.isEmpty()) {
+                others.retainAll(responding);
             }
         }
         if (others.size() > 1) {
-            dialled.ifPresent(others::remove);
+            dialed.ifPresent(others::remove);
         }
         return others.isEmpty()
                 ? Optional.empty()
@@ -123,7 +123,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     /** Probes only the managers that have not just responded. */
     private List<PeerAddress> reachable(List<PeerAddress> candidates) {
-        var opened = ProbeResult.openedBy(candidates.stream()
+        var opened = ProbeResult.reachable(candidates.stream()
                 .filter(address -> !followers.containsKey(address))
                 .toList());
         return candidates.stream()
@@ -132,29 +132,29 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     }
 
     @Override
-    public synchronized void failed(Optional<String> named) {
+    public synchronized void failed(Optional<String> leaderHint) {
         channel.ifPresent(ManagedChannel::shutdownNow);
-        moveOn(named);
+        switchManager(leaderHint);
     }
 
     @Override
-    public synchronized void declined(Optional<String> named) {
-        channel.ifPresent(open -> followers.put(dialled.orElseThrow(), open));
-        moveOn(named);
+    public synchronized void declined(Optional<String> leaderHint) {
+        channel.ifPresent(follower -> followers.put(dialed.orElseThrow(), follower));
+        switchManager(leaderHint);
     }
 
-    private void moveOn(Optional<String> named) {
-        homeIsLost = channel.isEmpty() && named.isEmpty();
+    private void switchManager(Optional<String> leaderHint) {
+        localHasNoLeader = channel.isEmpty() && leaderHint.isEmpty();
         channel = Optional.empty();
-        leader = named.flatMap(PeerAddress::parse);
+        leader = leaderHint.flatMap(PeerAddress::parse);
     }
 
     private void closeDisconnectedFollowers() {
-        for (var kept = followers.values().iterator(); kept.hasNext(); ) {
-            var open = kept.next();
-            if (open.getState(false) != ConnectivityState.READY) {
-                open.shutdownNow();
-                kept.remove();
+        for (var iterator = followers.values().iterator(); iterator.hasNext(); ) {
+            var follower = iterator.next();
+            if (follower.getState(false) != ConnectivityState.READY) {
+                follower.shutdownNow();
+                iterator.remove();
             }
         }
     }
@@ -166,16 +166,16 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     @Override
     public void membershipReceived(MembershipUpdate membership) {
-        take(parsed(membership.getManagersList()), PeerAddress.parse(membership.getAddress()));
+        updateAddresses(parseAddresses(membership.getManagersList()), PeerAddress.parse(membership.getAddress()));
         onMembership.accept(membership);
     }
 
-    private synchronized void take(List<PeerAddress> newest, Optional<PeerAddress> self) {
-        own = self;
+    private synchronized void updateAddresses(List<PeerAddress> newest, Optional<PeerAddress> self) {
+        ownAddress = self;
         closeFollowers();
         if (channel.isEmpty()) {
             // The message came from the local manager, so other calls can go there too.
-            homeIsLost = false;
+            localHasNoLeader = false;
         }
         if (newest.isEmpty() || newest.equals(addresses)) {
             return;
@@ -202,7 +202,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
         }
     }
 
-    private static List<PeerAddress> parsed(List<String> lines) {
+    private static List<PeerAddress> parseAddresses(List<String> lines) {
         return lines.stream()
                 .map(PeerAddress::parse)
                 .flatMap(Optional::stream)
@@ -214,6 +214,6 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     public synchronized void close() {
         closeFollowers();
         channel.ifPresent(ManagedChannel::shutdownNow);
-        home.ifPresent(ManagedChannel::shutdownNow);
+        localChannel.ifPresent(ManagedChannel::shutdownNow);
     }
 }

@@ -20,7 +20,7 @@ import java.util.Optional;
 public final class LostAddressCheck {
     /** Tells whether the host has an address. */
     public interface Interfaces {
-        boolean have(String address) throws IOException;
+        boolean hasAddress(String address) throws IOException;
     }
 
     private final NodeIdentity identity;
@@ -35,7 +35,7 @@ public final class LostAddressCheck {
     }
 
     /** The WireGuard interface has a copy of the node's address, which proves nothing. */
-    public static boolean isOfThisHost(String address) throws SocketException {
+    public static boolean isLocalAddress(String address) throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .filter(device -> !device.getName().equals(Tunnels.WIREGUARD))
                 .flatMap(NetworkInterface::inetAddresses)
@@ -48,11 +48,11 @@ public final class LostAddressCheck {
         try {
             var advertised = identity.address().host();
             if (Ipv4Address.parse(advertised).isPresent() && isLost(advertised)) {
-                return Optional.of(text(advertised, "advertised", "--advertise-addr"));
+                return Optional.of(message(advertised, "advertised", "--advertise-addr"));
             }
             var dataPath = identity.dataPath();
-            return Ipv4Address.parse(dataPath).isPresent() && !interfaces.have(dataPath)
-                    ? Optional.of(text(dataPath, "data path", "--data-path-addr"))
+            return Ipv4Address.parse(dataPath).isPresent() && !interfaces.hasAddress(dataPath)
+                    ? Optional.of(message(dataPath, "data path", "--data-path-addr"))
                     : Optional.empty();
         } catch (IOException unknown) {
             return Optional.empty();
@@ -61,7 +61,7 @@ public final class LostAddressCheck {
 
     private boolean isLost(String address) throws IOException {
         boolean seen = Files.exists(file) && Files.readString(file).equals(address);
-        boolean present = interfaces.have(address);
+        boolean present = interfaces.hasAddress(address);
         if (present && !seen) {
             Files.createDirectories(file.resolveSibling("."));
             DurableFiles.replace(file, address.getBytes(StandardCharsets.UTF_8));
@@ -69,7 +69,7 @@ public final class LostAddressCheck {
         return seen && !present;
     }
 
-    private static String text(String address, String kind, String flag) {
+    private static String message(String address, String kind, String flag) {
         return "the host no longer has its %s address %s, so other nodes cannot reach it; restore the address, or run on that host: stackctl swarm update %s ADDRESS"
                 .formatted(kind, address, flag);
     }

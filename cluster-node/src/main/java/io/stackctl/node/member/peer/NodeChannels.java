@@ -35,14 +35,14 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeChannels.class);
 
     /** A failed channel is retried on the next call, but at most once per this interval. */
-    private static final Duration DIAL_AGAIN = Duration.ofMillis(500);
+    private static final Duration REDIAL_INTERVAL = Duration.ofMillis(500);
 
     private final NodeIdentity identity;
     private final Supplier<Optional<Dialer>> dialer;
     private final Function<NodeId, Optional<String>> addresses;
     private final Path file;
     private final Map<NodeId, AnnouncedAddress> announced = new HashMap<>();
-    private final Map<NodeId, PeerAddress> kept = new TreeMap<>();
+    private final Map<NodeId, PeerAddress> saved = new TreeMap<>();
     private final Map<NodeId, ChannelPair> channels = new HashMap<>();
 
     /** On the daemon's event loops, Raft's heartbeats would wait behind the updates to every node. */
@@ -50,22 +50,22 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
 
     private boolean closed;
 
-    /** {@code stated} is the address that the state had when the node announced its own. */
-    private record AnnouncedAddress(PeerAddress address, Optional<PeerAddress> stated) {}
+    /** {@code inState} is the address that the state had when the node announced its own. */
+    private record AnnouncedAddress(PeerAddress address, Optional<PeerAddress> inState) {}
 
     /** {@code triedAt} is when a failed channel was last told to reconnect. */
     private record ChannelPair(PeerAddress address, ManagedChannel bulk, ManagedChannel urgent, AtomicLong triedAt) {
         /** Resets gRPC's backoff, which grows to two minutes, so that a returning manager is reached immediately. */
         void resetBackoff() {
             long now = System.nanoTime();
-            if ((failed(bulk) || failed(urgent)) && now - triedAt.get() > DIAL_AGAIN.toNanos()) {
+            if ((hasFailed(bulk) || hasFailed(urgent)) && now - triedAt.get() > REDIAL_INTERVAL.toNanos()) {
                 triedAt.set(now);
                 bulk.resetConnectBackoff();
                 urgent.resetConnectBackoff();
             }
         }
 
-        private static boolean failed(ManagedChannel channel) {
+        private static boolean hasFailed(ManagedChannel channel) {
             return channel.getState(false) == ConnectivityState.TRANSIENT_FAILURE;
         }
 
@@ -92,7 +92,7 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
                 int space = line.indexOf(' ');
                 if (space > 0) {
                     PeerAddress.parse(line.substring(space + 1))
-                            .ifPresent(address -> kept.put(new NodeId(line.substring(0, space)), address));
+                            .ifPresent(address -> saved.put(new NodeId(line.substring(0, space)), address));
                 }
             }
         }
@@ -116,10 +116,10 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
                 .map(advertised ->
                         advertised.host().isEmpty() ? advertised.withHost(Caller.host(Caller.current())) : advertised)
                 .filter(advertised -> !advertised.host().isEmpty())
-                .ifPresent(advertised -> announced.put(node, new AnnouncedAddress(advertised, stated(node))));
+                .ifPresent(advertised -> announced.put(node, new AnnouncedAddress(advertised, addressInState(node))));
     }
 
-    private Optional<PeerAddress> stated(NodeId node) {
+    private Optional<PeerAddress> addressInState(NodeId node) {
         return addresses
                 .apply(node)
                 .flatMap(PeerAddress::parse)
@@ -128,33 +128,33 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
 
     @Override
     public synchronized Optional<String> address(NodeId node) {
-        return known(node).map(PeerAddress::toString);
+        return preferredAddress(node).map(PeerAddress::toString);
     }
 
-    private Optional<PeerAddress> known(NodeId node) {
-        var stated = stated(node);
+    private Optional<PeerAddress> preferredAddress(NodeId node) {
+        var inState = addressInState(node);
         return Optional.ofNullable(announced.get(node))
-                .filter(last -> last.stated.equals(stated))
+                .filter(last -> last.inState.equals(inState))
                 .map(AnnouncedAddress::address)
-                .or(() -> stated)
-                .or(() -> Optional.ofNullable(kept.get(node)));
+                .or(() -> inState)
+                .or(() -> Optional.ofNullable(saved.get(node)));
     }
 
     @Override
-    public Optional<ManagedChannel> to(NodeId node) {
+    public Optional<ManagedChannel> channelTo(NodeId node) {
         return channelsTo(node).map(ChannelPair::bulk);
     }
 
     @Override
-    public Optional<ManagedChannel> urgentlyTo(NodeId node) {
+    public Optional<ManagedChannel> urgentChannelTo(NodeId node) {
         return channelsTo(node).map(ChannelPair::urgent);
     }
 
     private synchronized Optional<ChannelPair> channelsTo(NodeId node) {
-        var address = known(node);
-        address.ifPresent(known -> keep(node, known));
-        var by = dialer.get();
-        if (closed || address.isEmpty() || by.isEmpty()) {
+        var address = preferredAddress(node);
+        address.ifPresent(known -> save(node, known));
+        var currentDialer = dialer.get();
+        if (closed || address.isEmpty() || currentDialer.isEmpty()) {
             return Optional.empty();
         }
         var channel = channels.get(node);
@@ -163,9 +163,9 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
                 channel.close();
             }
             loop = loop.or(() -> Optional.of(EventLoops.start(1)));
-            var own = by.get().on(loop.orElseThrow());
-            var bulk = own.dial(address.get(), node);
-            var urgent = own.dial(address.get(), node);
+            var raftDialer = currentDialer.get().withLoops(loop.orElseThrow());
+            var bulk = raftDialer.dial(address.get(), node);
+            var urgent = raftDialer.dial(address.get(), node);
             channel = new ChannelPair(address.get(), bulk, urgent, new AtomicLong(System.nanoTime()));
             channels.put(node, channel);
         }
@@ -173,20 +173,20 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
         return Optional.of(channel);
     }
 
-    private void keep(NodeId node, PeerAddress address) {
-        if (address.equals(kept.get(node))) {
+    private void save(NodeId node, PeerAddress address) {
+        if (address.equals(saved.get(node))) {
             return;
         }
-        kept.put(node, address);
+        saved.put(node, address);
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-            var fresh = file.resolveSibling(file.getFileName() + ".new");
+            var temporary = file.resolveSibling(file.getFileName() + ".new");
             Files.write(
-                    fresh,
-                    kept.entrySet().stream()
+                    temporary,
+                    saved.entrySet().stream()
                             .map(entry -> entry.getKey() + " " + entry.getValue())
                             .toList());
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
         } catch (IOException failure) {
             LOG.warn("cannot save the address of manager {}: {}", node, failure.toString());
         }

@@ -85,7 +85,7 @@ public final class NodeEndpoint implements AutoCloseable {
     }
 
     /** Serves an operator service once the port is open. */
-    public void alsoServe(BindableService service) {
+    public void serveToOperators(BindableService service) {
         var _ = port.thenAccept(opened -> opened.serve(CallAuthorizer.guard(service), Access.OPERATOR));
     }
 
@@ -95,9 +95,9 @@ public final class NodeEndpoint implements AutoCloseable {
     }
 
     /** Waits until the port is open. Returns false on timeout. */
-    public boolean awaitOpen(Duration limit) throws InterruptedException {
+    public boolean awaitOpen(Duration timeout) throws InterruptedException {
         try {
-            port.get(limit.toMillis(), TimeUnit.MILLISECONDS);
+            port.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             return true;
         } catch (TimeoutException e) {
             return false;
@@ -107,7 +107,7 @@ public final class NodeEndpoint implements AutoCloseable {
     }
 
     /** Checks that the port is available before anything depends on it. */
-    public static void check(PeerAddress listen) throws IOException {
+    public static void checkAvailable(PeerAddress listen) throws IOException {
         try (var socket = new java.net.ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(socketAddress(listen));
@@ -124,21 +124,26 @@ public final class NodeEndpoint implements AutoCloseable {
 
     private void run() {
         try {
-            var found = certificate.credentials();
-            var own = found.isPresent() ? found.get() : certified();
-            certificate.keep(
-                    own,
+            var existing = certificate.credentials();
+            var credentials = existing.isPresent() ? existing.get() : issueOwnCertificate();
+            certificate.adopt(
+                    credentials,
                     new CertificateKeeper(
-                            own, files, renewal, InstantSource.system(), ThreadLocalRandom.current(), listener));
+                            credentials,
+                            files,
+                            renewal,
+                            InstantSource.system(),
+                            ThreadLocalRandom.current(),
+                            listener));
             if (!listens) {
                 return;
             }
-            var opened = open(own);
+            var opened = open(credentials);
             control.ifPresent(manager -> manager.serve(opened));
             port.complete(opened);
             LOG.info("other nodes can reach this node at {}", identity.address());
             if (control.isPresent()) {
-                guard(opened, control.get());
+                closeUnauthorizedConnections(opened, control.get());
             }
         } catch (InterruptedException _) {
             // The daemon is stopping, or the node is leaving.
@@ -146,37 +151,38 @@ public final class NodeEndpoint implements AutoCloseable {
     }
 
     /** Issues a manager's first certificate from the root CA in the cluster state. */
-    private NodeCredentials certified() throws InterruptedException {
+    private NodeCredentials issueOwnCertificate() throws InterruptedException {
         var manager = control.orElseThrow(() -> new IllegalStateException("a worker must have a certificate"));
         Revision seen = Revision.ZERO;
         while (true) {
-            var state = manager.after(seen, MemberLimits.CONNECTION_CHECK);
+            var state = manager.awaitStateAfter(seen, MemberLimits.CONNECTION_CHECK_INTERVAL);
             seen = state.revision();
             if (state.trust().isPresent() && state.nodes().contains(identity.node())) {
                 try {
                     var request = SigningRequest.create();
-                    var certificate = request.certified(manager.certify(identity.node(), request.encoded()));
+                    var certificate =
+                            request.withCertificate(manager.issueCertificate(identity.node(), request.encoded()));
                     var created =
                             NodeCredentials.of(certificate, state.trust().get().root());
                     files.write(created);
                     return created;
                 } catch (TrustException | IOException failure) {
                     LOG.warn("this manager has no certificate yet: {}", failure.getMessage());
-                    TimeUnit.NANOSECONDS.sleep(TrustLimits.RENEW_RETRY_FIRST.toNanos());
+                    TimeUnit.NANOSECONDS.sleep(TrustLimits.MIN_RENEW_RETRY_DELAY.toNanos());
                     seen = Revision.ZERO;
                 }
             }
         }
     }
 
-    private NodePort open(NodeCredentials own) throws InterruptedException {
+    private NodePort open(NodeCredentials credentials) throws InterruptedException {
         boolean reported = false;
         while (true) {
             try {
                 return NodePort.open(
                         socketAddress(identity.listen()),
                         loops,
-                        own,
+                        credentials,
                         () -> control.map(ControlPlane::state).orElse(ClusterState.EMPTY),
                         InstantSource.system());
             } catch (IOException failure) {
@@ -184,18 +190,19 @@ public final class NodeEndpoint implements AutoCloseable {
                     LOG.warn("cannot listen on {}: {}; retrying", identity.listen(), failure.getMessage());
                     reported = true;
                 }
-                TimeUnit.NANOSECONDS.sleep(MemberLimits.PORT_RETRY.toNanos());
+                TimeUnit.NANOSECONDS.sleep(MemberLimits.PORT_RETRY_DELAY.toNanos());
             }
         }
     }
 
     /** Closes the connections of nodes that lose their membership or whose certificates expire. */
-    private static void guard(NodePort opened, ControlPlane manager) throws InterruptedException {
+    private static void closeUnauthorizedConnections(NodePort opened, ControlPlane manager)
+            throws InterruptedException {
         Revision seen = Revision.ZERO;
         while (true) {
-            var state = manager.after(seen, MemberLimits.CONNECTION_CHECK);
+            var state = manager.awaitStateAfter(seen, MemberLimits.CONNECTION_CHECK_INTERVAL);
             seen = state.revision();
-            opened.expel(state);
+            opened.closeUnauthorized(state);
         }
     }
 
@@ -203,7 +210,7 @@ public final class NodeEndpoint implements AutoCloseable {
     public void close() {
         // Wait for the thread: a port that it is opening right now would otherwise stay open and block the next
         // listener.
-        Threads.end(List.of(thread), Limits.CLOSE_WAIT);
+        Threads.interruptAndJoin(List.of(thread), Limits.CLOSE_TIMEOUT);
         certificate.close();
         if (port.isDone()) {
             port.join().close();

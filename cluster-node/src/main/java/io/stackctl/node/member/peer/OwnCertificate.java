@@ -26,17 +26,17 @@ public final class OwnCertificate implements AutoCloseable {
     private volatile Optional<NodeCredentials> credentials;
     private Optional<CertificateKeeper> keeper = Optional.empty();
     private volatile Optional<MembershipUpdate> membership = Optional.empty();
-    private boolean renewAtOnce;
+    private boolean renewalPending;
 
-    /** {@code found} holds the credentials on disk; empty only for a manager. */
-    public OwnCertificate(EventLoops loops, Optional<NodeCredentials> found) {
+    /** {@code stored} holds the credentials on disk; empty only for a manager. */
+    public OwnCertificate(EventLoops loops, Optional<NodeCredentials> stored) {
         this.loops = loops;
-        this.credentials = found;
+        this.credentials = stored;
     }
 
     /** Returns the dialer for channels to managers; empty until the node has a certificate. */
     public Optional<Dialer> dialer() {
-        return credentials.map(own -> new Dialer(loops, own));
+        return credentials.map(current -> new Dialer(loops, current));
     }
 
     /** Empty until the node has a certificate. */
@@ -46,44 +46,45 @@ public final class OwnCertificate implements AutoCloseable {
 
     /** Describes any problem with the certificate, and the remedy. */
     public Optional<String> problem() {
-        return ended().map(own -> CertificateKeeper.expired(own.role()));
+        return invalidCertificate().map(certificate -> CertificateKeeper.expiredMessage(certificate.role()));
     }
 
     /** Returns the certificate if it is no longer valid. */
-    public Optional<NodeCertificate> ended() {
+    public Optional<NodeCertificate> invalidCertificate() {
         return credentials
                 .map(NodeCredentials::certificate)
-                .filter(own -> !own.holdsAt(InstantSource.system().instant()));
+                .filter(certificate ->
+                        !certificate.isValidAt(InstantSource.system().instant()));
     }
 
     /**
      * Returns this node's HOST:PORT as the managers see it, which a node without an advertise host cannot know itself.
      * Empty until they report it.
      */
-    public Optional<String> reachedAt() {
+    public Optional<String> reportedAddress() {
         return membership.map(MembershipUpdate::getAddress).filter(address -> !address.isEmpty());
     }
 
     /** Renews the certificate with a new key, because the current key was stored unencrypted. */
     public synchronized void renewNow() {
-        renewAtOnce = keeper.isEmpty();
+        renewalPending = keeper.isEmpty();
         keeper.ifPresent(CertificateKeeper::renewNow);
     }
 
     /** Records the role and trust settings that the managers sent. */
     public synchronized void membershipReceived(MembershipUpdate next) {
         membership = Optional.of(next);
-        keeper.ifPresent(kept -> update(kept, next));
+        keeper.ifPresent(activeKeeper -> update(activeKeeper, next));
     }
 
     /** Adopts these credentials and starts renewing them. */
-    synchronized void keep(NodeCredentials own, CertificateKeeper kept) {
-        credentials = Optional.of(own);
-        kept.start();
-        keeper = Optional.of(kept);
-        membership.ifPresent(last -> update(kept, last));
-        if (renewAtOnce) {
-            kept.renewNow();
+    synchronized void adopt(NodeCredentials adopted, CertificateKeeper activeKeeper) {
+        credentials = Optional.of(adopted);
+        activeKeeper.start();
+        keeper = Optional.of(activeKeeper);
+        membership.ifPresent(last -> update(activeKeeper, last));
+        if (renewalPending) {
+            activeKeeper.renewNow();
         }
     }
 
@@ -91,18 +92,18 @@ public final class OwnCertificate implements AutoCloseable {
         return keeper;
     }
 
-    private static void update(CertificateKeeper kept, MembershipUpdate membership) {
+    private static void update(CertificateKeeper activeKeeper, MembershipUpdate membership) {
         if (!membership.getRoot().isEmpty()) {
-            kept.trust(membership.getRoot());
+            activeKeeper.trust(membership.getRoot());
         }
         try {
-            kept.wanted(new CertificateKeeper.Wanted(
+            activeKeeper.setDesiredRole(new CertificateKeeper.DesiredRole(
                     NodeCodec.fromMessage(membership.getRole()), membership.getIncarnation()));
         } catch (DecodeException newer) {
             LOG.warn("the managers assigned this node a role that this version does not know: {}", newer.getMessage());
         }
         if (!membership.getIssuer().isEmpty()) {
-            kept.issuedBy(membership.getIssuer());
+            activeKeeper.setIssuer(membership.getIssuer());
         }
     }
 

@@ -21,13 +21,13 @@ public record RenewalCall(NodeId self, Optional<ControlPlane> control, KnownMana
         implements CertificateKeeper.Renewal {
     @Override
     public String renew(byte[] signingRequest) throws TrustException {
-        var other = managers.elsewhere();
-        if (control.isPresent() && other.isEmpty()) {
-            return control.get().certify(self, signingRequest);
+        var remote = managers.remoteChannel();
+        if (control.isPresent() && remote.isEmpty()) {
+            return control.get().issueCertificate(self, signingRequest);
         }
         try {
-            return RenewalsGrpc.newBlockingStub(other.orElseGet(managers::current))
-                    .withDeadlineAfter(TrustLimits.TRUST_CALL.toMillis(), TimeUnit.MILLISECONDS)
+            return RenewalsGrpc.newBlockingStub(remote.orElseGet(managers::current))
+                    .withDeadlineAfter(TrustLimits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .renewCertificate(RenewCertificateRequest.newBuilder()
                             .setSigningRequest(ByteString.copyFrom(signingRequest))
                             .build())

@@ -31,55 +31,58 @@ import java.util.function.BiConsumer;
  * out, because later requests would time out too. All pending requests then fail.
  */
 final class AppendStream {
-    private static final Duration DEADLINE_POLL = Duration.ofMillis(100);
+    private static final Duration DEADLINE_POLL_INTERVAL = Duration.ofMillis(100);
 
     /** Receives the reply or the failure. Must not block. */
     interface Waiter extends BiConsumer<Message, Throwable> {}
 
     /** {@code sentAt} is a {@link System#nanoTime} value. */
-    private record Pending(Waiter waiter, int bytes, long sentAt, Duration limit) {
-        boolean late(long now) {
-            return now - sentAt >= limit.toNanos();
+    private record Pending(Waiter waiter, int bytes, long sentAt, Duration timeout) {
+        boolean isOverdue(long now) {
+            return now - sentAt >= timeout.toNanos();
         }
     }
 
     private final ClientCall<RaftRequest, RaftReply> call;
     private final ScheduledFuture<?> deadlineChecks;
-    private final ReplicationThrottle pace;
+    private final ReplicationThrottle throttle;
     private final Map<Long, Pending> pending = new TreeMap<>();
-    private long sent;
+    private long lastSequence;
     private boolean ended;
 
     private AppendStream(
-            ClientCall<RaftRequest, RaftReply> call, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
+            ClientCall<RaftRequest, RaftReply> call, ScheduledExecutorService deadlines, ReplicationThrottle throttle) {
         this.call = call;
-        this.pace = pace;
+        this.throttle = throttle;
         this.deadlineChecks = deadlines.scheduleWithFixedDelay(
-                this::checkDeadlines, DEADLINE_POLL.toNanos(), DEADLINE_POLL.toNanos(), TimeUnit.NANOSECONDS);
+                this::checkDeadlines,
+                DEADLINE_POLL_INTERVAL.toNanos(),
+                DEADLINE_POLL_INTERVAL.toNanos(),
+                TimeUnit.NANOSECONDS);
     }
 
-    static AppendStream open(Channel channel, ScheduledExecutorService deadlines, ReplicationThrottle pace) {
+    static AppendStream open(Channel channel, ScheduledExecutorService deadlines, ReplicationThrottle throttle) {
         var options = CallOptions.DEFAULT.withExecutor(Runnable::run);
-        var stream = new AppendStream(channel.newCall(RaftGrpc.getAppendMethod(), options), deadlines, pace);
+        var stream = new AppendStream(channel.newCall(RaftGrpc.getAppendMethod(), options), deadlines, throttle);
         stream.call.start(stream.new Replies(), new Metadata());
         stream.call.request(Integer.MAX_VALUE);
         return stream;
     }
 
     /** Returns false if the stream has ended. The request is then not sent, and the waiter is not called. */
-    synchronized boolean send(RaftRequest.Builder request, Waiter waiter, Duration limit) {
+    synchronized boolean send(RaftRequest.Builder request, Waiter waiter, Duration timeout) {
         if (ended) {
             return false;
         }
-        long sequence = ++sent;
+        long sequence = ++lastSequence;
         int bytes = request.getBody().size();
-        pending.put(sequence, new Pending(waiter, bytes, System.nanoTime(), limit.plus(transfer(bytes))));
-        pace.sent(bytes);
+        pending.put(sequence, new Pending(waiter, bytes, System.nanoTime(), timeout.plus(transferTime(bytes))));
+        throttle.sent(bytes);
         try {
             call.sendMessage(request.setSequence(sequence).build());
         } catch (RuntimeException | Error unsent) {
             if (pending.remove(sequence) != null) {
-                pace.settled(bytes);
+                throttle.completed(bytes);
                 throw unsent;
             }
             // The failure ended the stream, and the waiter has already been notified.
@@ -88,12 +91,12 @@ final class AppendStream {
     }
 
     /** Returns the transfer time allowed for these bytes, including everything ahead of them on the stream. */
-    private Duration transfer(int bytes) {
-        long before = pending.values().stream().mapToLong(Pending::bytes).sum();
-        return Duration.ofMillis((before + bytes) * 1000 / RaftLimits.SLOWEST_LINK);
+    private Duration transferTime(int bytes) {
+        long queuedBytes = pending.values().stream().mapToLong(Pending::bytes).sum();
+        return Duration.ofMillis((queuedBytes + bytes) * 1000 / RaftLimits.MIN_BYTES_PER_SECOND);
     }
 
-    synchronized boolean ended() {
+    synchronized boolean hasEnded() {
         return ended;
     }
 
@@ -102,29 +105,31 @@ final class AppendStream {
     }
 
     private void checkDeadlines() {
-        firstLate()
-                .ifPresent(late -> end(
+        firstOverdue()
+                .ifPresent(overdue -> end(
                         "request timed out",
-                        new InvokeTimeoutException("no response within " + late.limit.toMillis() + " ms")));
+                        new InvokeTimeoutException("no response within " + overdue.timeout.toMillis() + " ms")));
     }
 
-    private synchronized Optional<Pending> firstLate() {
+    private synchronized Optional<Pending> firstOverdue() {
         long now = System.nanoTime();
-        return pending.values().stream().filter(one -> one.late(now)).findFirst();
+        return pending.values().stream()
+                .filter(request -> request.isOverdue(now))
+                .findFirst();
     }
 
-    private void end(String why, Throwable failure) {
-        List<Pending> open;
+    private void end(String reason, Throwable failure) {
+        List<Pending> outstanding;
         synchronized (this) {
             ended = true;
-            open = List.copyOf(pending.values());
+            outstanding = List.copyOf(pending.values());
             pending.clear();
         }
         deadlineChecks.cancel(false);
-        call.cancel(why, null);
-        for (var one : open) {
-            pace.settled(one.bytes);
-            one.waiter.accept(null, failure);
+        call.cancel(reason, null);
+        for (var request : outstanding) {
+            throttle.completed(request.bytes);
+            request.waiter.accept(null, failure);
         }
     }
 
@@ -138,11 +143,11 @@ final class AppendStream {
             if (completed == null) {
                 return;
             }
-            pace.settled(completed.bytes);
+            throttle.completed(completed.bytes);
             try {
                 completed.waiter.accept(Call.APPEND_ENTRIES.parseReply(reply.getBody()), null);
-            } catch (InvalidProtocolBufferException garbled) {
-                completed.waiter.accept(null, garbled);
+            } catch (InvalidProtocolBufferException malformed) {
+                completed.waiter.accept(null, malformed);
             }
         }
 

@@ -60,15 +60,15 @@ enum Call {
     }
 
     /** Whether the request must be sent in order: entries, and the probes for the end of a peer's log. */
-    static boolean ordered(Object request) {
+    static boolean isOrdered(Object request) {
         return request instanceof RpcRequests.AppendEntriesRequest append
                 && (append.getEntriesCount() > 0 || append.hasData());
     }
 
     /** Whether queuing the request behind entries and snapshots could cost leadership or time out a client. */
-    static boolean urgent(Object request) {
+    static boolean isUrgent(Object request) {
         return switch (of(request)) {
-            case APPEND_ENTRIES -> !ordered(request);
+            case APPEND_ENTRIES -> !isOrdered(request);
             case REQUEST_VOTE, TIMEOUT_NOW, PING, READ_INDEX -> true;
             case INSTALL_SNAPSHOT, GET_FILE -> false;
         };
@@ -105,13 +105,13 @@ enum Call {
     /** Parses a peer's reply. An error reply lacks all other fields, even required ones. */
     Message parseReply(ByteString body) throws InvalidProtocolBufferException {
         var message = reply.getParserForType().parsePartialFrom(body);
-        if (!message.isInitialized() && !failed(message)) {
+        if (!message.isInitialized() && !isError(message)) {
             throw new InvalidProtocolBufferException("a reply to " + this + " is missing required fields");
         }
         return message;
     }
 
-    private static boolean failed(Message message) {
+    private static boolean isError(Message message) {
         var error = message.getDescriptorForType().findFieldByNumber(RpcResponseFactory.ERROR_RESPONSE_NUM);
         return error != null && message.hasField(error);
     }

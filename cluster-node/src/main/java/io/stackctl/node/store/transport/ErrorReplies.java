@@ -13,16 +13,16 @@ import org.jspecify.annotations.Nullable;
 final class ErrorReplies implements RpcResponseFactory {
     @Override
     @SuppressWarnings("AnnotateFormatMethod") // The interface has no annotation either.
-    public Message newResponse(@Nullable Message kind, int code, String format, Object... arguments) {
+    public Message newResponse(@Nullable Message prototype, int code, String format, Object... arguments) {
         var error = RpcRequests.ErrorResponse.newBuilder()
                 .setErrorCode(code)
                 .setErrorMsg(arguments.length == 0 ? format : format.formatted(arguments))
                 .build();
-        if (kind == null || kind instanceof RpcRequests.ErrorResponse) {
+        if (prototype == null || prototype instanceof RpcRequests.ErrorResponse) {
             return error;
         }
-        var place = kind.getDescriptorForType().findFieldByNumber(ERROR_RESPONSE_NUM);
+        var errorField = prototype.getDescriptorForType().findFieldByNumber(ERROR_RESPONSE_NUM);
         // Partial, because the reply's other required fields are unknown.
-        return kind.newBuilderForType().setField(place, error).buildPartial();
+        return prototype.newBuilderForType().setField(errorField, error).buildPartial();
     }
 }

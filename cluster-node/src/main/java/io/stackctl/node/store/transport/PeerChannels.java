@@ -29,10 +29,10 @@ public interface PeerChannels {
      * Returns the channel to a manager, which stays the same until its address changes; empty while no address is
      * known.
      */
-    Optional<ManagedChannel> to(NodeId node);
+    Optional<ManagedChannel> channelTo(NodeId node);
 
     /** Returns a second channel to the same manager, for short calls that must not queue behind bulk data. */
-    default Optional<ManagedChannel> urgentlyTo(NodeId node) {
-        return to(node);
+    default Optional<ManagedChannel> urgentChannelTo(NodeId node) {
+        return channelTo(node);
     }
 }

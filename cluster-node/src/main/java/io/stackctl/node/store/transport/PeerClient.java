@@ -38,7 +38,7 @@ final class PeerClient implements RpcClient {
     private final String self;
     private final PeerChannels channels;
     private final SnapshotTransit transit;
-    private final ReplicationThrottle pace;
+    private final ReplicationThrottle throttle;
     private final Map<Endpoint, AppendStream> streams = new ConcurrentHashMap<>();
     private final Set<ManagedChannel> watched = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService deadlines = Executors.newSingleThreadScheduledExecutor(
@@ -51,7 +51,7 @@ final class PeerClient implements RpcClient {
         this.self = options.self();
         this.channels = options.channels();
         this.transit = options.transit();
-        this.pace = options.pace();
+        this.throttle = options.throttle();
     }
 
     @Override
@@ -105,8 +105,8 @@ final class PeerClient implements RpcClient {
         send(peer, request, complete(reply), Duration.ofMillis(timeoutMillis));
         try {
             return reply.get(timeoutMillis, TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
-            throw new InvokeTimeoutException(late);
+        } catch (TimeoutException timedOut) {
+            throw new InvokeTimeoutException(timedOut);
         } catch (ExecutionException failed) {
             throw new RemotingException(failed.getCause());
         }
@@ -136,12 +136,12 @@ final class PeerClient implements RpcClient {
                 Duration.ofMillis(timeoutMillis));
     }
 
-    private void send(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration limit)
+    private void send(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration timeout)
             throws RemotingException {
         // Raft may request votes while handling a call, and gRPC would cancel those requests when that call ends.
         var outer = Context.ROOT.attach();
         try {
-            sendOutsideOfAnyCall(peer, request, waiter, limit);
+            sendInRootContext(peer, request, waiter, timeout);
         } catch (RuntimeException | Error unsent) {
             // For example, out of memory. Raft retries after this exception; any other would leave it stuck holding
             // its lock.
@@ -151,9 +151,9 @@ final class PeerClient implements RpcClient {
         }
     }
 
-    private void sendOutsideOfAnyCall(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration limit)
+    private void sendInRootContext(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration timeout)
             throws RemotingException {
-        var channel = (Call.urgent(request) ? urgentChannel(peer) : channel(peer))
+        var channel = (Call.isUrgent(request) ? urgentChannel(peer) : channel(peer))
                 .orElseThrow(() -> new RemotingException("no connection to manager " + peer.getIp()));
         // Copy the bytes, because jraft reuses the buffers of a failed request.
         var envelope = RaftRequest.newBuilder()
@@ -162,17 +162,17 @@ final class PeerClient implements RpcClient {
                 .setTo(peer.getIp())
                 .setAddress(channels.ownAddress())
                 .setBody(((Message) request).toByteString());
-        if (Call.ordered(request)) {
-            append(peer, channel, envelope, waiter, limit);
+        if (Call.isOrdered(request)) {
+            append(peer, channel, envelope, waiter, timeout);
         } else {
-            new UnaryCall(request, transit).start(channel, envelope.build(), waiter, deadline(request, limit));
+            new UnaryCall(request, transit).start(channel, envelope.build(), waiter, deadline(request, timeout));
         }
     }
 
     /** jraft's replicators keep the election timeout that they started with, and give heartbeats half of it. */
-    private Duration deadline(Object request, Duration limit) {
+    private Duration deadline(Object request, Duration timeout) {
         var half = Duration.ofMillis(options.getElectionTimeoutMs() / 2);
-        return Call.of(request) == Call.APPEND_ENTRIES && half.compareTo(limit) > 0 ? half : limit;
+        return Call.of(request) == Call.APPEND_ENTRIES && half.compareTo(timeout) > 0 ? half : timeout;
     }
 
     private void append(
@@ -180,21 +180,24 @@ final class PeerClient implements RpcClient {
             ManagedChannel channel,
             RaftRequest.Builder envelope,
             AppendStream.Waiter waiter,
-            Duration limit)
+            Duration timeout)
             throws RemotingException {
         var stream = streams.compute(
-                peer, (_, now) -> now == null || now.ended() ? AppendStream.open(channel, deadlines, pace) : now);
-        if (closed || !stream.send(envelope, waiter, limit)) {
+                peer,
+                (_, existing) -> existing == null || existing.hasEnded()
+                        ? AppendStream.open(channel, deadlines, throttle)
+                        : existing);
+        if (closed || !stream.send(envelope, waiter, timeout)) {
             throw new RemotingException("the stream to manager " + peer.getIp() + " has ended");
         }
     }
 
     private Optional<ManagedChannel> channel(Endpoint peer) {
-        return closed ? Optional.empty() : PeerNames.node(peer.getIp()).flatMap(channels::to);
+        return closed ? Optional.empty() : PeerNames.node(peer.getIp()).flatMap(channels::channelTo);
     }
 
     private Optional<ManagedChannel> urgentChannel(Endpoint peer) {
-        return closed ? Optional.empty() : PeerNames.node(peer.getIp()).flatMap(channels::urgentlyTo);
+        return closed ? Optional.empty() : PeerNames.node(peer.getIp()).flatMap(channels::urgentChannelTo);
     }
 
     /** Resumes replication as soon as a peer is reachable again, instead of at jraft's next check of dead peers. */
@@ -206,16 +209,16 @@ final class PeerClient implements RpcClient {
 
     private void watch(Endpoint peer, ManagedChannel channel, ConnectivityState state) {
         channel.notifyWhenStateChanged(state, () -> {
-            var now = channel.getState(false);
-            if (now == ConnectivityState.SHUTDOWN || closed) {
+            var newState = channel.getState(false);
+            if (newState == ConnectivityState.SHUTDOWN || closed) {
                 watched.remove(channel);
                 return;
             }
             var group = replicators;
-            if (now == ConnectivityState.READY && group != null) {
+            if (newState == ConnectivityState.READY && group != null) {
                 var _ = RpcUtils.runInThread(() -> group.checkReplicator(new PeerId(peer, 0), true));
             }
-            watch(peer, channel, now);
+            watch(peer, channel, newState);
         });
     }
 }

@@ -10,16 +10,16 @@ public final class RaftLimits {
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
 
     /** Timeout of a call between managers, after which all pending requests on its stream fail. */
-    public static final Duration CALL = Duration.ofSeconds(5);
+    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
     /**
      * The assumed minimum bandwidth between managers, in bytes per second. Timeouts grow with entry size at this rate.
      */
-    public static final int SLOWEST_LINK = 128 << 10;
+    public static final int MIN_BYTES_PER_SECOND = 128 << 10;
 
     /** Maximum in-flight messages with entries per manager. */
-    public static final int IN_FLIGHT = 64;
+    public static final int MAX_IN_FLIGHT = 64;
 
     /** Maximum in-flight entry bytes to all managers combined. Beyond this, each manager gets only a few messages. */
-    public static final long BYTES_IN_FLIGHT = 4 << 20;
+    public static final long MAX_BYTES_IN_FLIGHT = 4 << 20;
 }

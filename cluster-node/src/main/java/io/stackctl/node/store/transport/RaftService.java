@@ -26,23 +26,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaftService extends RaftGrpc.RaftImplBase {
     private final String self;
-    private final Supplier<Optional<Served>> served;
+    private final Supplier<Optional<Backend>> backend;
 
     /**
      * The components that handle calls while the store is running.
      *
      * @param leaders decides which leaders to accept
      */
-    public record Served(
+    public record Backend(
             RaftServerService node, PeerChannels channels, SnapshotTransit transit, LeaderFilter leaders) {}
 
     /**
      * @param self this peer's name, without the port
-     * @param served empty before startup, after a failure and after shutdown, when callers are told to retry
+     * @param backend empty before startup, after a failure and after shutdown, when callers are told to retry
      */
-    public RaftService(String self, Supplier<Optional<Served>> served) {
+    public RaftService(String self, Supplier<Optional<Backend>> backend) {
         this.self = self;
-        this.served = served;
+        this.backend = backend;
     }
 
     @Override
@@ -60,15 +60,15 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
                         .build());
                 replies.onCompleted();
             });
-        } catch (InvalidProtocolBufferException garbled) {
-            replies.onError(garbled(garbled));
+        } catch (InvalidProtocolBufferException malformed) {
+            replies.onError(parseError(malformed));
         }
     }
 
     /** One stream of entries. Replies come from several threads as the disk writes complete. */
     private final class Entries implements StreamObserver<RaftRequest> {
         private final StreamObserver<RaftReply> replies;
-        private boolean over;
+        private boolean ended;
 
         Entries(StreamObserver<RaftReply> replies) {
             this.replies = replies;
@@ -78,14 +78,14 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         public void onNext(RaftRequest request) {
             try {
                 handle(request, reply -> reply(request.getSequence(), reply));
-            } catch (InvalidProtocolBufferException garbled) {
-                end(() -> replies.onError(garbled(garbled)));
+            } catch (InvalidProtocolBufferException malformed) {
+                end(() -> replies.onError(parseError(malformed)));
             }
         }
 
         private void reply(long sequence, Message reply) {
             synchronized (this) {
-                if (!over) {
+                if (!ended) {
                     replies.onNext(RaftReply.newBuilder()
                             .setSequence(sequence)
                             .setBody(reply.toByteString())
@@ -104,10 +104,10 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
             end(replies::onCompleted);
         }
 
-        private synchronized void end(Runnable last) {
-            if (!over) {
-                over = true;
-                last.run();
+        private synchronized void end(Runnable finalAction) {
+            if (!ended) {
+                ended = true;
+                finalAction.run();
             }
         }
     }
@@ -118,7 +118,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
             replies.accept(error(RpcRequests.ErrorResponse.getDefaultInstance(), RaftError.EINVAL, "unknown call"));
             return;
         }
-        var raft = served.get();
+        var raft = backend.get();
         if (!request.getTo().equals(self) || raft.isEmpty()) {
             var text = "this manager (" + self + ") is not " + request.getTo() + ", or is not ready";
             replies.accept(error(call.get().emptyReply(), RaftError.ENOENT, text));
@@ -144,7 +144,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         }
     }
 
-    private @Nullable Message dispatch(Call call, RaftRequest request, Served raft, RpcRequestClosure done)
+    private @Nullable Message dispatch(Call call, RaftRequest request, Backend raft, RpcRequestClosure done)
             throws InvalidProtocolBufferException {
         var body = request.getBody();
         return switch (call) {
@@ -163,7 +163,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
     private Message vote(RaftServerService raft, RpcRequests.RequestVoteRequest request) {
         var reply = request.getPreVote() ? raft.handlePreVoteRequest(request) : raft.handleRequestVoteRequest(request);
         // The store may have failed to save this vote for a concurrent copy of the request.
-        return served.get().isPresent()
+        return backend.get().isPresent()
                 ? reply
                 : error(Call.REQUEST_VOTE.emptyReply(), RaftError.ENOENT, "this manager (" + self + ") has stopped");
     }
@@ -188,8 +188,8 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         if (!(reply instanceof RpcRequests.GetFileResponse file) || file.hasErrorResponse()) {
             return reply;
         }
-        return transit.leaving(request.getFilename(), request.getOffset(), file.getData())
-                .<Message>map(piece -> file.toBuilder().setData(piece).build())
+        return transit.outgoing(request.getFilename(), request.getOffset(), file.getData())
+                .<Message>map(chunk -> file.toBuilder().setData(chunk).build())
                 .orElseGet(() ->
                         error(Call.GET_FILE.emptyReply(), RaftError.EIO, "the snapshot of " + self + " is damaged"));
     }
@@ -198,7 +198,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
         return RpcFactoryHelper.responseFactory().newResponse(reply, error, "%s", text);
     }
 
-    private static Throwable garbled(InvalidProtocolBufferException cause) {
+    private static Throwable parseError(InvalidProtocolBufferException cause) {
         return Status.INVALID_ARGUMENT
                 .withDescription("cannot parse the message: " + cause.getMessage())
                 .asException();

@@ -23,8 +23,8 @@ public final class RaftTransport implements RaftRpcFactory {
 
     @Override
     public RpcClient createRpcClient(@Nullable ConfigHelper<RpcClient> helper) {
-        if (helper instanceof ClientOf of) {
-            return of.client();
+        if (helper instanceof ClientFactory factory) {
+            return factory.client();
         }
         throw new IllegalStateException("RPC clients are available only to a Raft node");
     }
@@ -36,13 +36,13 @@ public final class RaftTransport implements RaftRpcFactory {
 
     @Override
     public ConfigHelper<RpcClient> defaultJRaftClientConfigHelper(RpcOptions options) {
-        if (options instanceof TransportOptions ours) {
-            return new ClientOf(ours);
+        if (options instanceof TransportOptions transportOptions) {
+            return new ClientFactory(transportOptions);
         }
         throw new IllegalStateException("Raft node options must be an instance of " + TransportOptions.class);
     }
 
-    private record ClientOf(TransportOptions options) implements ConfigHelper<RpcClient> {
+    private record ClientFactory(TransportOptions options) implements ConfigHelper<RpcClient> {
         RpcClient client() {
             return new PeerClient(options);
         }

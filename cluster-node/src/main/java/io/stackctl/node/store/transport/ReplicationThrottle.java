@@ -13,7 +13,7 @@ public final class ReplicationThrottle extends RaftOptions {
      * The minimum, because replies can arrive out of order and jraft restarts replication when more than this many are
      * pending.
      */
-    private static final int FEW = 2;
+    private static final int MIN_IN_FLIGHT = 2;
 
     private final AtomicLong inFlight = new AtomicLong();
 
@@ -23,13 +23,13 @@ public final class ReplicationThrottle extends RaftOptions {
     }
 
     /** Records that the bytes were acknowledged or have failed. */
-    void settled(int bytes) {
+    void completed(int bytes) {
         inFlight.addAndGet(-bytes);
     }
 
     /** jraft calls this whenever it could send more. */
     @Override
     public int getMaxReplicatorInflightMsgs() {
-        return inFlight.get() < RaftLimits.BYTES_IN_FLIGHT ? RaftLimits.IN_FLIGHT : FEW;
+        return inFlight.get() < RaftLimits.MAX_BYTES_IN_FLIGHT ? RaftLimits.MAX_IN_FLIGHT : MIN_IN_FLIGHT;
     }
 }

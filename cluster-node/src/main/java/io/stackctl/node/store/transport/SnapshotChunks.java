@@ -18,23 +18,26 @@ final class SnapshotChunks {
 
     /** Returns the chunk, or jraft's error. */
     static Message read(GetFileRequest request, RpcRequestClosure done) {
-        var piece = ByteString.EMPTY;
+        var chunk = ByteString.EMPTY;
         while (true) {
-            long left = request.getCount() - piece.size();
+            long remaining = request.getCount() - chunk.size();
             var part = request.toBuilder()
-                    .setOffset(request.getOffset() + piece.size())
-                    .setCount(Math.min(left, PART_BYTES))
+                    .setOffset(request.getOffset() + chunk.size())
+                    .setCount(Math.min(remaining, PART_BYTES))
                     .build();
             var reply = FileService.getInstance().handleGetFile(part, done);
-            if (!(reply instanceof GetFileResponse read) || read.hasErrorResponse()) {
+            if (!(reply instanceof GetFileResponse response) || response.hasErrorResponse()) {
                 return reply;
             }
-            piece = piece.concat(read.getData());
-            if (read.getEof()) {
-                return read.toBuilder().setData(piece).build();
+            chunk = chunk.concat(response.getData());
+            if (response.getEof()) {
+                return response.toBuilder().setData(chunk).build();
             }
-            if (read.getData().isEmpty() || piece.size() >= request.getCount()) {
-                return read.toBuilder().setData(piece).setReadSize(piece.size()).build();
+            if (response.getData().isEmpty() || chunk.size() >= request.getCount()) {
+                return response.toBuilder()
+                        .setData(chunk)
+                        .setReadSize(chunk.size())
+                        .build();
             }
         }
     }

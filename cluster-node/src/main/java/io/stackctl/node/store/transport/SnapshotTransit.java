@@ -9,8 +9,8 @@ import java.util.Optional;
  */
 public interface SnapshotTransit {
     /** Transforms an outgoing chunk of a file. Returns empty if it cannot be read here. */
-    Optional<ByteString> leaving(String file, long offset, ByteString piece);
+    Optional<ByteString> outgoing(String file, long offset, ByteString chunk);
 
     /** Transforms an incoming chunk of a file. Returns empty if it is invalid. */
-    Optional<ByteString> arriving(String file, long offset, ByteString piece);
+    Optional<ByteString> incoming(String file, long offset, ByteString chunk);
 }

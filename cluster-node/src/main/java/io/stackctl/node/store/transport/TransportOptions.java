@@ -11,17 +11,17 @@ public final class TransportOptions extends NodeOptions {
     private final String self;
     private final PeerChannels channels;
     private final SnapshotTransit transit;
-    private final ReplicationThrottle pace = new ReplicationThrottle();
+    private final ReplicationThrottle throttle = new ReplicationThrottle();
 
     /** @param self this peer's name, without the port */
     public TransportOptions(String self, PeerChannels channels, SnapshotTransit transit) {
         this.self = self;
         this.channels = channels;
         this.transit = transit;
-        setRaftOptions(pace);
+        setRaftOptions(throttle);
         setRpcConnectTimeoutMs((int) RaftLimits.ELECTION_TIMEOUT.toMillis());
-        setRpcDefaultTimeout((int) RaftLimits.CALL.toMillis());
-        setRpcInstallSnapshotTimeout((int) SnapshotLimits.FETCH.toMillis());
+        setRpcDefaultTimeout((int) RaftLimits.CALL_TIMEOUT.toMillis());
+        setRpcInstallSnapshotTimeout((int) SnapshotLimits.FETCH_TIMEOUT.toMillis());
     }
 
     String self() {
@@ -32,8 +32,8 @@ public final class TransportOptions extends NodeOptions {
         return channels;
     }
 
-    ReplicationThrottle pace() {
-        return pace;
+    ReplicationThrottle throttle() {
+        return throttle;
     }
 
     SnapshotTransit transit() {

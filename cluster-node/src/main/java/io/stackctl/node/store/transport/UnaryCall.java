@@ -27,27 +27,27 @@ final class UnaryCall {
         this.transit = transit;
     }
 
-    void start(Channel channel, RaftRequest envelope, AppendStream.Waiter waiter, Duration limit) {
-        boolean piece = Call.of(request) == Call.GET_FILE;
+    void start(Channel channel, RaftRequest envelope, AppendStream.Waiter waiter, Duration timeout) {
+        boolean isChunk = Call.of(request) == Call.GET_FILE;
         // jraft allows 10 s per snapshot chunk, and restarts the snapshot after the third attempt.
-        var deadline = piece ? SnapshotLimits.PIECE : limit;
+        var deadline = isChunk ? SnapshotLimits.CHUNK_TIMEOUT : timeout;
         var options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
         // Raft only passes replies to its own threads, but a snapshot chunk is decrypted first.
-        var call = channel.newCall(RaftGrpc.getCallMethod(), piece ? options : options.withExecutor(Runnable::run));
+        var call = channel.newCall(RaftGrpc.getCallMethod(), isChunk ? options : options.withExecutor(Runnable::run));
         ClientCalls.asyncUnaryCall(call, envelope, new StreamObserver<>() {
             @Override
             public void onNext(RaftReply reply) {
                 try {
                     waiter.accept(read(reply), null);
-                } catch (InvalidProtocolBufferException garbled) {
-                    waiter.accept(null, garbled);
+                } catch (InvalidProtocolBufferException malformed) {
+                    waiter.accept(null, malformed);
                 }
             }
 
             @Override
             public void onError(Throwable failure) {
-                boolean late = Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
-                waiter.accept(null, late ? new InvokeTimeoutException(failure) : new RemotingException(failure));
+                boolean timedOut = Status.fromThrowable(failure).getCode() == Status.Code.DEADLINE_EXCEEDED;
+                waiter.accept(null, timedOut ? new InvokeTimeoutException(failure) : new RemotingException(failure));
             }
 
             @Override
@@ -60,9 +60,9 @@ final class UnaryCall {
         if (request instanceof RpcRequests.GetFileRequest getFile
                 && message instanceof RpcRequests.GetFileResponse file
                 && !file.hasErrorResponse()) {
-            var piece = transit.arriving(getFile.getFilename(), getFile.getOffset(), file.getData())
+            var chunk = transit.incoming(getFile.getFilename(), getFile.getOffset(), file.getData())
                     .orElseThrow(() -> new InvalidProtocolBufferException("invalid snapshot chunk"));
-            return file.toBuilder().setData(piece).build();
+            return file.toBuilder().setData(chunk).build();
         }
         return message;
     }

@@ -30,10 +30,10 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
     private static final int CHUNKS_PER_REPORT = 8;
 
     /** The time for measuring all volumes of a listing. Those that are not reached have no size. */
-    private static final Duration MEASURING = Duration.ofSeconds(8);
+    private static final Duration SIZE_TIMEOUT = Duration.ofSeconds(8);
 
     void list(VolumeQuery query) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
-        long end = System.nanoTime() + MEASURING.toNanos();
+        long deadline = System.nanoTime() + SIZE_TIMEOUT.toNanos();
         var volumes = new ArrayList<>(engine.list());
         for (var name : query.getNamesList()) {
             if (query.getDiscover() && AnonymousVolumes.isEngineName(name)) {
@@ -66,7 +66,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             if (query.getSizes()) {
                 try {
                     VolumeDirectory.of(volume)
-                            .size(Duration.ofNanos(end - System.nanoTime()))
+                            .size(Duration.ofNanos(deadline - System.nanoTime()))
                             .ifPresent(message::setSize);
                 } catch (IOException _) {
                     // The volume is listed without a size.
@@ -92,7 +92,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         var remedy = command.getTree()
                 ? "stop it first"
                 : "stop it first, or use --live to accept an archive that may be inconsistent";
-        requireNone(name, writers, remedy);
+        requireUnused(name, writers, remedy);
         var checksum = new ArchiveChecksum();
         var sender = command.hasReceiver() ? direct.connect(command.getReceiver()) : Optional.<VolumeSender>empty();
         try (var archive = new ArchiveReader(directory)) {
@@ -117,7 +117,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             sender.ifPresent(VolumeSender::close);
         }
         var tree = command.getTree() ? TreeDigest.of(directory.path()) : "";
-        requireNone(name, writers, remedy);
+        requireUnused(name, writers, remedy);
         send(ExecOutput.newBuilder().setDigest(checksum.digest(tree)));
     }
 
@@ -171,16 +171,16 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
     }
 
     private void requireWritable(VolumeWrite command, VolumeDirectory directory) throws RuntimeFailure, IOException {
-        requireNone(command.getName(), _ -> true, "stop it first");
+        requireUnused(command.getName(), _ -> true, "stop it first");
         if (!command.getReplace() && !directory.isEmpty()) {
             throw new IOException("volume " + command.getName() + " is not empty; use --replace to overwrite its data");
         }
     }
 
-    private void requireNone(String volume, Predicate<EngineVolumes.User> disturbs, String remedy)
+    private void requireUnused(String volume, Predicate<EngineVolumes.User> conflicts, String remedy)
             throws RuntimeFailure, IOException {
         for (var user : engine.users(volume)) {
-            if (user.running() && disturbs.test(user)) {
+            if (user.running() && conflicts.test(user)) {
                 throw new IOException("volume " + volume + " is in use by " + (user.task() ? "task " : "container ")
                         + user.name() + "; " + remedy);
             }

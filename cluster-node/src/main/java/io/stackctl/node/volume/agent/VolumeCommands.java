@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class VolumeCommands {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCommands.class);
 
-    private static final Duration CLEANUP_WAIT = Duration.ofMinutes(1);
+    private static final Duration CLEANUP_TIMEOUT = Duration.ofMinutes(1);
 
     private final ManagerLink link;
     private final ContainerRuntime runtime;
@@ -69,7 +69,7 @@ public final class VolumeCommands {
             if (stream.send(ExecOutput.newBuilder()
                             .setRequestId(request.getId())
                             .build())
-                    && stream.send(outcome(request.getStart().getVolume(), stream))) {
+                    && stream.send(execute(request.getStart().getVolume(), stream))) {
                 stream.finish();
                 while (stream.receive().isPresent()) {
                     // The manager closes the stream after it has received everything.
@@ -84,11 +84,11 @@ public final class VolumeCommands {
         }
     }
 
-    private ExecOutput outcome(VolumeCommand command, ManagerLink.CommandStream stream)
+    private ExecOutput execute(VolumeCommand command, ManagerLink.CommandStream stream)
             throws LinkBroken, InterruptedException {
         try {
-            if (running.size() > AgentLimits.COMMANDS) {
-                throw new IOException("the node is already running " + AgentLimits.COMMANDS + " volume operations");
+            if (running.size() > AgentLimits.MAX_COMMANDS) {
+                throw new IOException("the node is already running " + AgentLimits.MAX_COMMANDS + " volume operations");
             }
             var engine = runtime.volumes().orElseThrow(() -> new IOException("the node's runtime has no volumes"));
             var access = new VolumeAccess(engine, used, direct, stream);
@@ -121,7 +121,7 @@ public final class VolumeCommands {
     private void requireIntact(List<String> names) throws RuntimeFailure, IOException {
         for (var name : names) {
             var obstacle =
-                    used.condition(name).obstacle(name, runtime.describe().hostname());
+                    used.condition(name).blockingReason(name, runtime.describe().hostname());
             if (obstacle.isPresent()) {
                 throw new IOException(obstacle.get());
             }
@@ -136,13 +136,13 @@ public final class VolumeCommands {
     private void exclusively(String volume, Change change)
             throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
         synchronized (writing) {
-            long end = System.nanoTime() + CLEANUP_WAIT.toNanos();
+            long deadline = System.nanoTime() + CLEANUP_TIMEOUT.toNanos();
             while (!writing.add(volume)) {
-                long left = end - System.nanoTime();
-                if (left <= 0) {
+                long remaining = deadline - System.nanoTime();
+                if (remaining <= 0) {
                     throw new IOException("an earlier operation on volume " + volume + " is still running; try again");
                 }
-                TimeUnit.NANOSECONDS.timedWait(writing, left);
+                TimeUnit.NANOSECONDS.timedWait(writing, remaining);
             }
         }
         try {

@@ -23,7 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
  */
 public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
     /** Chunks that may wait for the disk. */
-    private static final int BUFFERED = 4;
+    private static final int MAX_BUFFERED_CHUNKS = 4;
 
     private final Map<Key, Transfer> expected = new ConcurrentHashMap<>();
 
@@ -93,7 +93,7 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
                 return;
             }
             call.onNext(VolumeDataAccepted.getDefaultInstance());
-            call.request(BUFFERED);
+            call.request(MAX_BUFFERED_CHUNKS);
         }
 
         private void write(Sink sink, ByteString data) {

@@ -19,10 +19,10 @@ import tools.jackson.databind.JsonNode;
 /** Manages named volumes through the Docker Engine API. */
 public final class DockerVolumes implements EngineVolumes {
     private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
-    private static final List<String> ENDED = List.of("exited", "dead");
+    private static final List<String> EXITED_STATES = List.of("exited", "dead");
 
     /** The engine responds only after it has deleted every file. */
-    private static final Duration REMOVAL = Duration.ofMinutes(10);
+    private static final Duration REMOVE_TIMEOUT = Duration.ofMinutes(10);
 
     private final EngineHttp http;
 
@@ -54,7 +54,7 @@ public final class DockerVolumes implements EngineVolumes {
         var body = ContainerRequest.object().put("Name", name).put("Driver", "local");
         body.set("Labels", ContainerRequest.map(labels));
         body.set("DriverOpts", ContainerRequest.map(options));
-        return read(http.call(EngineCall.post("volumes", "create").sending(body)));
+        return read(http.call(EngineCall.post("volumes", "create").withBody(body)));
     }
 
     @Override
@@ -69,8 +69,8 @@ public final class DockerVolumes implements EngineVolumes {
                     container.path("Id").asString(""),
                     container.path("Names").path(0).asString("").replaceFirst("^/", ""),
                     container.path("Labels").has(Labels.TASK),
-                    !ENDED.contains(state) && !state.equals("created") && !state.equals("removing"),
-                    ENDED.contains(state),
+                    !EXITED_STATES.contains(state) && !state.equals("created") && !state.equals("removing"),
+                    EXITED_STATES.contains(state),
                     container
                             .path("Mounts")
                             .valueStream()
@@ -95,7 +95,7 @@ public final class DockerVolumes implements EngineVolumes {
                 removeContainer(user.id());
             }
         }
-        var _ = http.find(EngineCall.delete("volumes", name).within(REMOVAL));
+        var _ = http.find(EngineCall.delete("volumes", name).withTimeout(REMOVE_TIMEOUT));
     }
 
     @Override

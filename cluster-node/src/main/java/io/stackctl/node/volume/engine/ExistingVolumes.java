@@ -25,8 +25,8 @@ public final class ExistingVolumes {
         var warnings = new ArrayList<String>();
         for (var mount : mounts) {
             if (mount instanceof MountSpec.Volume volume && volume.name().isPresent() && volume.described()) {
-                found(http, volume.name().get())
-                        .flatMap(there -> difference(volume, there))
+                inspect(http, volume.name().get())
+                        .flatMap(existing -> difference(volume, existing))
                         .ifPresent(warnings::add);
             }
         }
@@ -34,7 +34,7 @@ public final class ExistingVolumes {
     }
 
     /** Ignores errors: an unresponsive driver is reported when the container starts. */
-    private static Optional<JsonNode> found(EngineHttp http, String name) {
+    private static Optional<JsonNode> inspect(EngineHttp http, String name) {
         try {
             return Optional.of(http.call(EngineCall.get("volumes", name)));
         } catch (RuntimeFailure failure) {
@@ -42,23 +42,25 @@ public final class ExistingVolumes {
         }
     }
 
-    private static Optional<String> difference(MountSpec.Volume wanted, JsonNode there) {
+    private static Optional<String> difference(MountSpec.Volume requested, JsonNode existing) {
         var options = new TreeMap<String, String>();
-        there.path("Options")
+        existing.path("Options")
                 .properties()
                 .forEach(
                         option -> options.put(option.getKey(), option.getValue().asString("")));
-        var actual = new MountSpec.Driver(plain(there.path("Driver").asString("")), options);
-        var declared = wanted.maker();
-        var differences = new MountSpec.Driver(plain(declared.name()), declared.options()).differences(actual);
+        var actual =
+                new MountSpec.Driver(withoutLatestTag(existing.path("Driver").asString("")), options);
+        var declared = requested.maker();
+        var differences =
+                new MountSpec.Driver(withoutLatestTag(declared.name()), declared.options()).differences(actual);
         return differences.isEmpty()
                 ? Optional.empty()
-                : Optional.of("volume " + wanted.name().orElseThrow()
+                : Optional.of("volume " + requested.name().orElseThrow()
                         + " already exists with different options than the service specifies ("
                         + String.join(", ", differences) + "); Docker uses the existing volume unchanged");
     }
 
-    private static String plain(String driver) {
+    private static String withoutLatestTag(String driver) {
         return driver.endsWith(LATEST) ? driver.substring(0, driver.length() - LATEST.length()) : driver;
     }
 }

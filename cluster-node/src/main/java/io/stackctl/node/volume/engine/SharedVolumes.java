@@ -16,7 +16,7 @@ import tools.jackson.databind.JsonNode;
  */
 public final class SharedVolumes {
     /** Listing volumes calls every volume plugin, so it is repeated less often than the rest of the description. */
-    private static final Duration REFRESH = Duration.ofSeconds(20);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(20);
 
     private final EngineHttp http;
     private volatile List<String> names = List.of();
@@ -28,9 +28,9 @@ public final class SharedVolumes {
 
     public List<String> names() {
         if (System.nanoTime() - dueNanos >= 0) {
-            dueNanos = System.nanoTime() + REFRESH.toNanos();
+            dueNanos = System.nanoTime() + REFRESH_INTERVAL.toNanos();
             try {
-                names = read(http.call(EngineCall.get("volumes").within(EngineLimits.DESCRIBE)));
+                names = read(http.call(EngineCall.get("volumes").withTimeout(EngineLimits.DESCRIBE_TIMEOUT)));
             } catch (RuntimeFailure _) {
                 // A plugin that does not respond must not make the node unusable: keep the last result.
             }

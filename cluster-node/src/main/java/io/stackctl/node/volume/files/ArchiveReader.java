@@ -5,7 +5,7 @@ import java.io.IOException;
 /** Reads a volume as a tar archive. */
 public final class ArchiveReader implements AutoCloseable {
     /** Tar's exit code if files changed or vanished while it read them. */
-    private static final int CHANGED = 1;
+    private static final int EXIT_FILES_CHANGED = 1;
 
     private final Program tar;
 
@@ -21,7 +21,7 @@ public final class ArchiveReader implements AutoCloseable {
     /** Fails unless the archive is complete. {@code live} accepts files that changed meanwhile. */
     public void finish(boolean live) throws IOException, InterruptedException {
         var result = tar.await();
-        if (result.code() != 0 && !(live && result.code() == CHANGED)) {
+        if (result.code() != 0 && !(live && result.code() == EXIT_FILES_CHANGED)) {
             throw new IOException("cannot read the volume: " + result.summary());
         }
     }

@@ -51,8 +51,8 @@ public final class CopyImport {
             return;
         }
         try (var source = found.get()) {
-            var original = uploaded.at(path);
-            boolean written = original.isEmpty() || !parent.holds(name, original.get());
+            var original = uploaded.entryAt(path);
+            boolean written = original.isEmpty() || !parent.hasMatchingEntry(name, original.get());
             if (source.isDirectory()) {
                 addDirectory(source, path, written);
             } else if (written && source.isRegular()) {
@@ -95,9 +95,9 @@ public final class CopyImport {
             directory.setOwner(source.owner());
             directory.setMode(source.mode());
             for (var child : directory.list()) {
-                var deleted = uploaded.at(path + "/" + child)
+                var deleted = uploaded.entryAt(path + "/" + child)
                         .filter(entry -> !(entry instanceof ArchiveEntry.Directory) && !names.contains(child));
-                if (deleted.isPresent() && directory.holds(child, deleted.get())) {
+                if (deleted.isPresent() && directory.hasMatchingEntry(child, deleted.get())) {
                     Files.delete(directory.entry(child));
                 }
             }
@@ -108,12 +108,12 @@ public final class CopyImport {
         var path = inVolume(entry.path());
         var name = VolumeWriter.name(path);
         try (var directory = volume.directory(VolumeWriter.parent(path), true)) {
-            if (directory.holds(name, entry)) {
+            if (directory.hasMatchingEntry(name, entry)) {
                 return;
             }
-            var original = uploaded.at(entry.path()).filter(old -> !(old instanceof ArchiveEntry.Directory));
+            var original = uploaded.entryAt(entry.path()).filter(old -> !(old instanceof ArchiveEntry.Directory));
             boolean free = !VolumeWriter.exists(directory, name)
-                    || (original.isPresent() && directory.holds(name, original.get()));
+                    || (original.isPresent() && directory.hasMatchingEntry(name, original.get()));
             VolumeWriter.put(
                     directory, free ? name : volume.savedName(directory, path), source.owner(), source.mode(), content);
         }

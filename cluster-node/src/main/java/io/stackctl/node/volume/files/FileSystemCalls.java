@@ -39,7 +39,7 @@ public final class FileSystemCalls {
 
     /** Swaps two directories atomically. */
     @SuppressWarnings("restricted") // The daemon is started with native access.
-    public static void exchange(Path one, Path other) throws IOException {
+    public static void exchange(Path first, Path second) throws IOException {
         var linker = Linker.nativeLinker();
         var rename = linker.downcallHandle(
                 linker.defaultLookup().find("renameat2").orElseThrow(() -> cannotExchange("no renameat2")),
@@ -52,9 +52,9 @@ public final class FileSystemCalls {
             int result = (int) rename.invokeExact(
                     state,
                     AT_FDCWD,
-                    arena.allocateFrom(one.toString()),
+                    arena.allocateFrom(first.toString()),
                     AT_FDCWD,
-                    arena.allocateFrom(other.toString()),
+                    arena.allocateFrom(second.toString()),
                     RENAME_EXCHANGE);
             errno = result == 0 ? 0 : state.get(JAVA_INT, layout.byteOffset(PathElement.groupElement("errno")));
         } catch (Throwable bug) {

@@ -149,7 +149,7 @@ public final class PinnedFile implements AutoCloseable {
     }
 
     /** Whether this directory's entry has the type and content of the archive's entry. Modes and owners do not count. */
-    boolean holds(String name, ArchiveEntry expected) throws IOException {
+    boolean hasMatchingEntry(String name, ArchiveEntry expected) throws IOException {
         if (expected instanceof ArchiveEntry.Link link) {
             return Files.isSymbolicLink(entry(name))
                     && Files.readSymbolicLink(entry(name)).equals(Path.of(link.target()));

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 
 /** A running program of the host. Closing it kills it. */
 public final class Program implements AutoCloseable {
-    private static final int MESSAGE_BYTES = 8 << 10;
-    private static final int LINES_REPORTED = 3;
+    private static final int MAX_MESSAGE_BYTES = 8 << 10;
+    private static final int MAX_REPORTED_LINES = 3;
 
     private final Process process;
 
@@ -30,13 +30,13 @@ public final class Program implements AutoCloseable {
                     ? "exit code " + code
                     : messages.lines()
                             .filter(line -> !line.startsWith("block ") && !line.startsWith("tar: Exiting with"))
-                            .limit(LINES_REPORTED)
+                            .limit(MAX_REPORTED_LINES)
                             .collect(Collectors.joining("; "));
         }
     }
 
     /** Starts a program whose stdout is data, to be read from {@link #output}. */
-    static Program producing(List<String> command) throws IOException {
+    static Program startWithOutput(List<String> command) throws IOException {
         return new Program(new ProcessBuilder(command), Map.of());
     }
 
@@ -45,8 +45,8 @@ public final class Program implements AutoCloseable {
         return new Program(new ProcessBuilder(command).redirectErrorStream(true), Map.of());
     }
 
-    /** Like {@link #producing}, but the kernel kills the program if the calling platform thread or the daemon ends. */
-    public static Program tied(List<String> command, Path directory, Map<String, String> environment)
+    /** Like {@link #startWithOutput}, but the kernel kills the program if the calling platform thread or the daemon ends. */
+    public static Program startTiedToThread(List<String> command, Path directory, Map<String, String> environment)
             throws IOException {
         var builder = new ProcessBuilder("setpriv", "--pdeathsig", "KILL", "--").directory(directory.toFile());
         builder.command().addAll(command);
@@ -67,9 +67,9 @@ public final class Program implements AutoCloseable {
 
     private void collect(InputStream stream) {
         try (stream) {
-            var buffer = new byte[MESSAGE_BYTES];
+            var buffer = new byte[MAX_MESSAGE_BYTES];
             for (int length = stream.read(buffer); length > 0; length = stream.read(buffer)) {
-                if (printed.length() < MESSAGE_BYTES) {
+                if (printed.length() < MAX_MESSAGE_BYTES) {
                     printed.append(new String(buffer, 0, length, StandardCharsets.UTF_8));
                 }
             }

@@ -23,12 +23,12 @@ import java.util.TreeSet;
  */
 public final class ProjectSync {
     private final VolumeWriter volume;
-    private final List<Version> earlier;
+    private final List<Version> previousVersions;
     private final Owner owner;
 
-    private ProjectSync(VolumeWriter volume, List<Version> earlier, Owner owner) {
+    private ProjectSync(VolumeWriter volume, List<Version> previousVersions, Owner owner) {
         this.volume = volume;
-        this.earlier = earlier;
+        this.previousVersions = previousVersions;
         this.owner = owner;
     }
 
@@ -50,14 +50,14 @@ public final class ProjectSync {
         }
         try (var directory = volume.directory(SyncJournal.NAME, true)) {
             var journal = new SyncJournal(directory);
-            var wanted = Version.of(manifest, Optional.of(owner));
-            var earlier = journal.versions();
-            if (earlier.equals(List.of(wanted))) {
+            var desired = Version.of(manifest, Optional.of(owner));
+            var previousVersions = journal.versions();
+            if (previousVersions.equals(List.of(desired))) {
                 return;
             }
             var pending = journal.begin(manifest, owner);
-            var sync = new ProjectSync(volume, earlier, owner);
-            sync.deleteObsolete(wanted);
+            var sync = new ProjectSync(volume, previousVersions, owner);
+            sync.deleteObsolete(desired);
             ArchiveCodec.unpack(archive, layers, sync::update);
             journal.commit(pending);
         }
@@ -68,23 +68,23 @@ public final class ProjectSync {
     }
 
     /** A file that a task changed stays, and so does a directory that is not empty. */
-    private void deleteObsolete(Version wanted) throws IOException {
+    private void deleteObsolete(Version desired) throws IOException {
         var paths = new TreeSet<String>();
-        earlier.forEach(version -> paths.addAll(version.entries().keySet()));
-        paths.removeIf(path -> wanted.at(path).isPresent() || isReserved(path));
+        previousVersions.forEach(version -> paths.addAll(version.entries().keySet()));
+        paths.removeIf(path -> desired.entryAt(path).isPresent() || isReserved(path));
         for (var path : paths.reversed()) {
             var parent = volume.root().descendant(VolumeWriter.parent(path));
             if (parent.isPresent()) {
                 try (var directory = parent.get()) {
                     if (directory.isDirectory() && isFromProject(directory, path)) {
-                        var _ = deleted(directory, path);
+                        var _ = tryDelete(directory, path);
                     }
                 }
             }
         }
     }
 
-    private static boolean deleted(PinnedFile directory, String path) throws IOException {
+    private static boolean tryDelete(PinnedFile directory, String path) throws IOException {
         try {
             Files.deleteIfExists(directory.entry(VolumeWriter.name(path)));
             return true;
@@ -94,9 +94,9 @@ public final class ProjectSync {
     }
 
     private boolean isFromProject(PinnedFile directory, String path) throws IOException {
-        for (var version : earlier) {
-            var entry = version.at(path);
-            if (entry.isPresent() && directory.holds(VolumeWriter.name(path), entry.get())) {
+        for (var version : previousVersions) {
+            var entry = version.entryAt(path);
+            if (entry.isPresent() && directory.hasMatchingEntry(VolumeWriter.name(path), entry.get())) {
                 return true;
             }
         }
@@ -107,8 +107,8 @@ public final class ProjectSync {
         if (isReserved(entry.path())) {
             return;
         }
-        boolean sameContent = earlier.stream()
-                .allMatch(version -> version.at(entry.path())
+        boolean sameContent = previousVersions.stream()
+                .allMatch(version -> version.entryAt(entry.path())
                         .filter(old -> withoutMode(old).equals(withoutMode(entry)))
                         .isPresent());
         if (!sameContent && !entry.path().equals(ArchiveEntry.ROOT)) {
@@ -120,14 +120,14 @@ public final class ProjectSync {
     private void write(ArchiveEntry entry, InputStream content) throws IOException {
         var name = VolumeWriter.name(entry.path());
         try (var directory = volume.directory(VolumeWriter.parent(entry.path()), true)) {
-            if (directory.holds(name, entry)) {
+            if (directory.hasMatchingEntry(name, entry)) {
                 return;
             }
             if (VolumeWriter.exists(directory, name)) {
                 // A rename replaces a file atomically, but cannot replace a directory or put one in a file's place.
                 boolean renames =
                         !(entry instanceof ArchiveEntry.Directory) && !VolumeWriter.isDirectory(directory, name);
-                if (!isFromProject(directory, entry.path()) || !(renames || deleted(directory, entry.path()))) {
+                if (!isFromProject(directory, entry.path()) || !(renames || tryDelete(directory, entry.path()))) {
                     volume.save(directory, entry.path());
                 }
             }
@@ -149,11 +149,12 @@ public final class ProjectSync {
 
     /** A mode or owner that a task has set stays until the project changes its own. */
     private void updateAttributes(ArchiveEntry entry) throws IOException {
-        boolean newMode = earlier.stream()
-                .flatMap(version -> version.at(entry.path()).stream())
+        boolean newMode = previousVersions.stream()
+                .flatMap(version -> version.entryAt(entry.path()).stream())
                 .anyMatch(old -> mode(old) != mode(entry));
-        boolean newOwner =
-                earlier.stream().flatMap(version -> version.owner().stream()).anyMatch(old -> !old.equals(owner));
+        boolean newOwner = previousVersions.stream()
+                .flatMap(version -> version.owner().stream())
+                .anyMatch(old -> !old.equals(owner));
         var found = newMode || newOwner ? volume.root().descendant(entry.path()) : Optional.<PinnedFile>empty();
         if (found.isPresent()) {
             try (var file = found.get()) {

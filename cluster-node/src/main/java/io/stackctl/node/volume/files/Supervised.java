@@ -10,7 +10,7 @@ import java.util.concurrent.Semaphore;
 
 /** Runs blocking work on a platform thread, while the caller checks whether it may continue. */
 public final class Supervised {
-    private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
     private Supervised() {}
 
@@ -33,7 +33,7 @@ public final class Supervised {
         var task = new FutureTask<>(work::run);
         var thread = Thread.ofPlatform().daemon().name("volume-work").start(task);
         try {
-            while (!thread.join(POLL)) {
+            while (!thread.join(POLL_INTERVAL)) {
                 check.run();
             }
             return task.get();
@@ -70,10 +70,10 @@ public final class Supervised {
     }
 
     /** A check that fails once the time has passed. */
-    public static Check deadline(Duration limit, String message) {
-        long end = System.nanoTime() + limit.toNanos();
+    public static Check deadline(Duration timeout, String message) {
+        long deadline = System.nanoTime() + timeout.toNanos();
         return () -> {
-            if (System.nanoTime() - end > 0) {
+            if (System.nanoTime() - deadline > 0) {
                 throw new IOException(message);
             }
         };

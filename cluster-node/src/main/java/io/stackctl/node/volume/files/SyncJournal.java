@@ -27,7 +27,7 @@ record SyncJournal(PinnedFile directory) {
 
     private static final String CURRENT = "current";
     private static final String PENDING = "pending-";
-    private static final int MOST_PENDING = 16;
+    private static final int MAX_PENDING = 16;
     private static final int MODE = 0600;
 
     /** The project's files at one revision, by path. */
@@ -40,7 +40,7 @@ record SyncJournal(PinnedFile directory) {
             return new Version(entries, owner);
         }
 
-        Optional<ArchiveEntry> at(String path) {
+        Optional<ArchiveEntry> entryAt(String path) {
             return Optional.ofNullable(entries.get(path));
         }
     }
@@ -48,7 +48,7 @@ record SyncJournal(PinnedFile directory) {
     /** The version of the last complete sync, then those of interrupted ones. Any file may be at any of them. */
     List<Version> versions() throws IOException {
         var versions = new ArrayList<>(List.of(read(CURRENT)));
-        for (var name : pending().stream().limit(MOST_PENDING).toList()) {
+        for (var name : pending().stream().limit(MAX_PENDING).toList()) {
             versions.add(read(name));
         }
         return versions;

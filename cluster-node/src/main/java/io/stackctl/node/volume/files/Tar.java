@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 final class Tar {
     /** ACLs are copied as extended attributes, which keeps their IDs numeric. SELinux labels belong to the host, and
      * Linux cannot store the attributes that macOS adds. */
-    private static final List<String> COMMON = List.of(
+    private static final List<String> BASE_COMMAND = List.of(
             "tar",
             "--file=-",
             "--blocking-factor=128",
@@ -25,7 +25,7 @@ final class Tar {
     private Tar() {}
 
     static Program create(Path directory) throws IOException {
-        return Program.producing(
+        return Program.startWithOutput(
                 command(directory, "--create", "--format=posix", "--sparse", "--warning=no-file-ignored", "."));
     }
 
@@ -56,7 +56,7 @@ final class Tar {
     }
 
     private static List<String> command(Path directory, String... arguments) {
-        return Stream.of(COMMON, List.of("--directory=" + directory), List.of(arguments))
+        return Stream.of(BASE_COMMAND, List.of("--directory=" + directory), List.of(arguments))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -18,17 +18,17 @@ import java.security.NoSuchAlgorithmException;
  * added up, so the order of a directory does not matter and nothing is kept in memory.
  */
 public final class TreeDigest extends SimpleFileVisitor<Path> {
-    private static final int TYPE = 0xF000;
+    private static final int FILE_TYPE_MASK = 0xF000;
     private static final int SOCKET = 0xC000;
 
     private final MessageDigest hash;
-    private final int prefix;
+    private final int prefixLength;
     private long entries;
     private long sum;
     private long bytes;
 
     private TreeDigest(Path root) {
-        this.prefix = name(root).length();
+        this.prefixLength = name(root).length();
         try {
             this.hash = MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException required) {
@@ -76,11 +76,12 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
         }
         var unix = Files.readAttributes(file, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
         // An archive cannot hold a socket, and one is useless without its process.
-        if (unix.get("mode") instanceof Integer mode && (mode & TYPE) != SOCKET) {
+        if (unix.get("mode") instanceof Integer mode && (mode & FILE_TYPE_MASK) != SOCKET) {
             // A URI ends with a slash if a link leads to a directory, which can differ between hosts.
-            var entry = name(file).substring(prefix).replaceFirst("/$", "") + " " + mode + " " + unix.get("uid") + " "
-                    + unix.get("gid") + " " + (basic.isRegularFile() ? basic.size() : 0) + " "
-                    + (basic.isSymbolicLink() ? Files.readSymbolicLink(file) : "");
+            var entry =
+                    name(file).substring(prefixLength).replaceFirst("/$", "") + " " + mode + " " + unix.get("uid") + " "
+                            + unix.get("gid") + " " + (basic.isRegularFile() ? basic.size() : 0) + " "
+                            + (basic.isSymbolicLink() ? Files.readSymbolicLink(file) : "");
             sum += ByteBuffer.wrap(hash.digest(entry.getBytes(StandardCharsets.UTF_8)))
                     .getLong();
             entries++;

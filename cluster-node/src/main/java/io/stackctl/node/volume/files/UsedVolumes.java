@@ -98,7 +98,7 @@ public final class UsedVolumes {
     private Optional<Path> entry(String name) {
         return directory
                 .filter(_ -> engine.isPresent() && NAME.matcher(name).matches())
-                .map(all -> all.resolve(name));
+                .map(root -> root.resolve(name));
     }
 
     /** Empty if the volume is not on this node's disk, or the daemon cannot reach it. */

@@ -22,11 +22,11 @@ public record VolumeDirectory(Path path) {
                     + (volume.local() ? "a device option" : "driver " + volume.driver())
                     + "); copy its data with the tools of that storage");
         }
-        return new VolumeDirectory(reach(volume.mountpoint()));
+        return new VolumeDirectory(locate(volume.mountpoint()));
     }
 
     /** Finds a directory of the engine's host. */
-    public static Path reach(String directory) throws IOException {
+    public static Path locate(String directory) throws IOException {
         if (directory.startsWith("/")) {
             for (var root : List.of("", HOST_ROOT)) {
                 var path = Path.of(root + directory);
@@ -65,12 +65,12 @@ public record VolumeDirectory(Path path) {
     }
 
     /** The bytes on disk; empty if they cannot be counted in time. */
-    public OptionalLong size(Duration limit) throws IOException, InterruptedException {
-        if (!limit.isPositive()) {
+    public OptionalLong size(Duration timeout) throws IOException, InterruptedException {
+        if (!timeout.isPositive()) {
             return OptionalLong.empty();
         }
         try (var du = Program.start(List.of("du", "--summarize", "--block-size=1", "--", path + "/"))) {
-            if (!du.process().waitFor(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+            if (!du.process().waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return OptionalLong.empty();
             }
             // Files that vanish meanwhile cause messages, but there is still a total.

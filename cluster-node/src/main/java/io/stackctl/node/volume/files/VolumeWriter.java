@@ -15,9 +15,9 @@ public final class VolumeWriter {
     private static final int DIRECTORY_MODE = 0755;
 
     /** Keeps the name of a saved file within 255 bytes. */
-    private static final int SAVED_NAME_CHARACTERS = 56;
+    private static final int MAX_SAVED_NAME_LENGTH = 56;
 
-    private static final int SAVED_VERSIONS = 1000;
+    private static final int MAX_SAVED_VERSIONS = 1000;
 
     private final PinnedFile root;
     private final List<String> saved = new ArrayList<>();
@@ -60,18 +60,18 @@ public final class VolumeWriter {
      */
     PinnedFile directory(String relative, boolean displacing) throws IOException {
         var current = root.descendant("").orElseThrow(() -> notDirectory(relative));
-        var reached = ".";
+        var currentPath = ".";
         for (var name : PinnedFile.names(relative)) {
-            reached += "/" + name;
+            currentPath += "/" + name;
             try (var parent = current) {
                 if (displacing && exists(parent, name) && !isDirectory(parent, name)) {
-                    save(parent, reached);
+                    save(parent, currentPath);
                 }
                 if (!exists(parent, name)) {
                     put(parent, name, parent.owner(), DIRECTORY_MODE, Files::createDirectory);
                 }
                 if (!isDirectory(parent, name)) {
-                    throw notDirectory(reached);
+                    throw notDirectory(currentPath);
                 }
                 current = parent.child(name).orElseThrow(() -> notDirectory(relative));
             }
@@ -121,15 +121,15 @@ public final class VolumeWriter {
     /** Chooses an unused name for a task's version of a file. It is hidden, so that patterns such as {@code conf.d/*} do not match it. */
     String savedName(PinnedFile directory, String path) throws IOException {
         var name = name(path);
-        int end = name.offsetByCodePoints(0, Math.min(name.codePointCount(0, name.length()), SAVED_NAME_CHARACTERS));
-        for (int number = 1; number <= SAVED_VERSIONS; number++) {
+        int end = name.offsetByCodePoints(0, Math.min(name.codePointCount(0, name.length()), MAX_SAVED_NAME_LENGTH));
+        for (int number = 1; number <= MAX_SAVED_VERSIONS; number++) {
             var candidate = "." + name.substring(0, end) + ".saved-" + number;
             if (!exists(directory, candidate)) {
                 saved.add(parent(path) + "/" + candidate);
                 return candidate;
             }
         }
-        throw new IOException(path + " has " + SAVED_VERSIONS + " saved versions; delete some of them");
+        throw new IOException(path + " has " + MAX_SAVED_VERSIONS + " saved versions; delete some of them");
     }
 
     /** {@code path} starts with {@code ./}, as in an archive. */

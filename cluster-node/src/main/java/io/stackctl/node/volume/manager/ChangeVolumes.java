@@ -32,13 +32,13 @@ public record ChangeVolumes(
         return switch (operation.apply(state, context.now())) {
             case VolumeOperations.Outcome.Accepted(var changes) ->
                 new Planned.Accepted<>(changes, revision -> revision);
-            case VolumeOperations.Outcome.Refused(var why) ->
-                new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, why));
+            case VolumeOperations.Outcome.Refused(var message) ->
+                new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, message));
         };
     }
 
     @Override
-    public Revision again(Answered result) {
+    public Revision replyToRetry(Answered result) {
         return result.revision();
     }
 }

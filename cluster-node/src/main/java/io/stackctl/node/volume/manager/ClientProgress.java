@@ -10,7 +10,7 @@ import java.time.Duration;
 /** Reports a transfer's progress to its client. As a guard, it ends the transfer when the client is gone. */
 public final class ClientProgress implements Guard {
     private final Outbox<VolumeProgress> client;
-    private long reported = System.nanoTime();
+    private long lastReportNanos = System.nanoTime();
 
     public ClientProgress(Outbox<VolumeProgress> client) {
         this.client = client;
@@ -18,12 +18,12 @@ public final class ClientProgress implements Guard {
 
     @Override
     public void check() throws StatusException {
-        if (client.over()) {
-            throw gone();
+        if (client.isClosed()) {
+            throw disconnected();
         }
     }
 
-    public static StatusException gone() {
+    public static StatusException disconnected() {
         return Status.CANCELLED
                 .withDescription("the client disconnected or stalled")
                 .asException();
@@ -43,16 +43,16 @@ public final class ClientProgress implements Guard {
 
     /** Never waits: a client that does not read must not slow the copy down. */
     public void copied(long bytes, long expected) throws InterruptedException {
-        if (System.nanoTime() - reported >= VolumeLimits.PROGRESS.toNanos()) {
-            reported = System.nanoTime();
+        if (System.nanoTime() - lastReportNanos >= VolumeLimits.PROGRESS_INTERVAL.toNanos()) {
+            lastReportNanos = System.nanoTime();
             var copied = VolumeBytesCopied.newBuilder().setBytes(bytes).setExpected(expected);
             var _ = client.send(VolumeProgress.newBuilder().setCopied(copied).build(), Duration.ZERO);
         }
     }
 
     private void send(VolumeProgress.Builder message) throws StatusException, InterruptedException {
-        if (!client.send(message.build(), VolumeLimits.CLIENT_STALL)) {
-            throw gone();
+        if (!client.send(message.build(), VolumeLimits.CLIENT_STALL_TIMEOUT)) {
+            throw disconnected();
         }
     }
 }

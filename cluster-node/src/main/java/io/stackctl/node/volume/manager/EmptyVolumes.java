@@ -23,13 +23,13 @@ final class EmptyVolumes {
                 .flatMap(loss -> copies(state, loss).stream())
                 .map(Copy::name)
                 .distinct()
-                .limit(VolumeLimits.VOLUMES_PER_NODE)
+                .limit(VolumeLimits.MAX_VOLUMES_PER_NODE)
                 .toList();
         if (names.isEmpty()) {
             return losses;
         }
         var query = VolumeQuery.newBuilder().addAllNames(names).setDiscover(true);
-        var found = nodes.survey(query.build(), VolumeLimits.DISCOVERY).volumes();
+        var found = nodes.survey(query.build(), VolumeLimits.DISCOVERY_TIMEOUT).volumes();
         return losses.stream()
                 .filter(loss -> {
                     var copies = copies(state, loss);

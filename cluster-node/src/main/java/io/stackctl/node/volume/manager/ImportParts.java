@@ -12,27 +12,27 @@ import java.util.concurrent.TimeUnit;
 final class ImportParts implements StreamObserver<ImportVolumePart> {
     private final ServerCallStreamObserver<?> call;
     private final BlockingQueue<ImportVolumePart> parts = new LinkedBlockingQueue<>();
-    private volatile boolean over;
+    private volatile boolean ended;
 
     /** Must be constructed in the RPC method. */
     ImportParts(ServerCallStreamObserver<?> call) {
         this.call = call;
         call.disableAutoRequest();
-        call.request(VolumeLimits.BUFFERED);
+        call.request(VolumeLimits.MAX_BUFFERED_MESSAGES);
     }
 
     ImportVolumePart next(Guard guard) throws StatusException, InterruptedException {
-        long end = System.nanoTime() + VolumeLimits.CLIENT_STALL.toNanos();
+        long deadline = System.nanoTime() + VolumeLimits.CLIENT_STALL_TIMEOUT.toNanos();
         while (true) {
             guard.check();
-            boolean last = over;
-            var part = parts.poll(last ? 0 : VolumeLimits.POLL.toNanos(), TimeUnit.NANOSECONDS);
+            boolean hadEnded = ended;
+            var part = parts.poll(hadEnded ? 0 : VolumeLimits.POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
             if (part != null) {
                 call.request(1);
                 return part;
             }
-            if (last || System.nanoTime() - end > 0) {
-                throw ClientProgress.gone();
+            if (hadEnded || System.nanoTime() - deadline > 0) {
+                throw ClientProgress.disconnected();
             }
         }
     }
@@ -44,11 +44,11 @@ final class ImportParts implements StreamObserver<ImportVolumePart> {
 
     @Override
     public void onError(Throwable cause) {
-        over = true;
+        ended = true;
     }
 
     @Override
     public void onCompleted() {
-        over = true;
+        ended = true;
     }
 }

@@ -24,7 +24,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     /** gRPC's observer is not thread-safe, so it is used only under this object's lock. */
     private Optional<ServerCallStreamObserver<ExecInput>> node = Optional.empty();
 
-    private volatile boolean over;
+    private volatile boolean ended;
 
     NodeCall(String hostname, Guard guard, Runnable onEnd) {
         this.hostname = hostname;
@@ -34,30 +34,30 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
 
     /** Waits for the node to call back. */
     void awaitNode() throws StatusException, InterruptedException {
-        awaitReady(VolumeLimits.NODE_WAIT);
+        awaitReady(VolumeLimits.NODE_TIMEOUT);
     }
 
-    private void awaitReady(Duration limit) throws StatusException, InterruptedException {
-        long end = System.nanoTime() + limit.toNanos();
+    private void awaitReady(Duration timeout) throws StatusException, InterruptedException {
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (!pollReady()) {
-            check(end);
+            check(deadline);
         }
     }
 
     private synchronized boolean pollReady() throws InterruptedException {
         BooleanSupplier ready =
-                () -> over || node.filter(ServerCallStreamObserver::isReady).isPresent();
+                () -> ended || node.filter(ServerCallStreamObserver::isReady).isPresent();
         if (!ready.getAsBoolean()) {
-            TimeUnit.NANOSECONDS.timedWait(this, VolumeLimits.POLL.toNanos());
+            TimeUnit.NANOSECONDS.timedWait(this, VolumeLimits.POLL_INTERVAL.toNanos());
         }
         return ready.getAsBoolean();
     }
 
     public void send(ExecInput.Builder input) throws StatusException, InterruptedException {
         guard.check();
-        awaitReady(VolumeLimits.NODE_STALL);
+        awaitReady(VolumeLimits.NODE_STALL_TIMEOUT);
         synchronized (this) {
-            if (!over) {
+            if (!ended) {
                 node.orElseThrow().onNext(input.build());
                 return;
             }
@@ -68,19 +68,19 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     /** Fails if the command has ended, with the node's refusal if there is one. */
     void requireRunning() throws StatusException, InterruptedException {
         guard.check();
-        if (over) {
+        if (ended) {
             var _ = receive();
-            throw lost();
+            throw connectionLost();
         }
     }
 
     /** The next message; empty when the node has completed the command. Throws if the node refuses. */
     public Optional<ExecOutput> receive() throws StatusException, InterruptedException {
-        long end = System.nanoTime() + VolumeLimits.NODE_STALL.toNanos();
+        long deadline = System.nanoTime() + VolumeLimits.NODE_STALL_TIMEOUT.toNanos();
         guard.check();
         while (true) {
-            boolean last = over;
-            var output = received.poll(last ? 0 : VolumeLimits.POLL.toNanos(), TimeUnit.NANOSECONDS);
+            boolean hadEnded = ended;
+            var output = received.poll(hadEnded ? 0 : VolumeLimits.POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
             if (output != null) {
                 requestNext();
                 if (output.hasRefused()) {
@@ -90,55 +90,55 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
                 }
                 return output.hasExitCode() ? Optional.empty() : Optional.of(output);
             }
-            if (last) {
-                throw lost();
+            if (hadEnded) {
+                throw connectionLost();
             }
-            check(end);
+            check(deadline);
         }
     }
 
     /** The next message of a command that is not complete yet. */
     public ExecOutput next() throws StatusException, InterruptedException {
-        return receive().orElseThrow(this::lost);
+        return receive().orElseThrow(this::connectionLost);
     }
 
     /** Waits until the node has completed the command. */
     public void finish() throws StatusException, InterruptedException {
         if (receive().isPresent()) {
-            throw lost();
+            throw connectionLost();
         }
     }
 
-    private void check(long end) throws StatusException, InterruptedException {
+    private void check(long deadline) throws StatusException, InterruptedException {
         guard.check();
-        if (System.nanoTime() - end > 0) {
+        if (System.nanoTime() - deadline > 0) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("node " + hostname + " did not respond")
                     .asException();
         }
     }
 
-    private StatusException lost() {
-        return lost(hostname);
+    private StatusException connectionLost() {
+        return connectionLost(hostname);
     }
 
-    static StatusException lost(String hostname) {
+    static StatusException connectionLost(String hostname) {
         return Status.FAILED_PRECONDITION
                 .withDescription("lost the connection to node " + hostname)
                 .asException();
     }
 
     private synchronized void requestNext() {
-        node.filter(_ -> !over).ifPresent(stream -> stream.request(1));
+        node.filter(_ -> !ended).ifPresent(stream -> stream.request(1));
     }
 
     @Override
-    public synchronized boolean join(ServerCallStreamObserver<ExecInput> stream) {
-        if (over || node.isPresent()) {
+    public synchronized boolean attach(ServerCallStreamObserver<ExecInput> stream) {
+        if (ended || node.isPresent()) {
             return false;
         }
         node = Optional.of(stream);
-        stream.request(VolumeLimits.BUFFERED);
+        stream.request(VolumeLimits.MAX_BUFFERED_MESSAGES);
         notifyAll();
         return true;
     }
@@ -149,7 +149,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     @Override
-    public synchronized void more() {
+    public synchronized void onReady() {
         notifyAll();
     }
 
@@ -159,13 +159,13 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     @Override
-    public void fail(StatusException why) {
-        end(stream -> stream.onError(why));
+    public void fail(StatusException failure) {
+        end(stream -> stream.onError(failure));
     }
 
     private synchronized void end(Consumer<ServerCallStreamObserver<ExecInput>> closeStream) {
-        if (!over) {
-            over = true;
+        if (!ended) {
+            ended = true;
             onEnd.run();
             node.filter(stream -> !stream.isCancelled()).ifPresent(closeStream);
             notifyAll();

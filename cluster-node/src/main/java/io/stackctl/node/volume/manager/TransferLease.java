@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TransferLease implements Guard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TransferLease.class);
-    private static final Duration RENEWAL = Limits.VOLUME_TRANSFER_LEASE.dividedBy(6);
+    private static final Duration RENEW_INTERVAL = Limits.VOLUME_TRANSFER_LEASE.dividedBy(6);
 
     private final String id = UUID.randomUUID().toString();
     private final Publisher publisher;
@@ -66,12 +66,12 @@ final class TransferLease implements Guard, AutoCloseable {
      * @param occupied the volumes that have data on the target
      */
     void begin(Optional<NodeId> source, Set<String> occupied) throws StatusException, InterruptedException {
-        noteServices(publisher.state(), source.orElse(target));
+        recordAffectedServices(publisher.state(), source.orElse(target));
         var name = volumes.getFirst();
         started = true;
         apply(
                 "begin",
-                (state, now) -> checked(
+                (state, now) -> retireExistingCopies(
                         source.map(from -> VolumeOperations.beginMove(state, name, from, target, id, now))
                                 .orElseGet(() -> VolumeOperations.beginImport(state, name, target, id, now)),
                         state,
@@ -84,14 +84,14 @@ final class TransferLease implements Guard, AutoCloseable {
         if (!services.isEmpty()) {
             client.step("Stopping " + String.join(", ", services));
         }
-        long end = System.nanoTime() + VolumeLimits.STOPPING.toNanos();
+        long deadline = System.nanoTime() + VolumeLimits.STOP_TIMEOUT.toNanos();
         while (!VolumeOperations.stopping(publisher.state(), id).isEmpty()) {
-            pause(end, "the tasks of " + String.join(", ", services) + " did not stop in time");
+            pause(deadline, "the tasks of " + String.join(", ", services) + " did not stop in time");
         }
     }
 
     /** Data that was on the target before is an old copy, not an incomplete one that a retry may overwrite. */
-    private Outcome checked(Outcome outcome, ClusterState before, Set<String> occupied) {
+    private Outcome retireExistingCopies(Outcome outcome, ClusterState before, Set<String> occupied) {
         if (!(outcome instanceof Outcome.Accepted(var changes))) {
             return outcome;
         }
@@ -115,7 +115,8 @@ final class TransferLease implements Guard, AutoCloseable {
                 : new Outcome.Refused("the services of the volume have just changed; run the command again");
     }
 
-    private void noteServices(ClusterState state, NodeId source) throws StatusException, InterruptedException {
+    private void recordAffectedServices(ClusterState state, NodeId source)
+            throws StatusException, InterruptedException {
         var users = VolumeUsers.of(state);
         var node = state.nodes().get(target);
         var excluded = new TreeSet<String>();
@@ -160,7 +161,7 @@ final class TransferLease implements Guard, AutoCloseable {
     private void keepRenewed() {
         try {
             while (true) {
-                TimeUnit.NANOSECONDS.sleep(RENEWAL.toNanos());
+                TimeUnit.NANOSECONDS.sleep(RENEW_INTERVAL.toNanos());
                 renew();
             }
         } catch (StatusException refused) {
@@ -197,7 +198,7 @@ final class TransferLease implements Guard, AutoCloseable {
             return;
         }
         client.step("Starting " + String.join(", ", restarting));
-        long end = System.nanoTime() + VolumeLimits.STARTING.toNanos();
+        long deadline = System.nanoTime() + VolumeLimits.START_TIMEOUT.toNanos();
         for (var service : restarting) {
             while (isStarting(publisher.state(), service)) {
                 var missing = missingVolume(publisher.state(), service);
@@ -205,7 +206,9 @@ final class TransferLease implements Guard, AutoCloseable {
                     client.warn("service " + service + " still waits: " + missing.get());
                     break;
                 }
-                pause(end, "service " + service + " is not running yet; see `stackctl service ps " + service + "`");
+                pause(
+                        deadline,
+                        "service " + service + " is not running yet; see `stackctl service ps " + service + "`");
             }
         }
     }
@@ -225,8 +228,10 @@ final class TransferLease implements Guard, AutoCloseable {
                 .values()
                 .filter(task -> state.spec(task.spec()).name().equals(service))
                 .toList();
-        boolean expected =
-                state.services().values().anyMatch(it -> it.name().equals(service) && !it.removing() && !it.stopped());
+        boolean expected = state.services()
+                .values()
+                .anyMatch(
+                        candidate -> candidate.name().equals(service) && !candidate.removing() && !candidate.stopped());
         return expected
                 && tasks.stream()
                         .noneMatch(task -> task.wanted()
@@ -234,21 +239,21 @@ final class TransferLease implements Guard, AutoCloseable {
                                 && task.node().equals(Optional.of(target)));
     }
 
-    private void pause(long end, String timeout) throws StatusException, InterruptedException {
+    private void pause(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
         check();
-        if (System.nanoTime() - end > 0) {
-            throw Refusals.refused(timeout);
+        if (System.nanoTime() - deadline > 0) {
+            throw Refusals.refused(timeoutMessage);
         }
-        TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL.toNanos());
+        TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
     }
 
     private void apply(String step, BiFunction<ClusterState, Instant, Outcome> operation)
             throws StatusException, InterruptedException {
         var revision = new ChangeVolumes(step + " the transfer of volume " + volumes.getFirst(), operation).apply(loop);
-        long end = System.nanoTime() + VolumeLimits.NODE_WAIT.toNanos();
+        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
         // What follows reads the published state, which must include this step.
         while (publisher.state().revision().compareTo(revision) < 0) {
-            pause(end, "the cluster did not respond in time");
+            pause(deadline, "the cluster did not respond in time");
         }
     }
 

@@ -38,7 +38,7 @@ public final class VolumeDiscovery {
     /** What the nodes reported about the volumes of these services. */
     public record Findings(List<ServiceSpec> services, VolumeAdoption.Survey survey) {
         /** The state on which the services would be planned. */
-        public ClusterState located(ClusterState state) throws StatusException {
+        public ClusterState applyLocations(ClusterState state) throws StatusException {
             var adoption = VolumeAdoption.of(state, services, survey);
             if (!adoption.refusals().isEmpty()) {
                 throw Refusals.refused(String.join("\n", adoption.refusals()));
@@ -51,7 +51,7 @@ public final class VolumeDiscovery {
         }
 
         /** The request, which then also records the locations. Nothing is recorded if it is refused. */
-        public <T> Request<T> with(Request<T> request) {
+        public <T> Request<T> wrap(Request<T> request) {
             return services.isEmpty() ? request : new Located<>(request, this);
         }
     }
@@ -85,8 +85,8 @@ public final class VolumeDiscovery {
         }
 
         @Override
-        public T again(Answered result) {
-            return request.again(result);
+        public T replyToRetry(Answered result) {
+            return request.replyToRetry(result);
         }
     }
 
@@ -102,7 +102,7 @@ public final class VolumeDiscovery {
                     .addAllNames(names)
                     .setDiscover(true)
                     .build();
-            nodes.survey(query, VolumeLimits.DISCOVERY).volumes().forEach((node, volumes) -> {
+            nodes.survey(query, VolumeLimits.DISCOVERY_TIMEOUT).volumes().forEach((node, volumes) -> {
                 var kinds = new TreeMap<String, Found>();
                 volumes.forEach((name, volume) -> kinds.put(name, kind(volume)));
                 found.put(node, kinds);

@@ -5,43 +5,43 @@ import java.time.Duration;
 /** Limits for the volume commands that a manager serves. */
 final class VolumeLimits {
     /** Concurrent exports, imports and moves. Each holds a few megabytes of buffers. */
-    static final int STREAMS = 8;
+    static final int MAX_STREAMS = 8;
 
     /** Nodes that are queried at the same time, for all listings together. */
-    static final int QUERIES = 64;
+    static final int MAX_QUERIES = 64;
 
     /** Volumes that one node may report. */
-    static final int VOLUMES_PER_NODE = 10_000;
+    static final int MAX_VOLUMES_PER_NODE = 10_000;
 
     /** Messages from a node that are buffered. */
-    static final int BUFFERED = 4;
+    static final int MAX_BUFFERED_MESSAGES = 4;
 
     /** How long a node may take to connect, and then to call back. */
-    static final Duration NODE_WAIT = Duration.ofSeconds(10);
+    static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long a listing waits for the nodes. */
-    static final Duration LISTING = Duration.ofSeconds(20);
+    static final Duration LIST_TIMEOUT = Duration.ofSeconds(20);
 
     /** How long a deploy waits for the nodes to report the volumes that have no location yet. */
-    static final Duration DISCOVERY = Duration.ofSeconds(5);
+    static final Duration DISCOVERY_TIMEOUT = Duration.ofSeconds(5);
 
     /** How long a client may neither send nor accept data. */
-    static final Duration CLIENT_STALL = Duration.ofMinutes(5);
+    static final Duration CLIENT_STALL_TIMEOUT = Duration.ofMinutes(5);
 
     /** How long a connected node may be silent. Syncing or checking a large volume takes long. */
-    static final Duration NODE_STALL = Duration.ofMinutes(30);
+    static final Duration NODE_STALL_TIMEOUT = Duration.ofMinutes(30);
 
     /** How long tasks may take to stop. */
-    static final Duration STOPPING = Duration.ofMinutes(15);
+    static final Duration STOP_TIMEOUT = Duration.ofMinutes(15);
 
     /** How long a transfer waits for the services to run again. */
-    static final Duration STARTING = Duration.ofMinutes(5);
+    static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
     /** How often a wait checks whether it is still needed. */
-    static final Duration POLL = Duration.ofMillis(100);
+    static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** How often progress is reported. */
-    static final Duration PROGRESS = Duration.ofMillis(250);
+    static final Duration PROGRESS_INTERVAL = Duration.ofMillis(250);
 
     private VolumeLimits() {}
 }

@@ -31,25 +31,26 @@ import java.util.stream.Stream;
 public final class VolumeListing {
     private VolumeListing() {}
 
-    /** {@code wanted}: empty for all volumes. */
-    static ListVolumesReply of(ClusterState state, VolumeNodes.Survey survey, List<String> wanted) {
-        var places = new TreeMap<String, SortedSet<NodeId>>();
+    /** {@code requested}: empty for all volumes. */
+    static ListVolumesReply of(ClusterState state, VolumeNodes.Survey survey, List<String> requested) {
+        var locations = new TreeMap<String, SortedSet<NodeId>>();
         state.volumes()
                 .values()
-                .forEach(volume ->
-                        places.put(volume.name(), new TreeSet<>(volume.copies().keySet())));
+                .forEach(volume -> locations.put(
+                        volume.name(), new TreeSet<>(volume.copies().keySet())));
         survey.volumes()
                 .forEach((node, found) -> found.keySet()
-                        .forEach(name -> places.computeIfAbsent(name, _ -> new TreeSet<>())
+                        .forEach(name -> locations
+                                .computeIfAbsent(name, _ -> new TreeSet<>())
                                 .add(node)));
         var awaited = awaited(state);
         awaited.forEach((name, nodes) ->
-                places.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
+                locations.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
         var users = VolumeUsers.of(state);
         var reply = ListVolumesReply.newBuilder();
         survey.failures().values().forEach(reply::addWarnings);
-        places.forEach((name, nodes) -> {
-            if (!nodes.isEmpty() && (wanted.isEmpty() || wanted.contains(name))) {
+        locations.forEach((name, nodes) -> {
+            if (!nodes.isEmpty() && (requested.isEmpty() || requested.contains(name))) {
                 var copies = nodes.stream()
                         .map(node -> copy(state, survey, name, node, directory(users, name)))
                         .map(copy -> isAwaited(copy, awaited.getOrDefault(name, new TreeSet<>()))
@@ -117,7 +118,7 @@ public final class VolumeListing {
     }
 
     private static String status(LocalVolume volume, NodeId node) {
-        var transfer = volume.transfer().filter(its -> its.involves(node));
+        var transfer = volume.transfer().filter(active -> active.involves(node));
         if (transfer.isPresent()) {
             return transfer.get().to().equals(node) ? "receiving" : "moving";
         }
@@ -141,7 +142,7 @@ public final class VolumeListing {
                         ? users.of(name).stream()
                                 .map(user -> user.spec().container().labels())
                         : mounts(users, name).map(MountSpec.Volume::labels);
-        return labels.map(each -> each.getOrDefault(Namespace.LABEL, ""))
+        return labels.map(labelSet -> labelSet.getOrDefault(Namespace.LABEL, ""))
                 .filter(stack -> !stack.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -16,19 +16,19 @@ import java.util.TreeSet;
 /** Finds the node that a volume command refers to. */
 record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
     /** The node of that name, or a removed node on which the volume is still recorded. */
-    NodeId named(String node) throws StatusException {
-        var named = NodesNamed.of(state.nodes().values().toList(), node);
-        if (named.only().isPresent()) {
-            return named.only().get().id();
+    NodeId resolveNode(String node) throws StatusException {
+        var matches = NodesNamed.of(state.nodes().values().toList(), node);
+        if (matches.only().isPresent()) {
+            return matches.only().get().id();
         }
         return state.volumes().get(volume).stream()
                 .flatMap(known -> known.copies().keySet().stream())
                 .filter(id -> id.value().equals(node))
                 .findFirst()
-                .orElseThrow(() -> Replies.notFound(named.ambiguity().orElse("no such node: " + node)));
+                .orElseThrow(() -> Replies.notFound(matches.ambiguity().orElse("no such node: " + node)));
     }
 
-    SortedSet<NodeId> current() {
+    SortedSet<NodeId> currentNodes() {
         return state.volumes().get(volume).map(LocalVolume::nodes).orElseGet(TreeSet::new);
     }
 
@@ -37,11 +37,11 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
      *
      * @param flag the option that selects a node
      */
-    Optional<NodeId> find(String given, String flag) throws StatusException {
-        if (!given.isEmpty()) {
-            return Optional.of(named(given));
+    Optional<NodeId> find(String requested, String flag) throws StatusException {
+        if (!requested.isEmpty()) {
+            return Optional.of(resolveNode(requested));
         }
-        var candidates = current();
+        var candidates = currentNodes();
         // The copies of a global service have no location.
         if (candidates.isEmpty() || (VolumeUsers.of(state).isGlobal(volume) && !isClaimed())) {
             nodes.survey(VolumeQuery.newBuilder().addNames(volume).build())
@@ -66,7 +66,7 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
                 .isPresent();
     }
 
-    NodeId require(String given, String flag) throws StatusException {
-        return find(given, flag).orElseThrow(() -> Replies.notFound("no such volume: " + volume));
+    NodeId require(String requested, String flag) throws StatusException {
+        return find(requested, flag).orElseThrow(() -> Replies.notFound("no such volume: " + volume));
     }
 }

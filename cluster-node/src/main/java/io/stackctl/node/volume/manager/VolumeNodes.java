@@ -41,7 +41,7 @@ public final class VolumeNodes {
     private final Publisher publisher;
     private final AgentService agents;
     private final CommandBroker broker;
-    private final Semaphore queries = new Semaphore(VolumeLimits.QUERIES);
+    private final Semaphore queries = new Semaphore(VolumeLimits.MAX_QUERIES);
 
     /** The volumes of the nodes that responded, and why the others did not. */
     record Survey(Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
@@ -65,7 +65,7 @@ public final class VolumeNodes {
         Guard connected = () -> {
             guard.check();
             if (!agents.session(node).equals(Optional.of(session))) {
-                throw NodeCall.lost(hostname);
+                throw NodeCall.connectionLost(hostname);
             }
         };
         var call = new NodeCall(hostname, connected, () -> broker.forget(id));
@@ -76,7 +76,7 @@ public final class VolumeNodes {
         try {
             var message = ManagerMessage.newBuilder().setCommand(request).build();
             if (!session.send(FieldFormats.without(message, session.formats()))) {
-                throw NodeCall.lost(hostname);
+                throw NodeCall.connectionLost(hostname);
             }
             call.awaitNode();
             return call;
@@ -89,11 +89,11 @@ public final class VolumeNodes {
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
     private AgentSession session(NodeId node, String hostname, Guard guard)
             throws StatusException, InterruptedException {
-        long end = System.nanoTime() + VolumeLimits.NODE_WAIT.toNanos();
+        long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
         var session = agents.session(node);
-        while (session.isEmpty() && isUp(node) && System.nanoTime() - end < 0) {
+        while (session.isEmpty() && isUp(node) && System.nanoTime() - deadline < 0) {
             guard.check();
-            TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL.toNanos());
+            TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
             session = agents.session(node);
         }
         if (session.isEmpty()) {
@@ -122,9 +122,9 @@ public final class VolumeNodes {
         try (var call = open(node, VolumeCommand.newBuilder().setList(query), guard)) {
             for (var output = call.receive(); output.isPresent(); output = call.receive()) {
                 found.put(output.get().getVolume().getName(), output.get().getVolume());
-                if (found.size() > VolumeLimits.VOLUMES_PER_NODE) {
+                if (found.size() > VolumeLimits.MAX_VOLUMES_PER_NODE) {
                     throw Refusals.refused("node " + VolumeReasons.name(publisher.state(), node) + " has more than "
-                            + VolumeLimits.VOLUMES_PER_NODE + " named volumes");
+                            + VolumeLimits.MAX_VOLUMES_PER_NODE + " named volumes");
                 }
             }
         }
@@ -153,28 +153,32 @@ public final class VolumeNodes {
 
     /** Queries all nodes. */
     Survey survey(VolumeQuery query) {
-        return survey(query, VolumeLimits.LISTING);
+        return survey(query, VolumeLimits.LIST_TIMEOUT);
     }
 
-    Survey survey(VolumeQuery query, Duration limit) {
+    Survey survey(VolumeQuery query, Duration timeout) {
         var survey = new Survey(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
-        long end = System.nanoTime() + limit.toNanos();
+        long deadline = System.nanoTime() + timeout.toNanos();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            publisher.state().nodes().keys().forEach(node -> threads.execute(() -> query(node, query, end, survey)));
+            publisher
+                    .state()
+                    .nodes()
+                    .keys()
+                    .forEach(node -> threads.execute(() -> query(node, query, deadline, survey)));
         }
         return survey;
     }
 
-    private void query(NodeId node, VolumeQuery query, long end, Survey survey) {
-        var late = "node " + VolumeReasons.name(publisher.state(), node) + " did not respond in time";
+    private void query(NodeId node, VolumeQuery query, long deadline, Survey survey) {
+        var timeoutMessage = "node " + VolumeReasons.name(publisher.state(), node) + " did not respond in time";
         try {
-            if (!queries.tryAcquire(end - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-                throw Refusals.refused(late);
+            if (!queries.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
+                throw Refusals.refused(timeoutMessage);
             }
             try {
                 survey.volumes().put(node, list(node, query, () -> {
-                    if (System.nanoTime() - end > 0) {
-                        throw Refusals.refused(late);
+                    if (System.nanoTime() - deadline > 0) {
+                        throw Refusals.refused(timeoutMessage);
                     }
                 }));
             } finally {
@@ -183,7 +187,7 @@ public final class VolumeNodes {
         } catch (StatusException failure) {
             survey.failures().put(node, String.valueOf(failure.getStatus().getDescription()));
         } catch (InterruptedException _) {
-            survey.failures().put(node, late);
+            survey.failures().put(node, timeoutMessage);
         }
     }
 }

@@ -40,7 +40,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
     private final ControlLoop loop;
     private final VolumeNodes nodes;
     private final StreamingCalls streams = new StreamingCalls(
-            VolumeLimits.STREAMS, "the cluster is already transferring " + VolumeLimits.STREAMS + " volumes");
+            VolumeLimits.MAX_STREAMS, "the cluster is already transferring " + VolumeLimits.MAX_STREAMS + " volumes");
 
     public VolumeService(Publisher publisher, ControlLoop loop, AgentService agents, CommandBroker broker) {
         this.publisher = publisher;
@@ -100,7 +100,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                 .isEmpty()) {
             return false;
         }
-        var survey = nodes.survey(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY);
+        var survey = nodes.survey(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY_TIMEOUT);
         return !survey.failures().isEmpty()
                 || survey.volumes().values().stream().anyMatch(found -> !found.isEmpty());
     }
@@ -116,12 +116,13 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                             (state, _) -> VolumeOperations.forget(state, name, node))
                     .apply(loop);
             if (nodes.isConnected(node)
-                    || VolumeOperations.waitedForOn(publisher.state(), name).contains(node)) {
+                    || VolumeOperations.nodesWaitingFor(publisher.state(), name).contains(node)) {
                 try {
                     nodes.accept(node, name);
                 } catch (StatusException failure) {
                     // A released location is all that the tasks need to start elsewhere, as when the engine is down.
-                    if (VolumeOperations.waitedForOn(publisher.state(), name).contains(node)) {
+                    if (VolumeOperations.nodesWaitingFor(publisher.state(), name)
+                            .contains(node)) {
                         throw failure;
                     }
                 }
@@ -141,8 +142,8 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
         var name = Refusals.validName(request.getName());
         var node = new VolumeLookup(publisher.state(), nodes, name).require(request.getNode(), "--node");
         Guard guard = () -> {
-            if (client.over()) {
-                throw ClientProgress.gone();
+            if (client.isClosed()) {
+                throw ClientProgress.disconnected();
             }
         };
         var found = nodes.list(
@@ -169,8 +170,8 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
 
     private static void send(Outbox<VolumeArchivePart> client, VolumeArchivePart.Builder part)
             throws StatusException, InterruptedException {
-        if (!client.send(part.build(), VolumeLimits.CLIENT_STALL)) {
-            throw ClientProgress.gone();
+        if (!client.send(part.build(), VolumeLimits.CLIENT_STALL_TIMEOUT)) {
+            throw ClientProgress.disconnected();
         }
     }
 

@@ -30,21 +30,21 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         var state = publisher.state();
         var name = Refusals.validName(request.getName());
         var lookup = new VolumeLookup(state, nodes, name);
-        var to = lookup.named(request.getTo());
+        var to = lookup.resolveNode(request.getTo());
         if (request.getUseExisting()
                 && request.getFrom().isEmpty()
-                && (lookup.current().contains(to)
-                        || VolumeOperations.waitedForOn(state, name).contains(to))) {
-            keep(name, to);
+                && (lookup.currentNodes().contains(to)
+                        || VolumeOperations.nodesWaitingFor(state, name).contains(to))) {
+            acceptInPlace(name, to);
             return;
         }
-        if (request.getUseExisting() && lookup.current().isEmpty()) {
+        if (request.getUseExisting() && lookup.currentNodes().isEmpty()) {
             useExisting(request, Optional.empty(), to, List.of(name));
             return;
         }
         var from = lookup.require(request.getFrom(), "--from");
         var source = VolumeReasons.name(state, from);
-        if (!lookup.current().contains(from)) {
+        if (!lookup.currentNodes().contains(from)) {
             throw Refusals.refused(
                     "the copy of volume " + name + " on node " + source + " is not the current one; make it"
                             + " current with `stackctl volume move --use-existing " + name + " " + source + "`");
@@ -70,7 +70,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
     }
 
     /** The location stays, but the copy there may have replaced one that disappeared. */
-    private void keep(String name, NodeId node) throws StatusException, InterruptedException {
+    private void acceptInPlace(String name, NodeId node) throws StatusException, InterruptedException {
         var state = publisher.state();
         var hostname = VolumeReasons.name(state, node);
         if (VolumeListing.directory(VolumeUsers.of(state), name).isEmpty()) {
@@ -168,11 +168,11 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
     /** Runs the read command. If the source cannot reach the target, it returns the data, which is relayed. */
     private VolumeDigest send(VolumeRead.Builder read, long size, NodeId from, NodeCall writer, Guard guard)
             throws StatusException, InterruptedException {
-        Guard both = () -> {
+        Guard combinedGuard = () -> {
             guard.check();
             writer.requireRunning();
         };
-        try (var reader = nodes.open(from, VolumeCommand.newBuilder().setRead(read), both)) {
+        try (var reader = nodes.open(from, VolumeCommand.newBuilder().setRead(read), combinedGuard)) {
             long relayed = 0;
             var output = reader.next();
             if (output.hasOutput()) {

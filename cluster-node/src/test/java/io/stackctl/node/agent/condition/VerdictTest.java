@@ -87,7 +87,7 @@ class VerdictTest {
     private int observe(Optional<String> result, int checks) {
         int changes = 0;
         for (int check = 0; check < checks; check++) {
-            now = now.plus(ConditionLimits.CHECK_EVERY);
+            now = now.plus(ConditionLimits.CHECK_INTERVAL);
             changes += verdict.observe(result, now) ? 1 : 0;
         }
         return changes;

@@ -86,7 +86,7 @@ class GrpcManagerLinkTest {
                 .addService(new Echo())
                 .build()
                 .start();
-        int bytesPerSecond = LARGE / (2 * (int) Limits.MANAGER_SILENCE.toSeconds());
+        int bytesPerSecond = LARGE / (2 * (int) Limits.MIN_MANAGER_TIMEOUT.toSeconds());
         try (var slow = new SlowLink(server.getPort(), bytesPerSecond)) {
             var channel = NettyChannelBuilder.forAddress("127.0.0.1", slow.port())
                     .usePlaintext()

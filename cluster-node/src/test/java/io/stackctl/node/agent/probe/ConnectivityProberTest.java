@@ -59,7 +59,7 @@ class ConnectivityProberTest {
             assertThat(path.getDaemonProblem()).isEmpty();
             assertThat(path.getTunnel()).isTrue();
             assertThat(path.getDatagrams()).isTrue();
-            assertThat(path.getPasses()).isEqualTo(ProbeLimits.PACKET);
+            assertThat(path.getPasses()).isEqualTo(ProbeLimits.MAX_PACKET_BYTES);
             assertThat(path.getStreamProblem()).isEmpty();
         }
         var end =
@@ -118,9 +118,9 @@ class ConnectivityProberTest {
     private static void sendBackOnceQueried(CountDownLatch requested, DatagramSocket echo) {
         try {
             requested.await();
-            var packet = new DatagramPacket(new byte[ProbeLimits.PACKET], ProbeLimits.PACKET);
+            var packet = new DatagramPacket(new byte[ProbeLimits.MAX_PACKET_BYTES], ProbeLimits.MAX_PACKET_BYTES);
             while (true) {
-                packet.setLength(ProbeLimits.PACKET);
+                packet.setLength(ProbeLimits.MAX_PACKET_BYTES);
                 echo.receive(packet);
                 echo.send(packet);
             }

@@ -26,7 +26,7 @@ class NetworkPathProbeTest {
             Thread.startVirtualThread(() -> sendBack(echo, takes, came));
             var probe = new NetworkPathProbe(InetAddress.getLoopbackAddress(), new byte[] {1}, CARD);
 
-            assertThat(probe.largest(new InetSocketAddress(InetAddress.getLoopbackAddress(), echo.getLocalPort())))
+            assertThat(probe.pathMtu(new InetSocketAddress(InetAddress.getLoopbackAddress(), echo.getLocalPort())))
                     .isEqualTo(takes);
         }
         assertThat(came).hasValueLessThan(PACKETS_MOST);

@@ -18,7 +18,7 @@ class OpenPortsTest {
         try (var outside = new ServerSocket(0);
                 var inside = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             var open = OpenPorts.of(SELF);
-            assertThat(open.outside()).contains(outside.getLocalPort()).doesNotContain(inside.getLocalPort());
+            assertThat(open.external()).contains(outside.getLocalPort()).doesNotContain(inside.getLocalPort());
             assertThat(open.loopback()).contains(inside.getLocalPort()).doesNotContain(outside.getLocalPort());
         }
     }
@@ -28,7 +28,7 @@ class OpenPortsTest {
         int port = FreePorts.next();
         new ServerSocket(port).close();
         var open = OpenPorts.of(SELF);
-        assertThat(open.outside()).doesNotContain(port);
+        assertThat(open.external()).doesNotContain(port);
         assertThat(open.loopback()).doesNotContain(port);
     }
 }

@@ -57,7 +57,7 @@ class ListeningPortCheckTest {
     @Test
     void aTaskRunsOnceItListensAtAPortThatItsServicePublishes() {
         bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
-        passOnceQueried(AgentLimits.LISTEN_SILENCE);
+        passOnceQueried(AgentLimits.LISTEN_REPORT_DELAY);
         assertThat(awaitError("nothing in the container is listening on port 80")
                         .phase())
                 .isEqualTo(Phase.STARTING);
@@ -81,7 +81,7 @@ class ListeningPortCheckTest {
     void oneThatListensOnItsLoopbackGetsARemedy() {
         bench.openPorts = Optional.of(new OpenPorts(Set.of(), Set.of(80)));
         bench.follow(nodeState(1).with(publishing(Protocol.TCP)));
-        passOnceQueried(AgentLimits.LISTEN_SILENCE);
+        passOnceQueried(AgentLimits.LISTEN_REPORT_DELAY);
         awaitError("configure it to listen on 0.0.0.0");
     }
 
@@ -133,9 +133,9 @@ class ListeningPortCheckTest {
         var listening = new ListeningPortCheck(bench.context());
         var container = bench.engine.of("t1").orElseThrow();
         var task = publishing(Protocol.TCP).build();
-        assertThat(listening.check(task, container).again()).hasValue(AgentLimits.LISTEN_POLL);
+        assertThat(listening.check(task, container).recheckDelay()).hasValue(AgentLimits.MIN_LISTEN_POLL_INTERVAL);
         bench.clock.pass(Duration.ofDays(3));
-        assertThat(listening.check(task, container).again()).hasValue(Duration.ofMinutes(1));
+        assertThat(listening.check(task, container).recheckDelay()).hasValue(Duration.ofMinutes(1));
     }
 
     @Test

@@ -36,7 +36,7 @@ class ReporterTest {
         reporter.report(TWO, status(Phase.PREPARING));
         assertThat(reporter.next()).isEmpty();
 
-        reporter.accepted(first.sequence());
+        reporter.acknowledge(first.sequence());
 
         assertThat(reporter.next().orElseThrow().reports()).containsOnlyKeys(TWO);
     }
@@ -44,10 +44,10 @@ class ReporterTest {
     @Test
     void aNewSessionReceivesEverythingAgain() {
         reporter.report(ONE, status(Phase.RUNNING));
-        reporter.accepted(reporter.next().orElseThrow().sequence());
+        reporter.acknowledge(reporter.next().orElseThrow().sequence());
         assertThat(reporter.next()).isEmpty();
 
-        reporter.startOver();
+        reporter.resendAll();
 
         assertThat(reporter.next().orElseThrow().reports()).containsOnlyKeys(ONE);
     }
@@ -56,11 +56,11 @@ class ReporterTest {
     void theResponseToAnOlderBatchCountsForNothing() {
         reporter.report(ONE, status(Phase.PREPARING));
         var old = reporter.next().orElseThrow();
-        reporter.startOver();
+        reporter.resendAll();
         reporter.next();
         reporter.report(TWO, status(Phase.PREPARING));
 
-        reporter.accepted(old.sequence());
+        reporter.acknowledge(old.sequence());
 
         assertThat(reporter.next()).isEmpty();
     }
@@ -71,10 +71,10 @@ class ReporterTest {
         var lost = reporter.next().orElseThrow();
         reporter.report(ONE, status(Phase.RUNNING));
 
-        reporter.unacknowledged(lost.sequence());
+        reporter.requeue(lost.sequence());
 
         assertThat(reporter.next().orElseThrow().reports()).containsEntry(ONE, status(Phase.RUNNING));
-        reporter.unacknowledged(lost.sequence());
+        reporter.requeue(lost.sequence());
         assertThat(reporter.next()).isEmpty();
     }
 

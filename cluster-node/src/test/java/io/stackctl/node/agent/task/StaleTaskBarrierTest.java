@@ -121,14 +121,14 @@ class StaleTaskBarrierTest {
     @Test
     void aTaskThatWasInstructedToStopBeforeTheNodeWasLostStillComesFirst() {
         runOld();
-        var session = bench.worker.absence();
-        session.over(Limits.HEARTBEAT);
-        session.mattered();
+        var session = bench.worker.disconnections();
+        session.sessionStarted(Limits.HEARTBEAT_INTERVAL);
+        session.pollPossiblyMarkedDown();
         bench.worker.apply(nodeState(2).build(), Map.of(), false);
         oldIsBeingStopped();
 
         bench.clock.pass(Duration.ofSeconds(20));
-        session.over(Limits.HEARTBEAT);
+        session.sessionStarted(Limits.HEARTBEAT_INTERVAL);
         bench.follow(nodeState(5).with(task("new")));
         newStartsOnlyAfterOldHasStopped(WAITS);
     }

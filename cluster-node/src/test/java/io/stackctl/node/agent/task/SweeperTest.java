@@ -66,7 +66,8 @@ class SweeperTest {
     void networksAreCreatedWhileTheEngineIsSlowToListThem() throws Exception {
         try (var bench = new WorkerFixture(directory)) {
             var networks = bench.context().networks();
-            networks.want(nodeState(1).network("shop", "10.1.0.0/24").build().networks());
+            networks.setDesired(
+                    nodeState(1).network("shop", "10.1.0.0/24").build().networks());
             bench.engine.hold(Verb.LIST);
             var sweep = new FutureTask<>(() -> {
                 networks.sweep();

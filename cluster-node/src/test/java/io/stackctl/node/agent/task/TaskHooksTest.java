@@ -60,7 +60,7 @@ class TaskHooksTest {
         bench.awaitMessage("t1", "pre_start hook 1");
         var main = bench.engine.of("t1").orElseThrow();
         var definition = bench.engine.definitionNamed(FIRST);
-        assertThat(definition.mountsOf()).contains(main.container());
+        assertThat(definition.volumesFrom()).contains(main.container());
         assertThat(definition.environment()).containsExactly("KEPT=1", "MODE=hook");
         assertThat(definition.labels()).doesNotContainKey("traefik.enable");
         assertThat(bench.engine.inspect(SECOND)).isEmpty();

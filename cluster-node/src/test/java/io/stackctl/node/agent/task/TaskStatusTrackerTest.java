@@ -17,13 +17,13 @@ class TaskStatusTrackerTest {
 
     @Test
     void aTaskThatLivesOnAfterFailuresOfItsEngineServesAgainWhateverElseIsWrongWithIt() {
-        account.is(Status.of(Phase.RUNNING, Instant.EPOCH, "started"));
+        account.setStatus(Status.of(Phase.RUNNING, Instant.EPOCH, "started"));
         account.setError(Optional.of("nothing in the container is listening on port 80"));
         var complaining = account.status();
 
-        account.blocked("cannot reach the Docker Engine");
-        account.is(account.status().halt());
-        account.recovered();
+        account.setBlocked("cannot reach the Docker Engine");
+        account.setStatus(account.status().halt());
+        account.clearBlocked();
         assertThat(account.status()).isEqualTo(complaining);
         assertThat(reported.getLast().halted()).isFalse();
     }

@@ -60,7 +60,7 @@ class MirrorTest {
     private void approach() throws Exception {
         var end = Instant.now().plusMillis(50);
         Await.until("the margin has passed", () -> Instant.now().isAfter(end));
-        mirror.approach();
+        mirror.preCopy();
     }
 
     private void shell(String script) {

@@ -64,7 +64,7 @@ final class TwoStacks implements AutoCloseable {
 
     void start() throws Exception {
         manager.start();
-        manager.found(
+        manager.initializeCluster(
                 new InitializeCluster(
                         new RequestId("found"),
                         new ClusterId("cluster-1"),

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class ClusterLimitsTest {
-    private static final ClusterState FULL = new LargeCluster(NodeLimits.NODES, 0, 0, 0, 0).state();
+    private static final ClusterState FULL = new LargeCluster(NodeLimits.MAX_NODES, 0, 0, 0, 0).state();
 
     private static List<ServiceSpec> global(int services) {
         return IntStream.range(0, services)
@@ -51,7 +51,7 @@ class ClusterLimitsTest {
         assertThat(join.plan(FULL, new Request.Context(Instant.EPOCH, new RandomIds())))
                 .isInstanceOfSatisfying(
                         Request.Planned.Refused.class,
-                        refused -> assertThat(refused.refusal().sentence())
+                        refused -> assertThat(refused.refusal().message())
                                 .contains("limit of 2500 nodes", "stackctl node rm"));
     }
 }

@@ -24,7 +24,7 @@ class OlderClientDeployTest {
         var running = List.of(web.withContainer(web.container().withMounts(List.of(volume))));
         var copy = new FileReference("files", Optional.empty(), "/addons", "0", "0", ArchiveConfigs.WRITABLE);
         var older = web.withContainer(web.container().withFiles(List.of(), List.of(copy)));
-        var current = AnonymousVolumes.kept(older, AnonymousVolumes.FIRST, List.of());
+        var current = AnonymousVolumes.withGeneration(older, AnonymousVolumes.FIRST_GENERATION, List.of());
 
         assertThatThrownBy(() -> DeployRequests.refuseOlderClient(List.of(older), running))
                 .hasMessageContaining("would replace volume addons of service demo_web");

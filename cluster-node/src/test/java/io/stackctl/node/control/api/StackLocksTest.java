@@ -31,8 +31,8 @@ final class StackLocksTest {
         var third = claim("cid", "demo");
         assertThat(locks.status(first)).isEqualTo(new ClaimStatus.Granted());
         assertThat(locks.status(second)).isEqualTo(waitsFor("ann", "demo"));
-        locks.end(first);
-        assertThat(locks.status(first)).isEqualTo(new ClaimStatus.Over());
+        locks.release(first);
+        assertThat(locks.status(first)).isEqualTo(new ClaimStatus.Released());
         assertThat(locks.status(second)).isEqualTo(new ClaimStatus.Granted());
         assertThat(locks.status(third)).isEqualTo(waitsFor("bob", "demo"));
     }
@@ -48,7 +48,7 @@ final class StackLocksTest {
         var ann = claim("ann", "a", "b");
         var bob = claim("bob", "b", "a");
         assertThat(locks.status(ann)).isEqualTo(new ClaimStatus.Granted());
-        locks.end(ann);
+        locks.release(ann);
         assertThat(locks.status(bob)).isEqualTo(new ClaimStatus.Granted());
     }
 
@@ -58,7 +58,7 @@ final class StackLocksTest {
         var bob = claim("bob", "a", "b");
         var cid = claim("cid", "b");
         assertThat(locks.status(cid)).isEqualTo(waitsFor("bob", "b"));
-        locks.end(bob);
+        locks.release(bob);
         assertThat(locks.status(cid)).isEqualTo(new ClaimStatus.Granted());
         assertThat(locks.status(ann)).isEqualTo(new ClaimStatus.Granted());
     }
@@ -69,17 +69,17 @@ final class StackLocksTest {
         var bob = claim("bob", "demo");
         var cid = claim("cid", "demo");
         now = NOW.plusSeconds(60);
-        locks.end(ann);
+        locks.release(ann);
         assertThat(locks.status(bob)).isEqualTo(new ClaimStatus.Granted());
-        assertThat(locks.status(cid)).isEqualTo(new ClaimStatus.Waits(new LockHolder("demo", "bob", "deploy", now)));
+        assertThat(locks.status(cid)).isEqualTo(new ClaimStatus.Waiting(new LockHolder("demo", "bob", "deploy", now)));
     }
 
     @Test
     void aWriteWithTheTokenOfAClientThatStillWaitsIsRefused() throws StatusException {
         var ann = claim("ann", "demo");
         var bob = claim("bob", "demo");
-        locks.write(stacks("demo"), ann.token(), "ann", "deploy").close();
-        assertThatThrownBy(() -> locks.write(stacks("demo"), bob.token(), "bob", "deploy"))
+        locks.beginWrite(stacks("demo"), ann.token(), "ann", "deploy").close();
+        assertThatThrownBy(() -> locks.beginWrite(stacks("demo"), bob.token(), "bob", "deploy"))
                 .isInstanceOf(StatusException.class)
                 .hasMessageContaining("locked by ann");
     }
@@ -88,13 +88,13 @@ final class StackLocksTest {
     void aTokenIsNoRightToOtherStacks() throws StatusException {
         var ann = claim("ann", "demo");
         var _ = claim("bob", "shop");
-        assertThatThrownBy(() -> locks.write(stacks("demo", "shop"), ann.token(), "ann", "rm"))
+        assertThatThrownBy(() -> locks.beginWrite(stacks("demo", "shop"), ann.token(), "ann", "rm"))
                 .hasMessageContaining("locked by");
     }
 
     @Test
     void aWriteWithoutAClaimIsOneUntilItGetsAResponse() throws StatusException {
-        var writing = locks.write(stacks("demo"), "", "ann", "deploy");
+        var writing = locks.beginWrite(stacks("demo"), "", "ann", "deploy");
         var bob = claim("bob", "demo");
         assertThat(locks.status(bob)).isEqualTo(waitsFor("ann", "demo"));
         writing.close();
@@ -105,7 +105,7 @@ final class StackLocksTest {
     void inAnotherTermTheLocksOfThisOneAreGone() throws StatusException {
         var ann = claim("ann", "demo");
         term = OptionalLong.of(2);
-        assertThat(locks.status(ann)).isEqualTo(new ClaimStatus.Over());
+        assertThat(locks.status(ann)).isEqualTo(new ClaimStatus.Released());
         assertThat(locks.status(claim("bob", "demo"))).isEqualTo(new ClaimStatus.Granted());
     }
 
@@ -114,8 +114,8 @@ final class StackLocksTest {
         var before = claim("ann", "demo");
         var bob = claim("bob", "demo");
         var again = locks.claim(before.token(), stacks("demo"), "ann", "deploy");
-        assertThat(locks.status(before)).isEqualTo(new ClaimStatus.Over());
-        locks.end(before);
+        assertThat(locks.status(before)).isEqualTo(new ClaimStatus.Released());
+        locks.release(before);
         assertThat(locks.status(again)).isEqualTo(new ClaimStatus.Granted());
         assertThat(locks.status(bob)).isEqualTo(waitsFor("ann", "demo"));
     }
@@ -125,7 +125,7 @@ final class StackLocksTest {
         var before = claim("ann", "demo");
         term = OptionalLong.of(2);
         var _ = locks.claim(before.token(), stacks("demo"), "ann", "deploy");
-        locks.write(stacks("demo"), before.token(), "ann", "deploy").close();
+        locks.beginWrite(stacks("demo"), before.token(), "ann", "deploy").close();
     }
 
     @Test
@@ -143,7 +143,7 @@ final class StackLocksTest {
 
     @Test
     void theQueueHasAnEnd() throws StatusException {
-        for (int i = 0; i < StackLockLimits.CLAIMS; i++) {
+        for (int i = 0; i < StackLockLimits.MAX_CLAIMS; i++) {
             var _ = claim("ann", "demo");
         }
         assertThatThrownBy(() -> claim("bob", "demo")).hasMessageContaining("too many clients");
@@ -158,6 +158,6 @@ final class StackLocksTest {
     }
 
     private static ClaimStatus waitsFor(String who, String stack) {
-        return new ClaimStatus.Waits(new LockHolder(stack, who, "deploy", NOW));
+        return new ClaimStatus.Waiting(new LockHolder(stack, who, "deploy", NOW));
     }
 }

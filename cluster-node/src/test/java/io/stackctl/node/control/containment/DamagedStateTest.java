@@ -47,7 +47,8 @@ final class DamagedStateTest {
 
     @Test
     void theNodeKeepsAllItsTasksAndOnlyALeaderQuarantines() {
-        var tasks = nodeStates.of(damaged).orElseThrow().picture(NODE).tasks().values();
+        var tasks =
+                nodeStates.compute(damaged).orElseThrow().picture(NODE).tasks().values();
 
         assertThat(tasks).map(task -> task.spec().name()).containsExactly("bad", "good");
         assertThat(tasks).allMatch(task -> task.desired() == Desired.RUNNING);
@@ -60,7 +61,7 @@ final class DamagedStateTest {
 
     @Test
     void theNextTransactionAfterARepairRestoresTheAssignment() {
-        var partial = nodeStates.of(damaged).orElseThrow();
+        var partial = nodeStates.compute(damaged).orElseThrow();
 
         var repaired = nodeStates.next(partial, intact, List.of()).orElseThrow();
 
@@ -73,7 +74,7 @@ final class DamagedStateTest {
         quarantines.changed(
                 new Workload.OfService(new ServiceId("bad")), damaged.revision().next());
 
-        var _ = nodeStates.of(damaged);
+        var _ = nodeStates.compute(damaged);
 
         assertThat(quarantines.workloads()).isEmpty();
     }

@@ -32,7 +32,7 @@ class EventLogTest {
         long number = log.firstAfter(second.revision().value(), second.ordinal());
         assertThat(names(number)).containsExactly("c");
         assertThat(names(log.firstAfter(0, 0))).containsExactly("a", "b", "c");
-        assertThat(names(log.end())).isEmpty();
+        assertThat(names(log.nextSequence())).isEmpty();
     }
 
     @Test
@@ -40,7 +40,7 @@ class EventLogTest {
         for (int i = 0; i < 600; i++) {
             join("old" + i, BEGIN);
         }
-        join("new", BEGIN.plus(EventLimits.AGE).plusSeconds(1));
+        join("new", BEGIN.plus(EventLimits.MAX_AGE).plusSeconds(1));
         var part = log.read(0, Duration.ZERO);
         assertThat(part.from()).isEqualTo(600);
         assertThat(part.events()).extracting(ClusterEvent::name).containsExactly("new");

@@ -158,7 +158,7 @@ class ForwardingTest {
                 .call(request(1));
 
         assertThat(ReaderFormat.of(received.get())).isEqualTo(FieldFormats.newest());
-        assertThat(MetadataLimit.of(received.get())).isEqualTo(MetadataLimit.BYTES);
+        assertThat(MetadataLimit.of(received.get())).isEqualTo(MetadataLimit.MAX_BYTES);
     }
 
     @Test

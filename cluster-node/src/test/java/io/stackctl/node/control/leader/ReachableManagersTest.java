@@ -36,6 +36,7 @@ class ReachableManagersTest {
                 .with(new Change.PutNode(manager("m3", 2)));
         var responding =
                 List.of(new Peer(new NodeId("m1"), 1), new Peer(new NodeId("m2"), 1), new Peer(new NodeId("m3"), 2));
-        assertThat(ReachableManagers.voting(responding, state)).containsExactly(new NodeId("m1"), new NodeId("m3"));
+        assertThat(ReachableManagers.currentVoters(responding, state))
+                .containsExactly(new NodeId("m1"), new NodeId("m3"));
     }
 }

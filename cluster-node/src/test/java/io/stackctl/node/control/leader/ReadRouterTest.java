@@ -42,12 +42,12 @@ class ReadRouterTest {
         }
 
         @Override
-        public List<Peer> counting() {
+        public List<Peer> possibleVoters() {
             return List.of();
         }
 
         @Override
-        public boolean abandoned(Peer other) {
+        public boolean hasAbandoned(Peer other) {
             return false;
         }
 
@@ -57,28 +57,28 @@ class ReadRouterTest {
         }
 
         @Override
-        public Voted add(Peer voter, Duration limit) {
+        public ChangeResult add(Peer voter, Duration limit) {
             throw new AssertionError("a read changes nothing");
         }
 
         @Override
-        public Voted remove(Peer voter, Duration limit) {
+        public ChangeResult remove(Peer voter, Duration limit) {
             throw new AssertionError("a read changes nothing");
         }
 
         @Override
-        public boolean handOver(Duration limit) {
+        public boolean transferLeadership(Duration limit) {
             throw new AssertionError("a read changes nothing");
         }
 
         @Override
-        public Voted standAlone() {
+        public ChangeResult forceSingleVoter() {
             throw new AssertionError("a read changes nothing");
         }
 
         /** The first requests get no response, as during an election. */
         @Override
-        public boolean confirmLead(Duration limit) {
+        public boolean confirmLeadership(Duration limit) {
             return true;
         }
 
@@ -114,13 +114,13 @@ class ReadRouterTest {
     }
 
     private static Metadata headers(ReadRouter.ReadRoute path) {
-        assertThat(path).isInstanceOf(ReadRouter.ReadRoute.Here.class);
-        return ((ReadRouter.ReadRoute.Here) path).headers();
+        assertThat(path).isInstanceOf(ReadRouter.ReadRoute.Local.class);
+        return ((ReadRouter.ReadRoute.Local) path).headers();
     }
 
     private static Status refusal(ReadRouter.ReadRoute path) {
         assertThat(path).isInstanceOf(ReadRouter.ReadRoute.Refused.class);
-        return ((ReadRouter.ReadRoute.Refused) path).why().getStatus();
+        return ((ReadRouter.ReadRoute.Refused) path).failure().getStatus();
     }
 
     @Test
@@ -134,7 +134,7 @@ class ReadRouterTest {
     void whichManagersRespondIsReportedByTheLeader() throws Exception {
         var nodes = ControlGrpc.getListNodesMethod().getFullMethodName();
         assertThat(reads.route(nodes, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
-        assertThat(reads.route(nodes, stale())).isInstanceOf(ReadRouter.ReadRoute.Here.class);
+        assertThat(reads.route(nodes, stale())).isInstanceOf(ReadRouter.ReadRoute.Local.class);
         majority.silent.set(Integer.MAX_VALUE);
         assertThat(refusal(reads.route(nodes, new Metadata())).getDescription()).contains("--stale");
     }

@@ -29,12 +29,12 @@ class RecoveryTest {
         }
 
         @Override
-        public List<Peer> counting() {
+        public List<Peer> possibleVoters() {
             return voters();
         }
 
         @Override
-        public boolean abandoned(Peer other) {
+        public boolean hasAbandoned(Peer other) {
             return gone.contains(other.node().value());
         }
 
@@ -44,22 +44,22 @@ class RecoveryTest {
         }
 
         @Override
-        public Voted add(Peer voter, Duration limit) {
+        public ChangeResult add(Peer voter, Duration limit) {
             throw new AssertionError("no voter should be added");
         }
 
         @Override
-        public Voted remove(Peer voter, Duration limit) {
+        public ChangeResult remove(Peer voter, Duration limit) {
             throw new AssertionError("no voter should be removed");
         }
 
         @Override
-        public boolean handOver(Duration limit) {
+        public boolean transferLeadership(Duration limit) {
             return false;
         }
 
         @Override
-        public Voted standAlone() {
+        public ChangeResult forceSingleVoter() {
             throw new AssertionError("the manager is already the only voter");
         }
 
@@ -69,7 +69,7 @@ class RecoveryTest {
         }
 
         @Override
-        public boolean confirmLead(Duration limit) {
+        public boolean confirmLeadership(Duration limit) {
             return true;
         }
     }
@@ -85,12 +85,12 @@ class RecoveryTest {
     @Test
     void oneThatEndedInItsMiddleCanBeDoneAgain() {
         var recovery = new Recovery(() -> Optional.of(new Alone(List.of("m2", "m3"))), () -> managers("m1", "m2"));
-        assertThatCode(recovery::standAlone).doesNotThrowAnyException();
+        assertThatCode(recovery::becomeSoleVoter).doesNotThrowAnyException();
     }
 
     @Test
     void aManagerThatDecidesAloneHasNothingToRecover() {
         var recovery = new Recovery(() -> Optional.of(new Alone(List.of("m2"))), () -> managers("m1", "m4"));
-        assertThatThrownBy(recovery::standAlone).hasMessageContaining("there is nothing to recover");
+        assertThatThrownBy(recovery::becomeSoleVoter).hasMessageContaining("there is nothing to recover");
     }
 }

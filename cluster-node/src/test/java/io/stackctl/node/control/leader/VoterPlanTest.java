@@ -78,7 +78,7 @@ class VoterPlanTest {
     void aLeaderThatIsToBeAnotherVoterHandsOverFirst() {
         node(new Peer(A.node(), 2), Node.Role.MANAGER);
         node(B, Node.Role.MANAGER);
-        assertThat(next(A, B)).contains(new VoterPlan.HandOver());
+        assertThat(next(A, B)).contains(new VoterPlan.TransferLeadership());
         assertThat(VoterPlan.next(state, List.of(A, B), B, Set.of())).contains(new VoterPlan.Remove(A));
         assertThat(VoterPlan.next(state, List.of(B), B, Set.of())).contains(new VoterPlan.Add(new Peer(A.node(), 2)));
     }
@@ -89,7 +89,7 @@ class VoterPlanTest {
         node(B, Node.Role.MANAGER);
         node(C, Node.Role.MANAGER);
         assertThat(next(A, B)).contains(new VoterPlan.Add(C));
-        assertThat(next(A, B, C)).contains(new VoterPlan.HandOver());
+        assertThat(next(A, B, C)).contains(new VoterPlan.TransferLeadership());
         assertThat(next(A)).as("no other voter could become the leader").contains(new VoterPlan.Add(B));
     }
 

@@ -98,7 +98,7 @@ class ClockStepTest {
         awaitDue("2030-01-02T03:00:00Z");
         for (var time : new String[] {"2030-01-01T02:59:00Z", "2030-01-01T03:00:01Z"}) {
             setClock(time);
-            loop.settle(LIMIT);
+            loop.flush(LIMIT);
         }
         assertThat(runs()).isOne();
     }

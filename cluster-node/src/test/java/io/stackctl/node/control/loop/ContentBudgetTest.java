@@ -40,7 +40,7 @@ class ContentBudgetTest {
     void whatDoesNotFitIsRefusedWithTheRemedy() {
         var state = ClusterState.EMPTY.with(config("a", 2 << 20));
         assertThat(BUDGET.refusal(state, List.of(config("b", 1 << 20)))).isEmpty();
-        assertThat(BUDGET.refusal(state, List.of(config("b", 2 << 20))).map(RequestError::sentence))
+        assertThat(BUDGET.refusal(state, List.of(config("b", 2 << 20))).map(RequestError::message))
                 .hasValueSatisfying(sentence -> assertThat(sentence)
                         .contains("would use 4 MiB")
                         .contains("have room for only 3 MiB")
@@ -70,7 +70,7 @@ class ContentBudgetTest {
                 new Change.PutNode(node("older", Node.Role.MANAGER, 0)),
                 new Change.PutNode(node("worker", Node.Role.WORKER, 1 << 20))));
         assertThat(BUDGET.refusal(state, List.of(config("b", 1 << 20)))).isEmpty();
-        assertThat(BUDGET.refusal(state, List.of(config("b", 3 << 19))).map(RequestError::sentence))
+        assertThat(BUDGET.refusal(state, List.of(config("b", 3 << 19))).map(RequestError::message))
                 .hasValueSatisfying(sentence ->
                         assertThat(sentence).contains("manager small has").contains("the daemon on small more memory"));
     }
@@ -85,7 +85,7 @@ class ContentBudgetTest {
         assertThat(promotion(state, "small"))
                 .isInstanceOfSatisfying(
                         Request.Planned.Refused.class,
-                        refused -> assertThat(refused.refusal().sentence())
+                        refused -> assertThat(refused.refusal().message())
                                 .contains("small has room for only 1 MiB")
                                 .contains("give its daemon more memory"));
         assertThat(join(state, Node.Role.MANAGER)).isInstanceOf(Request.Planned.Refused.class);

@@ -222,7 +222,7 @@ final class ControlLoopTest {
                 }
             });
             gate.open();
-            Await.until("the old term has ended", java.time.Duration.ofSeconds(LIMIT_SECONDS), () -> !loop.leading());
+            Await.until("the old term has ended", java.time.Duration.ofSeconds(LIMIT_SECONDS), () -> !loop.isLeader());
             store.lead();
             assertThat(requested.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isInstanceOf(Outcome.Done.class);
         }
@@ -273,7 +273,7 @@ final class ControlLoopTest {
             }
 
             @Override
-            public String again(Answered responded) {
+            public String replyToRetry(Answered responded) {
                 return "";
             }
         });
@@ -299,7 +299,7 @@ final class ControlLoopTest {
 
     private static Message joined(String node, String hostname) {
         var description = NodeBuilder.node(hostname, 1 << 30, Instant.EPOCH).description();
-        return new Message.Joined(new NodeId(node), 1, description, "192.0.2.1:2377");
+        return new Message.SessionStarted(new NodeId(node), 1, description, "192.0.2.1:2377");
     }
 
     private static Status running() {
@@ -342,7 +342,7 @@ final class ControlLoopTest {
         }
 
         @Override
-        public String again(Answered responded) {
+        public String replyToRetry(Answered responded) {
             return "";
         }
     }
@@ -376,7 +376,7 @@ final class ControlLoopTest {
         }
 
         @Override
-        public String again(Answered responded) {
+        public String replyToRetry(Answered responded) {
             return "again " + responded.revision();
         }
     }

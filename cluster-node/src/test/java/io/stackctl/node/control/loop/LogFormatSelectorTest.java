@@ -91,8 +91,8 @@ class LogFormatSelectorTest {
                 false,
                 Collections.emptySortedSet());
         var context = new Request.Context(NOW, new RandomIds());
-        var refused = (Request.Planned.Refused<NodeRequests.Changed>) promote.plan(state(2, "2", 1), context);
-        assertThat(refused.refusal().sentence())
+        var refused = (Request.Planned.Refused<NodeRequests.UpdateResult>) promote.plan(state(2, "2", 1), context);
+        assertThat(refused.refusal().message())
                 .isEqualTo(
                         "node w1 supports Raft log formats up to 1, but this cluster uses format 2: upgrade its daemon first");
         assertThat(promote.plan(state(2, "2", 2), context)).isInstanceOf(Request.Planned.Accepted.class);

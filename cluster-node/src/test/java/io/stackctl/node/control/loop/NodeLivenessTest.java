@@ -66,15 +66,15 @@ class NodeLivenessTest {
 
     @Test
     void aLostSessionCountsFromTheLastMessage() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         assertDownAt(state, 15);
     }
 
     @Test
     void aHostThatRefusesThePortHasHalfAMinuteAsLongAsItDoes() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         liveness.probed(NODE, ProbeResult.REFUSED, at(11));
         assertDownAt(state, 40);
         liveness.probed(NODE, ProbeResult.SILENCE, at(12));
@@ -83,8 +83,8 @@ class NodeLivenessTest {
 
     @Test
     void aDaemonThatHangsBehindAnOpenPortHasTheUsualTime() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         liveness.probed(NODE, ProbeResult.OPENED, at(11));
         assertDownAt(state, 15);
     }
@@ -104,8 +104,8 @@ class NodeLivenessTest {
         liveness.probed(NODE, ProbeResult.SILENCE, at(34));
         assertDownAt(large, 50);
 
-        liveness.joined(NODE, 1, at(40));
-        liveness.parted(NODE, 1, Optional.empty(), at(41));
+        liveness.sessionStarted(NODE, 1, at(40));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(41));
         liveness.probed(NODE, ProbeResult.OPENED, at(60));
         liveness.probed(NODE, ProbeResult.SILENCE, at(64));
         assertDownAt(large, 80);
@@ -122,14 +122,14 @@ class NodeLivenessTest {
         liveness.probed(NODE, ProbeResult.OPENED, at(1));
         assertDownAt(large, 30);
 
-        liveness.joined(new NodeId("early"), 1, at(25));
+        liveness.sessionStarted(new NodeId("early"), 1, at(25));
         assertDownAt(large, 40);
 
         // A node that keeps losing its session is no sign of progress.
-        liveness.joined(new NodeId("early"), 2, at(35));
+        liveness.sessionStarted(new NodeId("early"), 2, at(35));
         assertDownAt(large, 40);
 
-        liveness.joined(new NodeId("late"), 3, at(115));
+        liveness.sessionStarted(new NodeId("late"), 3, at(115));
         assertDownAt(large, 120);
     }
 
@@ -140,16 +140,16 @@ class NodeLivenessTest {
                 .toList());
         assertDownAt(large, 15);
 
-        liveness.joined(NODE, 1, at(2));
-        liveness.parted(NODE, 1, Optional.empty(), at(3));
+        liveness.sessionStarted(NODE, 1, at(2));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(3));
         assertDownAt(large, 17);
 
         liveness.probed(NODE, ProbeResult.SILENCE, at(4));
         assertDownAt(large, 8);
 
         // Once the nodes have reconnected, silence alone is enough.
-        liveness.joined(NODE, 2, at(100));
-        liveness.parted(NODE, 2, Optional.empty(), at(110));
+        liveness.sessionStarted(NODE, 2, at(100));
+        liveness.sessionEnded(NODE, 2, Optional.empty(), at(110));
         assertDownAt(large, 115);
     }
 
@@ -159,7 +159,7 @@ class NodeLivenessTest {
                 .mapToObj(number -> node("down" + number, Node.State.DOWN, START))
                 .toList());
         liveness.probed(NODE, ProbeResult.OPENED, at(1));
-        liveness.joined(new NodeId("other"), 1, at(14));
+        liveness.sessionStarted(new NodeId("other"), 1, at(14));
         assertDownAt(small, 15);
     }
 
@@ -175,17 +175,17 @@ class NodeLivenessTest {
     void nodesHaveTheTimeToFindANewLeaderHoweverSoonASilentOneIsDown() {
         var hasty = state.with(new Change.PutSettings(state.settings().withNodeDownAfter(Duration.ofSeconds(1))));
         assertDownAt(hasty, 5);
-        liveness.joined(NODE, 1, at(2));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(2));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         assertDownAt(hasty, 11);
     }
 
     @Test
     void aDaemonThatAnnouncedItsStopHasTheTimeItRequestedButNoMoreThanAMinute() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10));
         assertDownAt(state, 70);
-        liveness.parted(NODE, 1, Optional.of(Duration.ofHours(1)), at(10));
+        liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofHours(1)), at(10));
         assertDownAt(state, 70);
         liveness.probed(NODE, ProbeResult.OPENED, at(11));
         liveness.probed(NODE, ProbeResult.REFUSED, at(12));
@@ -194,8 +194,8 @@ class NodeLivenessTest {
 
     @Test
     void aHostThatIsPoweredOffAfterItsDaemonAnnouncedItsStopIsDownAfterTheUsualTime() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10));
         liveness.probed(NODE, ProbeResult.REFUSED, at(12));
         liveness.probed(NODE, ProbeResult.SILENCE, at(13));
         assertDownAt(state, 17);
@@ -203,23 +203,23 @@ class NodeLivenessTest {
 
     @Test
     void aNodeThatWantsToBeBackBeforeItLeftIsOneThatLeaves() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.of(Duration.ofSeconds(Long.MIN_VALUE)), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofSeconds(Long.MIN_VALUE)), at(10));
         assertDownAt(state, 10);
     }
 
     @Test
     void aNodeThatLeavesIsDownAtOnce() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.of(Duration.ZERO), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.of(Duration.ZERO), at(10));
         assertDownAt(state, 10);
     }
 
     @Test
     void aNodeThatIsBackIsReadyAndAProbeThatComesLateCountsForNothing() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
-        liveness.joined(NODE, 1, at(12));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(12));
         liveness.probed(NODE, ProbeResult.REFUSED, at(13));
         assertThat(liveness.wakeAt(state)).isEmpty();
         assertThat(liveness.changes(state, at(100))).isEmpty();
@@ -227,9 +227,9 @@ class NodeLivenessTest {
 
     @Test
     void theEndOfASessionThatIsReportedAfterTheNextBeganReportsNothing() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.joined(NODE, 2, at(10));
-        assertThat(liveness.parted(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10)))
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionStarted(NODE, 2, at(10));
+        assertThat(liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofSeconds(60)), at(10)))
                 .isEmpty();
         assertThat(liveness.wakeAt(state)).isEmpty();
         assertThat(liveness.changes(state, at(100))).isEmpty();
@@ -237,8 +237,8 @@ class NodeLivenessTest {
 
     @Test
     void aNewLeaderWaitsForADaemonThatAnnouncedItsStopToTheOneBefore() {
-        liveness.joined(NODE, 1, at(1));
-        assertThat(liveness.parted(NODE, 1, Optional.of(Duration.ofHours(1)), at(10)))
+        liveness.sessionStarted(NODE, 1, at(1));
+        assertThat(liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofHours(1)), at(10)))
                 .contains(at(70));
         var reported = state.with(NodeReports.stopped(state, NODE, at(70), at(10)));
 
@@ -261,13 +261,13 @@ class NodeLivenessTest {
 
     @Test
     void ofVeryManyNodesThatFallSilentTogetherSomeAreCalledDownAtOneTime() {
-        var many = IntStream.rangeClosed(1, NodeLimits.CHANGED_PER_TURN + 1)
+        var many = IntStream.rangeClosed(1, NodeLimits.MAX_CHANGED_PER_TURN + 1)
                 .mapToObj(number -> node("n" + number, Node.State.READY, START.minusSeconds(60)))
                 .toList();
         var before = ClusterState.EMPTY.with(many);
         before.nodes().forEach(node -> liveness.probed(node.id(), ProbeResult.SILENCE, at(2)));
         var first = liveness.changes(before, at(5));
-        assertThat(first).hasSize(NodeLimits.CHANGED_PER_TURN);
+        assertThat(first).hasSize(NodeLimits.MAX_CHANGED_PER_TURN);
         assertThat(liveness.changes(before.with(first), at(5))).hasSize(1);
     }
 
@@ -280,8 +280,8 @@ class NodeLivenessTest {
 
     @Test
     void aDaemonThatIsAboutToGreetIsNotCalledDownBecauseItsPortOpens() {
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         liveness.probed(NODE, ProbeResult.REFUSED, at(20));
         liveness.probed(NODE, ProbeResult.OPENED, at(21));
         assertDownAt(state, 25);
@@ -291,8 +291,8 @@ class NodeLivenessTest {
     void whenANodeWasLastContactedIsKnownAlsoAfterItsSession() {
         assertThat(liveness.observed(at(1)).since()).isEqualTo(at(0));
         assertThat(liveness.observed(at(1)).nodes()).isEmpty();
-        liveness.joined(NODE, 1, at(1));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(1));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         assertThat(liveness.observed(at(20)).nodes())
                 .hasEntrySatisfying(
                         NODE, observation -> assertThat(observation.heard()).isEqualTo(at(10)));
@@ -308,8 +308,8 @@ class NodeLivenessTest {
         liveness.probed(NODE, ProbeResult.OPENED, at(1));
         assertDownAt(large, 120);
 
-        liveness.joined(NODE, 1, at(2));
-        liveness.parted(NODE, 1, Optional.empty(), at(10));
+        liveness.sessionStarted(NODE, 1, at(2));
+        liveness.sessionEnded(NODE, 1, Optional.empty(), at(10));
         liveness.probed(NODE, ProbeResult.SILENCE, at(11));
         // Five of the 4 s heartbeats of a cluster of this size.
         assertDownAt(large, 30);

@@ -62,7 +62,7 @@ class NodeReportsTest {
         report(Map.of(Kind.DISK_FULL, "full"));
 
         assertThat(NODE.description().formats()).isLessThan(NodeCondition.FORMAT);
-        state = state.with(NodeReports.joined(state, NODE.id(), NODE.description(), "192.0.2.1", now));
+        state = state.with(NodeReports.sessionStarted(state, NODE.id(), NODE.description(), "192.0.2.1", now));
 
         assertThat(stored()).isEmpty();
     }
@@ -71,12 +71,12 @@ class NodeReportsTest {
     void aLongMessageIsTruncated() {
         report(Map.of(Kind.DNS, "x".repeat(100_000)));
 
-        assertThat(stored().getFirst().message()).hasSize(NodeCondition.MESSAGE_LENGTH);
+        assertThat(stored().getFirst().message()).hasSize(NodeCondition.MAX_MESSAGE_LENGTH);
     }
 
     private List<Change> changes(ConditionReport report) {
         now = now.plusSeconds(60);
-        return NodeReports.checked(state, NODE.id(), report, now);
+        return NodeReports.conditionsReported(state, NODE.id(), report, now);
     }
 
     /** Returns the resulting events. */

@@ -51,7 +51,7 @@ class RootRotationTest {
     }
 
     private static List<NodeId> waiting(ClusterState state) {
-        return RootRotation.waiting(state).stream().map(Node::id).toList();
+        return RootRotation.pendingNodes(state).stream().map(Node::id).toList();
     }
 
     @Test
@@ -102,6 +102,6 @@ class RootRotationTest {
         assertThat(RootRotation.certified(state, A, JoinToken.digestInHex(trust.root())))
                 .isEmpty();
         assertThat(RootRotation.finish(state)).isEmpty();
-        assertThat(RootRotation.waiting(state)).isEmpty();
+        assertThat(RootRotation.pendingNodes(state)).isEmpty();
     }
 }

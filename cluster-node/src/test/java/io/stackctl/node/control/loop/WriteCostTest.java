@@ -56,10 +56,10 @@ class WriteCostTest {
         var node = state.nodes().get(LargeCluster.nodeId(0)).orElseThrow();
         var later = node.updatedAt().plusSeconds(1);
 
-        assertThat(NodeReports.joined(
+        assertThat(NodeReports.sessionStarted(
                         state, node.id(), node.description(), node.status().address(), later))
                 .isEmpty();
-        assertThat(NodeReports.joined(state, node.id(), node.description(), "192.0.2.99:2377", later))
+        assertThat(NodeReports.sessionStarted(state, node.id(), node.description(), "192.0.2.99:2377", later))
                 .hasSize(1);
     }
 
@@ -109,7 +109,7 @@ class WriteCostTest {
                         Throwable::printStackTrace)) {
             loop.start();
             store.start(new EventLog(new Publisher(loop), loop.quarantines()));
-            Await.until("the manager is the leader", LIMIT, loop::leading);
+            Await.until("the manager is the leader", LIMIT, loop::isLeader);
             write(loop, "warm-up");
 
             var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -131,6 +131,6 @@ class WriteCostTest {
             var _ = Replies.await(loop.submit(new ContentRequests.Create(
                     new RequestId(name), ObjectKind.CONFIG, name, Immutable.emptyMap(), CONTENT, Optional.empty())));
         }
-        loop.settle(LIMIT);
+        loop.flush(LIMIT);
     }
 }

@@ -105,14 +105,14 @@ class NotifierTest {
     }
 
     private void nodeReturns() throws InterruptedException {
-        loop.post(new Message.Joined(new NodeId("n1"), 1, NODE.description(), "192.0.2.1"));
+        loop.post(new Message.SessionStarted(new NodeId("n1"), 1, NODE.description(), "192.0.2.1"));
     }
 
     /** The new leader knows only the replicated state. */
     private void changeLeader() throws InterruptedException {
         notifier.close();
         store.follow();
-        Await.until("the term ends", LIMIT, () -> !loop.leading());
+        Await.until("the term ends", LIMIT, () -> !loop.isLeader());
         store.lead();
         assertThat(loop.awaitLeading(LIMIT)).isTrue();
         notifier = new Notifier(store::state, loop, QUICK);
@@ -182,7 +182,7 @@ class NotifierTest {
                 .contains("upgrade all managers first");
 
         var full = store.state();
-        for (int i = 0; i < NotifyLimits.WEBHOOKS; i++) {
+        for (int i = 0; i < NotifyLimits.MAX_WEBHOOKS; i++) {
             full = full.with(
                     new Change.PutWebhook(addition("w" + i, receiver.url()).webhook()));
         }

@@ -47,7 +47,7 @@ class FederationRequestsTest {
     /** Applies the request, and returns its refusal or an empty string. */
     private <T> String query(Request<T> request) {
         return switch (request.plan(state, new Request.Context(now, new RandomIds()))) {
-            case Request.Planned.Refused<T>(var refusal) -> refusal.sentence();
+            case Request.Planned.Refused<T>(var refusal) -> refusal.message();
             case Request.Planned.Accepted<T>(var changes, var _) -> {
                 state = state.with(changes);
                 yield "";
@@ -91,7 +91,7 @@ class FederationRequestsTest {
     @Test
     void expiredRecordsMakeRoomWithoutRevivingTheirTokens() {
         upgradeAndAddRule();
-        for (int job = 0; job < OidcLimits.CERTIFICATES_PER_RULE; job++) {
+        for (int job = 0; job < OidcLimits.MAX_CERTIFICATES_PER_RULE; job++) {
             assertThat(query(exchange("job" + job))).isEmpty();
         }
         assertThat(query(exchange("more"))).contains("100 valid certificates for rule shop");

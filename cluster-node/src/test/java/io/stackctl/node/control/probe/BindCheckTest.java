@@ -86,7 +86,7 @@ class BindCheckTest {
             var missing = query.getPathsList().stream()
                     .filter(path -> !path.equals(present))
                     .toList();
-            survey.take(
+            survey.accept(
                     HostReport.newBuilder()
                             .setId(query.getId())
                             .addAllMissingPaths(missing)

@@ -56,7 +56,7 @@ class ConnectivityCheckTest {
 
     private boolean send(NodeId node, ProbeRequest request) {
         var prober = Optional.ofNullable(probers.get(node));
-        prober.ifPresent(there -> Thread.startVirtualThread(() -> survey.get().take(there.probe(request), node)));
+        prober.ifPresent(there -> Thread.startVirtualThread(() -> survey.get().accept(there.probe(request), node)));
         return prober.isPresent();
     }
 

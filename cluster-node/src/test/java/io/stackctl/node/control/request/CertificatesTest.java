@@ -48,7 +48,7 @@ class CertificatesTest {
         var certificates = new Certificates(() -> state, _ -> vote, InstantSource.system(), Optional::empty);
         var request = SigningRequest.create();
         var chain = certificates.issue(M2, request.encoded()).getCertificates();
-        return request.certified(chain).subject();
+        return request.withCertificate(chain).subject();
     }
 
     /** With a certificate for the next incarnation, the node would delete a Raft log that is still needed. */

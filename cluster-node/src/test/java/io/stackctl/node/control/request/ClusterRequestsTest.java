@@ -49,7 +49,7 @@ class ClusterRequestsTest {
                 logs,
                 images);
         return switch (request.plan(with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
-            case Request.Planned.Refused<?>(var why) -> why.sentence();
+            case Request.Planned.Refused<?>(var why) -> why.message();
             case Request.Planned.Accepted<?> accepted -> {
                 var after = with(before).with(accepted.changes()).settings();
                 yield after.rotatesLogs() + " " + after.cleansImages();
@@ -74,7 +74,7 @@ class ClusterRequestsTest {
                 Optional.empty(),
                 Optional.empty());
         return switch (request.plan(with(before), new Request.Context(Instant.EPOCH, () -> "id"))) {
-            case Request.Planned.Refused<?>(var why) -> why.sentence();
+            case Request.Planned.Refused<?>(var why) -> why.message();
             case Request.Planned.Accepted<?> accepted -> {
                 var after = with(before);
                 for (var change : accepted.changes()) {

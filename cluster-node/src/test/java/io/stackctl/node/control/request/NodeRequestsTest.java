@@ -51,7 +51,7 @@ class NodeRequestsTest {
         return request.plan(state, new Request.Context(NOW, () -> "id"));
     }
 
-    private Request.Planned<NodeRequests.Changed> demote(String node, boolean force) {
+    private Request.Planned<NodeRequests.UpdateResult> demote(String node, boolean force) {
         return plan(demotion(node, force));
     }
 
@@ -68,7 +68,7 @@ class NodeRequestsTest {
     }
 
     private static String refusal(Request.Planned<?> planned) {
-        return planned instanceof Request.Planned.Refused<?>(var why) ? why.sentence() : "";
+        return planned instanceof Request.Planned.Refused<?>(var why) ? why.message() : "";
     }
 
     /**
@@ -102,10 +102,10 @@ class NodeRequestsTest {
             }
         }
         node("w", Node.Role.WORKER, Node.State.READY);
-        assertThat(demote("m0", false) instanceof Request.Planned.Accepted<NodeRequests.Changed>)
+        assertThat(demote("m0", false) instanceof Request.Planned.Accepted<NodeRequests.UpdateResult>)
                 .isEqualTo(allowed);
         boolean others = managers.length() > 1;
-        assertThat(demote("m0", true) instanceof Request.Planned.Accepted<NodeRequests.Changed>)
+        assertThat(demote("m0", true) instanceof Request.Planned.Accepted<NodeRequests.UpdateResult>)
                 .isEqualTo(others);
     }
 

@@ -95,7 +95,7 @@ final class AgentSessionTest {
     @Test
     void aNodeThatDiesWhileSomethingLargeIsInTransitIsLostAsSoonAsAnyOther() throws Exception {
         // The send timeout would also end the session, but later.
-        assertThat(ControlPlaneFixture.LIMIT).isLessThan(Limits.SEND_WAIT);
+        assertThat(ControlPlaneFixture.LIMIT).isLessThan(Limits.SEND_TIMEOUT);
         var session = world.session(new Outbox<>(new Peer(2)), true);
         var thread = Thread.ofVirtual().start(session::run);
         assertThat(thread.join(ControlPlaneFixture.LIMIT)).isTrue();
@@ -153,7 +153,7 @@ final class AgentSessionTest {
 
         assertThat(pieces)
                 .allSatisfy(
-                        piece -> assertThat(piece.getContent().size()).isLessThanOrEqualTo(ContentChunks.PIECE_BYTES));
+                        piece -> assertThat(piece.getContent().size()).isLessThanOrEqualTo(ContentChunks.CHUNK_BYTES));
         assertThat(ByteString.copyFrom(
                         pieces.stream().map(ContentPiece::getContent).toList()))
                 .isEqualTo(content);
@@ -191,7 +191,7 @@ final class AgentSessionTest {
     }
 
     private static ByteString content() {
-        var bytes = new byte[3 * ContentChunks.PIECE_BYTES + 17];
+        var bytes = new byte[3 * ContentChunks.CHUNK_BYTES + 17];
         new Random(1).nextBytes(bytes);
         return ByteString.copyFrom(bytes);
     }

@@ -28,7 +28,7 @@ class CommandRelayTest {
 
     @Test
     void whatIsTypedWhileTheCommandEndsGoesNowhere() {
-        assertThat(passage.join(node)).isTrue();
+        assertThat(passage.attach(node)).isTrue();
         passage.input(TYPED);
         passage.output(CODE);
         passage.complete();
@@ -42,19 +42,19 @@ class CommandRelayTest {
     @Test
     void aClientThatHasSentAllBeforeTheNodeCallsBackEndsTheInput() {
         passage.endInput();
-        passage.join(node);
+        passage.attach(node);
         assertThat(node.received).containsExactly(END);
     }
 
     @Test
     void neitherSideIsSentMoreThanTheOtherHasRoomFor() {
         node.ready = false;
-        passage.join(node);
+        passage.attach(node);
         assertThat(client.requested).isZero();
         assertThat(node.requested).isEqualTo(1);
         node.ready = true;
         client.ready = false;
-        passage.more();
+        passage.onReady();
         passage.output(CODE);
         assertThat(client.requested).isEqualTo(1);
         assertThat(node.requested).isEqualTo(1);
@@ -63,14 +63,14 @@ class CommandRelayTest {
     @Test
     void onlyANodeThatNeverCallsBackIsGivenUp() {
         var late = Status.UNAVAILABLE.asException();
-        passage.join(node);
-        passage.failUnjoined(late);
+        passage.attach(node);
+        passage.failIfUnattached(late);
         assertThat(ends).isEmpty();
 
         var silent = new CommandRelay(client, () -> ends.add("silent"));
-        silent.failUnjoined(late);
+        silent.failIfUnattached(late);
         assertThat(ends).containsExactly("silent");
-        assertThat(silent.join(new Side<>())).isFalse();
+        assertThat(silent.attach(new Side<>())).isFalse();
     }
 
     /** One side's stream. Like gRPC, it throws if it is used after it has ended. */

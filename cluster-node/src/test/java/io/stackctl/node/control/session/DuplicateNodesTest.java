@@ -32,8 +32,8 @@ class DuplicateNodesTest {
     @Test
     void anotherHostIsADuplicateOnlyIfTheOpenSessionKeepsReceivingMessages() {
         assertThat(admit(SECOND, 1, 100)).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(admit(SECOND, 1, 99 + DuplicateNodes.PROOF)).isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(admit(SECOND, 1, 100 + DuplicateNodes.PROOF)).isEqualTo(Status.Code.ALREADY_EXISTS);
+        assertThat(admit(SECOND, 1, 99 + DuplicateNodes.DUPLICATE_THRESHOLD)).isEqualTo(Status.Code.UNAVAILABLE);
+        assertThat(admit(SECOND, 1, 100 + DuplicateNodes.DUPLICATE_THRESHOLD)).isEqualTo(Status.Code.ALREADY_EXISTS);
     }
 
     @Test

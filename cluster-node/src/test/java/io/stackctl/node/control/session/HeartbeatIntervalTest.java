@@ -37,7 +37,7 @@ class HeartbeatIntervalTest {
         var idle = cluster(2_000);
         var nodeStates = new Pictures(idle.state(), placed, idle.names(), idle.frontends(), idle.common());
 
-        assertThat(HeartbeatInterval.scaled(nodeStates, NODE)).isEqualTo(Limits.HEARTBEAT);
+        assertThat(HeartbeatInterval.scaled(nodeStates, NODE)).isEqualTo(Limits.HEARTBEAT_INTERVAL);
         assertThat(HeartbeatInterval.scaled(nodeStates, LargeCluster.nodeId(1))).isEqualTo(Duration.ofSeconds(4));
     }
 

@@ -6,7 +6,7 @@ import io.netty.handler.codec.dns.DnsRecordType;
 import io.stackctl.node.FreePorts;
 import io.stackctl.node.dataplane.dns.DnsClient.Response;
 import io.stackctl.node.dataplane.dns.DnsTable.Client;
-import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import io.stackctl.node.dataplane.dns.DnsTable.ExternalDns;
 import io.stackctl.node.dataplane.dns.DnsTable.Zone;
 import io.stackctl.node.io.EventLoops;
 import java.io.IOException;
@@ -101,7 +101,7 @@ final class DnsServerTest {
                     SHOP_CLIENT,
                     Client.on(List.of("shop", "shared")),
                     BLOG_CLIENT,
-                    new Client(List.of("blog"), Optional.of("blog"), new DnsTable.Outside.HostResolvers())),
+                    new Client(List.of("blog"), Optional.of("blog"), new DnsTable.ExternalDns.HostResolvers())),
             Map.of(
                     "shop",
                     new Zone(
@@ -398,8 +398,8 @@ final class DnsServerTest {
     void aContainerQueriesTheServersOfItsServiceOrNothing() throws IOException {
         server.use(new DnsTable(
                 Map.of(
-                        SHOP_CLIENT, new Client(List.of(), Optional.empty(), new Outside.Servers(List.of(SECOND))),
-                        BLOG_CLIENT, new Client(List.of(), Optional.empty(), new Outside.NoResolver())),
+                        SHOP_CLIENT, new Client(List.of(), Optional.empty(), new ExternalDns.Servers(List.of(SECOND))),
+                        BLOG_CLIENT, new Client(List.of(), Optional.empty(), new ExternalDns.NoResolver())),
                 Map.of()));
         try (var first = FakeResolver.saying(upstream(FIRST), "1.1.1.1");
                 var second = FakeResolver.saying(upstream(SECOND), "2.2.2.2")) {

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.dataplane.dns.DnsTable.Client;
-import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import io.stackctl.node.dataplane.dns.DnsTable.ExternalDns;
 import io.stackctl.node.dataplane.dns.DnsTable.Zone;
 import java.net.InetAddress;
 import java.util.List;
@@ -47,8 +47,8 @@ class FullServiceNamesTest {
         }
     }
 
-    private static NameResolver.Found find(Optional<String> stack, String name) {
-        var client = new Client(List.of("first", "second"), stack, new Outside.HostResolvers());
+    private static NameResolver.Result find(Optional<String> stack, String name) {
+        var client = new Client(List.of("first", "second"), stack, new ExternalDns.HostResolvers());
         var first = Map.of("blog_web", ALIAS, "tasks.blog_web", ALIAS, "blog_web.second", ALIAS, "db", ALIAS);
         var second = Map.of("blog_web", SERVICE, "tasks.blog_web", SERVICE, "db", SERVICE);
         var table = new DnsTable(
@@ -61,13 +61,13 @@ class FullServiceNamesTest {
     @Test
     void theServiceWinsInEveryFormOfItsName() {
         for (var name : List.of("blog_web", "tasks.blog_web", "blog_web.second")) {
-            assertThat(find(Optional.of("shop"), name)).as(name).isEqualTo(new NameResolver.Found.Addresses(SERVICE));
+            assertThat(find(Optional.of("shop"), name)).as(name).isEqualTo(new NameResolver.Result.Addresses(SERVICE));
         }
-        assertThat(find(Optional.empty(), "db")).isEqualTo(new NameResolver.Found.Addresses(SERVICE));
+        assertThat(find(Optional.empty(), "db")).isEqualTo(new NameResolver.Result.Addresses(SERVICE));
     }
 
     @Test
     void aStandaloneServiceDoesNotTakeAShortNameOfTheClientsStack() {
-        assertThat(find(Optional.of("shop"), "db")).isEqualTo(new NameResolver.Found.Addresses(ALIAS));
+        assertThat(find(Optional.of("shop"), "db")).isEqualTo(new NameResolver.Result.Addresses(ALIAS));
     }
 }

@@ -58,7 +58,7 @@ final class QueryTest {
                 Reply.of(bytes, query.id(), query);
             }
             case Received.Malformed malformed -> Messages.headerOnly(malformed);
-            case Received.Noise() -> {
+            case Received.Ignored() -> {
                 // Dropped.
             }
         }

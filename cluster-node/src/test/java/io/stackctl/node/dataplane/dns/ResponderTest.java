@@ -24,15 +24,15 @@ class ResponderTest {
             var responses = new ArrayList<byte[]>();
             byte[] query = DnsClient.query(7, "web.", DnsRecordType.A, 0);
 
-            responder.overUdp(CLIENT, query, loops.group().next(), responses::add);
+            responder.handleUdp(CLIENT, query, loops.group().next(), responses::add);
             assertThat(responses).isEmpty();
-            assertThat(responder.passedOn()).isZero();
+            assertThat(responder.forwarded()).isZero();
 
             var addresses = List.of(InetAddress.ofLiteral("10.1.0.1"));
             responder.use(new NameResolver(new DnsTable(
                     Map.of(CLIENT, Client.on(List.of("shop"))),
                     Map.of("shop", new Zone(Map.of("web", addresses), Map.of())))));
-            responder.overUdp(CLIENT, query, loops.group().next(), responses::add);
+            responder.handleUdp(CLIENT, query, loops.group().next(), responses::add);
             assertThat(responses).hasSize(1);
         }
     }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.netty.handler.codec.dns.DnsRecordType;
 import io.stackctl.node.dataplane.dns.DnsTable.Client;
-import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import io.stackctl.node.dataplane.dns.DnsTable.ExternalDns;
 import io.stackctl.node.dataplane.dns.DnsTable.Zone;
 import java.net.InetAddress;
 import java.util.List;
@@ -75,7 +75,7 @@ class StackScopedNamesTest {
     @Test
     void theSuffixOfAnotherNetworkIsUnknown() {
         assertThat(names.find(BLOG, new Question("db.own", DnsRecordType.A.intValue(), Query.CLASS_IN, 0)))
-                .isEqualTo(new NameResolver.Found.Unknown());
+                .isEqualTo(new NameResolver.Result.Unknown());
     }
 
     private static InetAddress address(int last) {
@@ -83,11 +83,11 @@ class StackScopedNamesTest {
     }
 
     private static Client client(String stack, String... networks) {
-        return new Client(List.of(networks), Optional.of(stack), new Outside.HostResolvers());
+        return new Client(List.of(networks), Optional.of(stack), new ExternalDns.HostResolvers());
     }
 
     private List<InetAddress> found(InetAddress client, String name) {
         var query = new Question(name, DnsRecordType.A.intValue(), Query.CLASS_IN, 0);
-        return ((NameResolver.Found.Addresses) names.find(client, query)).addresses();
+        return ((NameResolver.Result.Addresses) names.find(client, query)).addresses();
     }
 }

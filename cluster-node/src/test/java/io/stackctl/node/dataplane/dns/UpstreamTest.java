@@ -7,7 +7,7 @@ import io.netty.handler.codec.dns.DnsRecordType;
 import io.stackctl.fixtures.Await;
 import io.stackctl.node.FreePorts;
 import io.stackctl.node.dataplane.dns.DnsTable.Client;
-import io.stackctl.node.dataplane.dns.DnsTable.Outside;
+import io.stackctl.node.dataplane.dns.DnsTable.ExternalDns;
 import io.stackctl.node.io.EventLoops;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +49,7 @@ final class UpstreamTest {
         var settings = new DnsSettings(file, port, upstreamPort, Duration.ofMillis(50), Duration.ofSeconds(30), 16);
         server = new DnsServer(loops, settings, () -> ofEngine);
         assertThat(server.listenOn(Set.of(GATEWAY))).isEmpty();
-        var client = new Client(List.of(), Optional.empty(), new Outside.Servers(List.of(SILENT, OF_SERVICE)));
+        var client = new Client(List.of(), Optional.empty(), new ExternalDns.Servers(List.of(SILENT, OF_SERVICE)));
         server.use(new DnsTable(Map.of(CLIENT_WITH_SERVERS, client), Map.of()));
     }
 

@@ -120,10 +120,10 @@ final class HeldConnectionsTest {
                         .toList()))
                 .isEmpty();
         var clients = new ArrayList<TestClient>();
-        for (int i = 0; i < SETTINGS.held(); i++) {
+        for (int i = 0; i < SETTINGS.maxHeld(); i++) {
             clients.add(new TestClient(ports.get(i % 2)));
         }
-        Await.until("all connections are held", () -> proxy.heldConnections() == SETTINGS.held());
+        Await.until("all connections are held", () -> proxy.heldConnections() == SETTINGS.maxHeld());
         assertThatThrownBy(() -> TestClient.queryOnce(port, "one too many")).isInstanceOf(IOException.class);
         assertThat(proxy.use(List.of())).isEmpty();
         for (var client : clients) {

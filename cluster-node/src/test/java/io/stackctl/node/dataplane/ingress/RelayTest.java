@@ -95,7 +95,8 @@ final class RelayTest {
                 var client = connect(service)) {
             client.getOutputStream().write('x');
             client.shutdownOutput();
-            Await.until("the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
+            Await.until(
+                    "the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.MAX_BUFFER_BYTES / 2);
             assertThat(client.getInputStream().readAllBytes()).isEqualTo(response);
         }
     }
@@ -126,8 +127,9 @@ final class RelayTest {
             InputStream in = client.getInputStream();
             in.readNBytes(1);
             // The kernel may buffer any amount, but the proxy must stop at its own limit.
-            Await.until("the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
-            assertThat(proxy.bufferedBytes()).isLessThanOrEqualTo(IngressLimits.BUFFER_BYTES + 64 * 1024);
+            Await.until(
+                    "the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.MAX_BUFFER_BYTES / 2);
+            assertThat(proxy.bufferedBytes()).isLessThanOrEqualTo(IngressLimits.MAX_BUFFER_BYTES + 64 * 1024);
             assertThat(written.get()).isLessThan(LARGE);
 
             byte[] rest = in.readAllBytes();
@@ -156,7 +158,8 @@ final class RelayTest {
                     throw new UncheckedIOException(failure);
                 }
             });
-            Await.until("the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.BUFFER_BYTES / 2);
+            Await.until(
+                    "the proxy's buffer is full", () -> proxy.bufferedBytes() >= IngressLimits.MAX_BUFFER_BYTES / 2);
             assertThat(written.get()).isLessThan(LARGE);
             mayRead.countDown();
             assertThat(received.get()).isEqualTo(upload);

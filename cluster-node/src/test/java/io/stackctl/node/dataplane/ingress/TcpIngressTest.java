@@ -191,7 +191,7 @@ final class TcpIngressTest {
                         .isEqualTo("0d0a0d0a000d0a515549540a" + "21210024" + one + one + ports + "78");
             }
             var here = InetAddress.ofLiteral("127.0.0.1");
-            proxy.passOn(new Transit(Optional.of(here), Set.of(here), false));
+            proxy.setTransit(new Transit(Optional.of(here), Set.of(here), false));
             try (var client = new TestClient(port)) {
                 assertThat(echoed(client))
                         .as("another node has already sent the PROXY header")
@@ -248,12 +248,12 @@ final class TcpIngressTest {
                 SETTINGS.connectTimeout(),
                 hold,
                 held,
-                SETTINGS.held(),
-                SETTINGS.connections(),
+                SETTINGS.maxHeld(),
+                SETTINGS.maxConnections(),
                 connectionsOfPort,
-                SETTINGS.bufferedBytes(),
-                SETTINGS.flowIdle(),
-                SETTINGS.flowsOfPort());
+                SETTINGS.maxBufferedBytes(),
+                SETTINGS.flowIdleTimeout(),
+                SETTINGS.maxFlowsPerPort());
     }
 
     @Test
@@ -303,8 +303,8 @@ final class TcpIngressTest {
             for (int i = 0; i < readers; i++) {
                 clients.add(new TestClient(port));
             }
-            Await.until("the budget is spent", () -> proxy.bufferedBytes() > SETTINGS.bufferedBytes());
-            long most = SETTINGS.bufferedBytes() + readers * 16_384L;
+            Await.until("the budget is spent", () -> proxy.bufferedBytes() > SETTINGS.maxBufferedBytes());
+            long most = SETTINGS.maxBufferedBytes() + readers * 16_384L;
             for (TestClient client : clients) {
                 assertThat(proxy.bufferedBytes()).isLessThanOrEqualTo(most);
                 assertThat(client.socket().getInputStream().readAllBytes()).hasSize(1024 * chunk.length);

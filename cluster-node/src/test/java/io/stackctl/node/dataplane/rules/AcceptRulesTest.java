@@ -7,18 +7,18 @@ import org.junit.jupiter.api.Test;
 class AcceptRulesTest {
     @Test
     void theOperatorsChainCountsOnlyBeforeTheEnginesOwn() {
-        assertThat(AcceptRules.first("""
+        assertThat(AcceptRules.firstEngineChain("""
                 -P FORWARD DROP
                 -A FORWARD -j ufw-before-forward
                 -A FORWARD -j DOCKER-USER
                 -A FORWARD -j DOCKER-ISOLATION-STAGE-1
                 -A FORWARD -o docker0 -j DOCKER
                 """)).contains("DOCKER-USER");
-        assertThat(AcceptRules.first("""
+        assertThat(AcceptRules.firstEngineChain("""
                 -P FORWARD ACCEPT
                 -A FORWARD -j DOCKER-FORWARD
                 -A FORWARD -j DOCKER-USER
                 """)).contains("DOCKER-FORWARD");
-        assertThat(AcceptRules.first("-P FORWARD ACCEPT\n")).isEmpty();
+        assertThat(AcceptRules.firstEngineChain("-P FORWARD ACCEPT\n")).isEmpty();
     }
 }

@@ -52,7 +52,7 @@ class DrainingTasksTest {
                 Ipv6Rules.NONE.guests(),
                 List.of(new Ipv6Port("tcp", 8080, List.of(new Ipv6Port.Target(led, 80)), false)),
                 Immutable.sorted(List.of(here)),
-                Ipv6Rules.NONE.held());
+                Ipv6Rules.NONE.boundPorts());
     }
 
     @Test

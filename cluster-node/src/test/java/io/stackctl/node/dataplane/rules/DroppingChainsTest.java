@@ -40,7 +40,7 @@ class DroppingChainsTest {
                 "accept | ct state invalid drop | false | false"
             })
     void aChainIsNamedForWhatItDrops(String policy, String rule, boolean resolver, boolean tunnel) {
-        var found = DroppingChains.in(table("inet filter", policy, rule), 26_353, Optional.of(4789))
+        var found = DroppingChains.find(table("inet filter", policy, rule), 26_353, Optional.of(4789))
                 .toString();
         assertThat(found.contains("the resolver")).as(found).isEqualTo(resolver);
         assertThat(found.contains("the tunnel")).as(found).isEqualTo(tunnel);
@@ -49,7 +49,8 @@ class DroppingChainsTest {
     @ParameterizedTest
     @ValueSource(strings = {"ip filter", "inet firewalld", "ip stackctl-n1", "ip6 own"})
     void aTableThatLetsUsPassHidesNoOther(String name) {
-        assertThat(DroppingChains.in(table(name, "drop", "") + table("inet own", "drop", ""), 26_353, Optional.empty()))
+        assertThat(DroppingChains.find(
+                        table(name, "drop", "") + table("inet own", "drop", ""), 26_353, Optional.empty()))
                 .containsExactly("chain input of table inet own may drop traffic to the resolver (port 26353)");
     }
 }

@@ -15,7 +15,7 @@ class EngineTableTest {
         "counter drop comment \"UNPUBLISHED PORT DROP\", NONE"
     })
     void anEngineWithATableOfItsOwnLetsPassWhatItsOperatorHasNamed(String rule, Forwarding expected) {
-        assertThat(EngineTable.in("""
+        assertThat(EngineTable.parse("""
                 table ip docker-bridges {
                 	chain filter-forward-in__docker0 {
                 		ct state established,related counter accept

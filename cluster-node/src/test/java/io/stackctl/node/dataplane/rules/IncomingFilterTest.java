@@ -13,7 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 class IncomingFilterTest {
     @Test
     void aPolicyThatDropsIsAFilter() {
-        assertThat(IncomingFilter.in("""
+        assertThat(IncomingFilter.findInTable("""
                 table ip filter {
                 	chain INPUT {
                 		type filter hook input priority filter; policy drop;
@@ -25,7 +25,7 @@ class IncomingFilterTest {
 
     @Test
     void aRuleThatRefusesCountsWhereverTheInputChainLeads() {
-        assertThat(IncomingFilter.in("""
+        assertThat(IncomingFilter.findInTable("""
                 table inet firewalld {
                 	chain filter_INPUT {
                 		type filter hook input priority filter + 10; policy accept;
@@ -46,7 +46,7 @@ class IncomingFilterTest {
     /** Docker's own chains filter forwarded traffic, and invalid packets do not come from clients. */
     @Test
     void whatRefusesNoClientIsNoFilter() {
-        assertThat(IncomingFilter.in("""
+        assertThat(IncomingFilter.findInTable("""
                 table ip filter {
                 	chain INPUT {
                 		type filter hook input priority filter; policy accept;
@@ -66,16 +66,16 @@ class IncomingFilterTest {
 
     @Test
     void theOlderKindOfRulesCountsAsWell() {
-        assertThat(IncomingFilter.inLegacy("-P INPUT DROP\n-P FORWARD ACCEPT\n"))
+        assertThat(IncomingFilter.findInLegacy("-P INPUT DROP\n-P FORWARD ACCEPT\n"))
                 .contains("INPUT");
-        assertThat(IncomingFilter.inLegacy("""
+        assertThat(IncomingFilter.findInLegacy("""
                 -P INPUT ACCEPT
                 -P FORWARD DROP
                 -N banned
                 -A INPUT -p tcp -m multiport --dports 22 -j banned
                 -A banned -s 203.0.113.9/32 -j REJECT --reject-with icmp-port-unreachable
                 """)).contains("banned");
-        assertThat(IncomingFilter.inLegacy("-P INPUT ACCEPT\n-P FORWARD DROP\n-A FORWARD -j DROP\n"))
+        assertThat(IncomingFilter.findInLegacy("-P INPUT ACCEPT\n-P FORWARD DROP\n-A FORWARD -j DROP\n"))
                 .isEmpty();
     }
 
@@ -99,9 +99,9 @@ class IncomingFilterTest {
                 	}
                 }
                 """;
-        assertThat(IncomingFilter.in(ruleset, "ip")).isEmpty();
-        assertThat(IncomingFilter.in(ruleset, "ip6")).contains("chain INPUT of table ip6 filter");
-        assertThat(IncomingFilter.in(ruleset.replace("ip6", "inet"), "ip"))
+        assertThat(IncomingFilter.findInRuleset(ruleset, "ip")).isEmpty();
+        assertThat(IncomingFilter.findInRuleset(ruleset, "ip6")).contains("chain INPUT of table ip6 filter");
+        assertThat(IncomingFilter.findInRuleset(ruleset.replace("ip6", "inet"), "ip"))
                 .contains("chain INPUT of table inet filter");
     }
 

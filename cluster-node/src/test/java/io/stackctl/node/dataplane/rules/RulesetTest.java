@@ -31,11 +31,11 @@ class RulesetTest {
     void aChangeNamesOnlyWhatDiffers() {
         var before = of(Map.of("10.0.0.8", List.of("10.0.0.1"), "10.0.0.9", List.of("10.0.0.2")));
         var after = of(Map.of("10.0.0.8", List.of("10.0.0.1"), "10.0.0.9", List.of("10.0.0.2", "10.0.0.3")));
-        assertThat(after.since(before, RulesetTest::first)).isEqualTo("""
+        assertThat(after.updateScript(before, RulesetTest::first)).isEqualTo("""
                 flush chain ip t to-10.0.0.9
                 add rule ip t to-10.0.0.9  dnat to numgen inc mod 2 map { 0 : 10.0.0.2, 1 : 10.0.0.3 }
                 """);
-        assertThat(after.since(after, RulesetTest::first)).isEmpty();
+        assertThat(after.updateScript(after, RulesetTest::first)).isEmpty();
     }
 
     /**
@@ -45,12 +45,12 @@ class RulesetTest {
     @Test
     void aChainIsThereBeforeAnythingRoutesToItAndGoesAfterThat() {
         var one = of(Map.of("10.0.0.8", List.of("10.0.0.1")));
-        assertThat(one.since(EMPTY, RulesetTest::first)).isEqualTo("""
+        assertThat(one.updateScript(EMPTY, RulesetTest::first)).isEqualTo("""
                 add chain ip t to-10.0.0.8
                 add rule ip t to-10.0.0.8  dnat to numgen inc mod 1 map { 0 : 10.0.0.1 }
                 add element ip t services { 10.0.0.8 : goto to-10.0.0.8 }
                 """);
-        assertThat(EMPTY.since(one, RulesetTest::first)).isEqualTo("""
+        assertThat(EMPTY.updateScript(one, RulesetTest::first)).isEqualTo("""
                 delete element ip t services { 10.0.0.8 : goto to-10.0.0.8 }
                 flush chain ip t to-10.0.0.8
                 delete chain ip t to-10.0.0.8
@@ -60,7 +60,7 @@ class RulesetTest {
     @Test
     void anotherFrameReplacesTheWholeTableInOneStep() {
         var other = new Ruleset("t", " chain c { }\n", Table.empty(), new TreeMap<>());
-        assertThat(other.since(EMPTY, RulesetTest::first)).isEqualTo("""
+        assertThat(other.updateScript(EMPTY, RulesetTest::first)).isEqualTo("""
                 table ip t
                 delete table ip t
                 table ip t {

@@ -23,7 +23,7 @@ class StaleConnectionsTest {
             new Target(Ipv4Address.parse("198.19.0.2").orElseThrow(), 1040);
 
     private static ConnectionSelector datagramsOf(String responding) {
-        return ConnectionSelector.datagramsServedBy(InetAddress.ofLiteral(responding));
+        return ConnectionSelector.udpServedBy(InetAddress.ofLiteral(responding));
     }
 
     private static NodeRules rules(String protocol, List<Target> requested, List<Target> passed) {
@@ -85,7 +85,7 @@ class StaleConnectionsTest {
                 Ipv6Rules.NONE.guests(),
                 List.of(new Ipv6Port("udp", 8053, targets, false), new Ipv6Port("tcp", 8054, targets, false)),
                 Ipv6Rules.NONE.tasks(),
-                Ipv6Rules.NONE.held());
+                Ipv6Rules.NONE.boundPorts());
     }
 
     @Test

@@ -65,8 +65,8 @@ class TableContentTest {
         for (var step : steps) {
             carried = carried.next("vx", step);
             var again = content(step).ruleset();
-            assertThat(carried.ruleset().since(again, _ -> 0)).isEmpty();
-            assertThat(again.since(carried.ruleset(), _ -> 0)).isEmpty();
+            assertThat(carried.ruleset().updateScript(again, _ -> 0)).isEmpty();
+            assertThat(again.updateScript(carried.ruleset(), _ -> 0)).isEmpty();
         }
     }
 
@@ -75,7 +75,7 @@ class TableContentTest {
         var known = content(rules(all));
         var changed = rules(all.with(new Ipv4Address(FIRST + 7), List.of(GATEWAY)));
         return AllocatedBytes.of(() -> {
-            var text = known.next("vx", changed).ruleset().since(known.ruleset(), size -> {
+            var text = known.next("vx", changed).ruleset().updateScript(known.ruleset(), size -> {
                 written.add(size);
                 return 0;
             });

@@ -45,8 +45,8 @@ class CommandBatchesTest {
                 List.of("/bin/sh", "-c", "cd '" + directory + "'\n" + PROGRAM, "ip"), limit, idle, interfaces());
     }
 
-    private InterfaceNumbers interfaces() {
-        return new InterfaceNumbers(directory);
+    private InterfaceIndexes interfaces() {
+        return new InterfaceIndexes(directory);
     }
 
     private List<String> log() throws IOException {

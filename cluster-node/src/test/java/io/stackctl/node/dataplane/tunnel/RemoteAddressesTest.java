@@ -30,28 +30,28 @@ class RemoteAddressesTest {
     void onlyAddressesOfOtherNodesArePassedToTheKernel() {
         var all = endpoints(4);
         var first = RemoteAddresses.NONE.next(all, HERE);
-        assertThat(first.foreign().keys()).containsExactly(new Ipv4Address(1), new Ipv4Address(3));
+        assertThat(first.remote().keys()).containsExactly(new Ipv4Address(1), new Ipv4Address(3));
 
         // One address moves to this node, and another moves to a different node.
         var moved = all.with(new Ipv4Address(1), "192.0.2.1").with(new Ipv4Address(2), "192.0.2.3");
         var second = first.next(moved, HERE);
-        assertThat(second.foreign().keys()).containsExactly(new Ipv4Address(2), new Ipv4Address(3));
-        assertThat(changes(first.foreign(), second.foreign())).containsExactly(new Ipv4Address(1), new Ipv4Address(2));
+        assertThat(second.remote().keys()).containsExactly(new Ipv4Address(2), new Ipv4Address(3));
+        assertThat(changes(first.remote(), second.remote())).containsExactly(new Ipv4Address(1), new Ipv4Address(2));
 
         // This node's address changes.
-        assertThat(second.next(moved, Optional.of("192.0.2.3")).foreign().keys())
+        assertThat(second.next(moved, Optional.of("192.0.2.3")).remote().keys())
                 .containsExactly(new Ipv4Address(1), new Ipv4Address(3), new Ipv4Address(4));
     }
 
     @Test
     void whatTasksHereHaveIsNotForeignWhileNothingReportsWhichNodeThisIs() {
         var unknown = RemoteAddresses.NONE.next(endpoints(4), Optional.empty());
-        assertThat(unknown.besides(List.of(new Ipv4Address(2))).keys())
+        assertThat(unknown.excluding(List.of(new Ipv4Address(2))).keys())
                 .containsExactly(new Ipv4Address(1), new Ipv4Address(3), new Ipv4Address(4));
 
         // A task on another node may reuse the address of a task that has ended.
         var known = unknown.next(endpoints(4), HERE);
-        assertThat(known.besides(List.of(new Ipv4Address(1))).keys())
+        assertThat(known.excluding(List.of(new Ipv4Address(1))).keys())
                 .containsExactly(new Ipv4Address(1), new Ipv4Address(3));
     }
 }

@@ -35,8 +35,8 @@ import tools.jackson.databind.json.JsonMapper;
 class ContainerRequestTest {
     private static final EngineTraits PLAIN = new EngineTraits(ApiVersion.OLDEST, false);
     private static final Owner OWNER = new Owner(new ClusterId("c1"), new NodeId("n1"));
-    private static final Networking ON_FRONT =
-            new Networking.Own(List.of(endpoint("net-front", "10.0.1.5"), endpoint("net-back", "10.0.2.9")));
+    private static final Networking ON_FRONT = new Networking.ClusterNetworks(
+            List.of(endpoint("net-front", "10.0.1.5"), endpoint("net-back", "10.0.2.9")));
 
     @Test
     void everythingASpecCanExpressIsPassedToTheEngine() {
@@ -160,10 +160,10 @@ class ContainerRequestTest {
                  "NetworkingConfig": {"EndpointsConfig": {"net-front":
                    {"IPAMConfig": {"IPv4Address": "10.0.1.5"}, "MacAddress": "02:42:0a:00:01:05"}}}}
                 """));
-        assertThat(ContainerRequest.needs(order)).isEqualTo(ApiVersion.VOLUME_SUBPATH);
+        assertThat(ContainerRequest.minApiVersion(order)).isEqualTo(ApiVersion.VOLUME_SUBPATH);
         assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.OLDEST, false))
                 .hasSize(1);
-        assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.OURS, false))
+        assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.PREFERRED, false))
                 .isEmpty();
     }
 
@@ -186,7 +186,7 @@ class ContainerRequestTest {
         assertThat(body.propertyNames())
                 .containsExactly("Image", "Tty", "OpenStdin", "StopTimeout", "Labels", "HostConfig");
         assertThat(body.path("HostConfig").path("NetworkMode").asString("")).isEqualTo("host");
-        assertThat(ContainerRequest.needs(order)).isEqualTo(ApiVersion.OLDEST);
+        assertThat(ContainerRequest.minApiVersion(order)).isEqualTo(ApiVersion.OLDEST);
     }
 
     @Test
@@ -218,7 +218,7 @@ class ContainerRequestTest {
         assertThat(host.path("Mounts"))
                 .extracting(mount -> mount.path("Source").asString(""))
                 .containsExactly("/home", "/run/secrets/t1/1");
-        assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.OURS, true))
+        assertThat(ContainerRequest.ignoredSettings(order, ApiVersion.PREFERRED, true))
                 .containsExactly(
                         "the container may be unable to read /a:b: the engine cannot set an SELinux label on a file whose path contains a colon");
     }
@@ -232,7 +232,7 @@ class ContainerRequestTest {
                 Optional.empty(),
                 Ipv4Address.parse("10.0.1.1"));
 
-        var host = ContainerRequest.of(order().with(new Networking.Own(List.of(front))), PLAIN)
+        var host = ContainerRequest.of(order().with(new Networking.ClusterNetworks(List.of(front))), PLAIN)
                 .path("HostConfig");
 
         assertThat(host.path("Dns")).hasToString("[\"10.0.1.1\"]");

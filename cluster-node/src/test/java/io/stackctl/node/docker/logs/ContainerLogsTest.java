@@ -96,9 +96,9 @@ class ContainerLogsTest {
         nanos++;
         var stamp = STAMP.format(Instant.ofEpochSecond(1_800_000_000, nanos));
         var rest = line + "\n";
-        while (rest.length() > EngineLogChunk.FULL) {
-            keep(stream, stamp + rest.substring(0, EngineLogChunk.FULL));
-            rest = rest.substring(EngineLogChunk.FULL);
+        while (rest.length() > EngineLogChunk.FULL_CHUNK_BYTES) {
+            keep(stream, stamp + rest.substring(0, EngineLogChunk.FULL_CHUNK_BYTES));
+            rest = rest.substring(EngineLogChunk.FULL_CHUNK_BYTES);
         }
         keep(stream, stamp + rest);
     }
@@ -123,7 +123,7 @@ class ContainerLogsTest {
     void aLongLineIsOneLineHoweverManyAreRequested(boolean ofTerminal) throws RuntimeFailure {
         terminal = ofTerminal;
         var longLine = "x".repeat(40_000);
-        var exact = "y".repeat(EngineLogChunk.FULL);
+        var exact = "y".repeat(EngineLogChunk.FULL_CHUNK_BYTES);
         write(1, "before");
         write(1, longLine);
         write(1, exact);
@@ -175,9 +175,9 @@ class ContainerLogsTest {
         write(1, "x".repeat(5 << 20));
 
         var lines = read(-1);
-        assertThat(lines).hasSize(6).allMatch(line -> line.length() <= (1 << 20) + LogLines.CUT.length());
-        assertThat(lines.subList(0, 4)).allMatch(line -> line.endsWith("x" + LogLines.CUT));
-        assertThat(String.join("", lines).replace(LogLines.CUT, "")).hasSize(5 << 20);
+        assertThat(lines).hasSize(6).allMatch(line -> line.length() <= (1 << 20) + LogLines.SPLIT_MARKER.length());
+        assertThat(lines.subList(0, 4)).allMatch(line -> line.endsWith("x" + LogLines.SPLIT_MARKER));
+        assertThat(String.join("", lines).replace(LogLines.SPLIT_MARKER, "")).hasSize(5 << 20);
     }
 
     @ParameterizedTest

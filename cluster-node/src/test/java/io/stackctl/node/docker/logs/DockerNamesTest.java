@@ -55,7 +55,7 @@ class DockerNamesTest {
     @Test
     void versionsOfTheApiCompareByNumber() throws RuntimeFailure {
         assertThat(ApiVersion.parse("1.9")).isLessThan(ApiVersion.parse("1.41"));
-        assertThat(ApiVersion.OURS.orOlder(ApiVersion.parse("1.41"))).hasToString("1.41");
+        assertThat(ApiVersion.PREFERRED.min(ApiVersion.parse("1.41"))).hasToString("1.41");
         assertThatThrownBy(() -> ApiVersion.parse("soon")).isInstanceOf(RuntimeFailure.class);
     }
 

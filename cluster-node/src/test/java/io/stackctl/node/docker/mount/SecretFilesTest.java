@@ -49,14 +49,14 @@ class SecretFilesTest {
             public void unmount(Path path) {}
         };
 
-        assertThatThrownBy(() -> SecretFiles.at(directory, disk))
+        assertThatThrownBy(() -> SecretFiles.open(directory, disk))
                 .isInstanceOf(IOException.class)
                 .hasMessage(directory + " is not a dedicated tmpfs, so secrets stored there could be written to disk");
     }
 
     @Test
     void onlyTheDaemonsUserEntersTheDirectoryOfATask() throws IOException, RuntimeFailure {
-        var files = SecretFiles.at(directory, new FakeMemoryMount());
+        var files = SecretFiles.open(directory, new FakeMemoryMount());
 
         files.place("t1", List.of(file("password", "0400")), Optional.of("nameserver 10.0.0.1\n"), _ -> content());
 
@@ -69,7 +69,7 @@ class SecretFilesTest {
 
     @Test
     void aFileWithoutContentWaitsAndOneThatIsThereDoesNot() throws IOException, RuntimeFailure {
-        var files = SecretFiles.at(directory, new FakeMemoryMount());
+        var files = SecretFiles.open(directory, new FakeMemoryMount());
         var wanted = List.of(file("password", "0400"));
 
         assertThat(files.place("t1", wanted, Optional.empty(), _ -> Optional.empty()))
@@ -81,7 +81,7 @@ class SecretFilesTest {
 
     @Test
     void aUserThatIsNoNumberIsRefused() throws IOException {
-        var files = SecretFiles.at(directory, new FakeMemoryMount());
+        var files = SecretFiles.open(directory, new FakeMemoryMount());
         var reference = new FileReference("password", Optional.empty(), "password", "www-data", "0", 0400);
 
         assertThatThrownBy(() ->
@@ -92,7 +92,7 @@ class SecretFilesTest {
 
     @Test
     void removalLeavesNothingAndMayBeRepeated() throws IOException, RuntimeFailure {
-        var files = SecretFiles.at(directory, new FakeMemoryMount());
+        var files = SecretFiles.open(directory, new FakeMemoryMount());
         files.place("t1", List.of(file("password", "0400")), Optional.empty(), _ -> content());
 
         files.remove("t1");
@@ -118,7 +118,7 @@ class SecretFilesTest {
     @Test
     void anArchiveIsUnpackedOnItsOwnFileSystemAndRemovedWithoutFollowingLinks() throws IOException, RuntimeFailure {
         var memory = new FakeMemoryMount();
-        var files = SecretFiles.at(directory, memory);
+        var files = SecretFiles.open(directory, memory);
         files.place("t2", List.of(file("password", "0400")), Optional.empty(), _ -> content());
 
         var placed = files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("target"));
@@ -139,7 +139,7 @@ class SecretFilesTest {
 
     @Test
     void anArchiveWithALinkThatLeavesItIsRefused() throws IOException {
-        var files = SecretFiles.at(directory, new FakeMemoryMount());
+        var files = SecretFiles.open(directory, new FakeMemoryMount());
 
         assertThatThrownBy(() -> files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("../t2")))
                 .isInstanceOf(RuntimeFailure.class)

@@ -55,7 +55,7 @@ class EngineNetworksTest {
         engine = new FakeNetworkEngine();
         http = new EngineHttp(engine.address());
         networks = new EngineNetworks(
-                http, new Owner(new ClusterId("c"), new NodeId("n")), new Ipv6Obstacles(switchedOff));
+                http, new Owner(new ClusterId("c"), new NodeId("n")), new Ipv6Availability(switchedOff));
     }
 
     @AfterEach
@@ -77,8 +77,9 @@ class EngineNetworksTest {
     }
 
     private String asNamedForATask() {
-        var named = networks.name(new Networking.Own(List.of(new Endpoint("n1", TASK, Immutable.emptyMap()))));
-        return ((Networking.Own) named).endpoints().getFirst().network();
+        var named = networks.withEngineNames(
+                new Networking.ClusterNetworks(List.of(new Endpoint("n1", TASK, Immutable.emptyMap()))));
+        return ((Networking.ClusterNetworks) named).endpoints().getFirst().network();
     }
 
     @Test
@@ -168,14 +169,14 @@ class EngineNetworksTest {
         assertThat(engine.names()).containsExactly("tools", "n1");
         assertThat(asNamedForATask()).isEqualTo("n1");
         engine.run(VISITOR);
-        assertThat(networks.joined()).isEmpty();
+        assertThat(networks.standaloneAttachments()).isEmpty();
     }
 
     @Test
     void aContainerThatHasJoinedIsKnownByItsNamesAndAddresses() throws RuntimeFailure {
         networks.ensure(network(RANGE));
         engine.run(VISITOR);
-        assertThat(networks.joined())
+        assertThat(networks.standaloneAttachments())
                 .containsExactly(new StandaloneAttachment(
                         new AttachedContainer(
                                 new NetworkId("n1"),
@@ -198,8 +199,9 @@ class EngineNetworksTest {
 
     private Optional<Ipv6Address> ipv6OfATask() {
         var address = Ipv6Address.parse("fd00:7::a09:2");
-        var named = networks.name(new Networking.Own(List.of(new Endpoint("n1", TASK, Immutable.emptyMap(), address))));
-        return ((Networking.Own) named).endpoints().getFirst().ipv6();
+        var named = networks.withEngineNames(
+                new Networking.ClusterNetworks(List.of(new Endpoint("n1", TASK, Immutable.emptyMap(), address))));
+        return ((Networking.ClusterNetworks) named).endpoints().getFirst().ipv6();
     }
 
     @Test
@@ -211,7 +213,7 @@ class EngineNetworksTest {
         assertThat(made.path("IPAM").path("Config").path(1).toString())
                 .isEqualTo(
                         "{\"Subnet\":\"fd00:7::/64\",\"Gateway\":\"fd00:7::a09:1\",\"IPRange\":\"fd00:7::a09:f0/124\"}");
-        assertThat(networks.ipv6Obstacle()).isEmpty();
+        assertThat(networks.ipv6Problem()).isEmpty();
         assertThat(ipv6OfATask()).isPresent();
     }
 
@@ -224,7 +226,7 @@ class EngineNetworksTest {
         assertThat(engine.network("tools").path("Id").asString())
                 .as("created once")
                 .isEqualTo("id0");
-        assertThat(networks.ipv6Obstacle())
+        assertThat(networks.ipv6Problem())
                 .get()
                 .asString()
                 .contains("the Docker Engine rejects IPv6 networks: no IPv6 here");
@@ -236,12 +238,12 @@ class EngineNetworksTest {
         networks.ensure(network(RANGE));
         engine.run(VISITOR);
         networks.ensure(withIpv6(RANGE));
-        assertThat(networks.ipv6Obstacle()).get().asString().contains("containers still use network tools");
+        assertThat(networks.ipv6Problem()).get().asString().contains("containers still use network tools");
         assertThat(ipv6OfATask()).isEmpty();
         engine.removeContainers();
         networks.ensure(withIpv6(RANGE));
         assertThat(engine.network("tools").path("EnableIPv6").asBoolean()).isTrue();
-        assertThat(networks.ipv6Obstacle()).isEmpty();
+        assertThat(networks.ipv6Problem()).isEmpty();
     }
 
     @Test
@@ -249,7 +251,7 @@ class EngineNetworksTest {
         Files.writeString(switchedOff, "1\n");
         networks.ensure(withIpv6(RANGE));
         assertThat(engine.network("tools").path("EnableIPv6").asBoolean()).isFalse();
-        assertThat(networks.ipv6Obstacle()).get().asString().contains("net.ipv6.conf.all.disable_ipv6 is 1");
+        assertThat(networks.ipv6Problem()).get().asString().contains("net.ipv6.conf.all.disable_ipv6 is 1");
     }
 
     @Test
@@ -258,7 +260,7 @@ class EngineNetworksTest {
         networks.ensure(network(Optional.empty()));
         engine.run(VISITOR);
         var afterRestart = new EngineNetworks(
-                http, new Owner(new ClusterId("c"), new NodeId("n")), new Ipv6Obstacles(switchedOff));
+                http, new Owner(new ClusterId("c"), new NodeId("n")), new Ipv6Availability(switchedOff));
         afterRestart.ensure(wanted);
         assertThat(afterRestart.rank(wanted.id())).contains(new GatewayRank(false, false, "n1"));
         engine.removeContainers();

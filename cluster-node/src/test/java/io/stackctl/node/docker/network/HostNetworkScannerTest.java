@@ -35,7 +35,7 @@ class HostNetworkScannerTest {
                 """.formatted(own));
         write("sys/class/net/vx-transit/ifalias", "node1\n");
 
-        assertThat(new HostNetworkScanner(root).besides(List.of("n1")).routes())
+        assertThat(new HostNetworkScanner(root).scanExcluding(List.of("n1")).routes())
                 .extracting(Object::toString)
                 .containsExactly("10.9.0.0/16", "172.17.0.0/16");
     }
@@ -49,7 +49,7 @@ class HostNetworkScannerTest {
         write("etc/resolv.conf", "search corp\nnameserver 127.0.0.53\noptions edns0\n");
         write("run/systemd/resolve/resolv.conf", "nameserver 10.0.0.2\nnameserver fd00::1\nnameserver eth0\n");
 
-        assertThat(new HostNetworkScanner(root).besides(List.of()).routes())
+        assertThat(new HostNetworkScanner(root).scanExcluding(List.of()).routes())
                 .extracting(Object::toString)
                 .containsExactly("10.0.0.2/32");
     }

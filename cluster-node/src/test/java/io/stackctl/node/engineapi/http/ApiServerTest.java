@@ -86,7 +86,7 @@ final class ApiServerTest {
                     client.receive("\n\n");
                     client.send("HTTP/1.1 200 OK\nContent-Length: 6\n\nengine");
                 });
-                var _ = serve(engine, ours(_ -> new ApiResponse.Whole(200, Map.of(), "daemon")));
+                var _ = serve(engine, ours(_ -> new ApiResponse.Buffered(200, Map.of(), "daemon")));
                 var client = Wire.to(socket())) {
             client.send("GET /images/json HTTP/1.1\nHost: docker\n\nGET /ours HTTP/1.1\nHost: docker\n\n");
             client.receive("engine");
@@ -195,7 +195,7 @@ final class ApiServerTest {
     @Test
     void aSocketThatAnotherProcessListensAtStaysTheirs() throws IOException {
         try (var engine = engine(_ -> {});
-                var _ = serve(engine, ours(_ -> new ApiResponse.Whole(200, Map.of(), "")))) {
+                var _ = serve(engine, ours(_ -> new ApiResponse.Buffered(200, Map.of(), "")))) {
             assertThatThrownBy(() -> serve(engine, NONE)).hasMessage("another program is listening on " + socket());
             assertThatThrownBy(() -> ApiServer.start(directory.resolve("engine.sock"), LOOPS, engine.address(), NONE))
                     .isInstanceOf(IOException.class);
@@ -238,7 +238,7 @@ final class ApiServerTest {
     @Test
     void aBodyThatCannotBeValidIsRefused() throws IOException {
         try (var engine = engine(_ -> {});
-                var _ = serve(engine, ours(_ -> new ApiResponse.Whole(200, Map.of(), "")));
+                var _ = serve(engine, ours(_ -> new ApiResponse.Buffered(200, Map.of(), "")));
                 var client = Wire.to(socket())) {
             client.send("POST /ours HTTP/1.1\nHost: docker\nContent-Length: 100000000\n\n");
             client.send(new byte[5 << 20]);
@@ -249,7 +249,7 @@ final class ApiServerTest {
     @Test
     void whatFlowsEndsWithTheClient() throws Exception {
         var ended = new CountDownLatch(1);
-        var flow = new ApiResponse.Flow(200, Map.of(), client -> {
+        var flow = new ApiResponse.Streamed(200, Map.of(), client -> {
             try {
                 client.write("first".getBytes(UTF_8));
                 new CountDownLatch(1).await();
@@ -274,7 +274,7 @@ final class ApiServerTest {
                     received.complete(client.receive("{\"a\":12}"));
                     client.send("HTTP/1.1 201 Created\nContent-Length: 2\n\nid");
                 });
-                var _ = serve(engine, ours(_ -> new ApiResponse.OfEngine(Optional.of("{\"a\":12}"))));
+                var _ = serve(engine, ours(_ -> new ApiResponse.Proxied(Optional.of("{\"a\":12}"))));
                 var client = Wire.to(socket())) {
             client.send("POST /ours?name=n HTTP/1.1\nHost: docker\nTransfer-Encoding: chunked\n\n2\n{}\n0\n\n");
             assertThat(client.receive("id")).startsWith("HTTP/1.1 201 Created\n");
@@ -287,7 +287,7 @@ final class ApiServerTest {
     void aRequestMayBeCheckedAndStillBeTheEngines() throws IOException {
         try (var engine = engine(client -> client.send("HTTP/1.1 200 OK\nContent-Length: 5\n\n"
                         + client.receive("local").substring(0, 5)));
-                var _ = serve(engine, ours(_ -> ApiResponse.OfEngine.AS_IT_IS));
+                var _ = serve(engine, ours(_ -> ApiResponse.Proxied.UNCHANGED));
                 var client = Wire.to(socket())) {
             client.send("POST /ours/networks HTTP/1.1\nHost: docker\nContent-Length: 5\n\nlocal");
             client.receive("\n\nPOST ");

@@ -78,7 +78,7 @@ final class RemoteApiPortTest {
             client.send("got " + client.rest());
         });
         Endpoints endpoints = (_, path) -> path.segments().getFirst().equals("ours")
-                ? Optional.of(request -> new ApiResponse.Whole(200, Map.of(), "remote: " + request.remote()))
+                ? Optional.of(request -> new ApiResponse.Buffered(200, Map.of(), "remote: " + request.remote()))
                 : Optional.empty();
         server = ApiServer.start(directory.resolve("docker.sock"), loops, engine.address(), endpoints);
         var request = SigningRequest.create();
@@ -126,7 +126,7 @@ final class RemoteApiPortTest {
         var request = SigningRequest.create();
         var chain = authority.issue(
                 request.encoded(), MANAGER, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now());
-        return NodeCredentials.of(request.certified(chain), root);
+        return NodeCredentials.of(request.withCertificate(chain), root);
     }
 
     /** Connects with a manager's certificate and verifies the server's hostname, as Docker clients do. */
@@ -137,7 +137,7 @@ final class RemoteApiPortTest {
 
     private SSLSocket dial(KeyManager... keys) throws GeneralSecurityException, IOException {
         var context = SSLContext.getInstance("TLS");
-        context.init(keys, new TrustManager[] {CertificatePaths.to(certificates(root))}, null);
+        context.init(keys, new TrustManager[] {CertificatePaths.trusting(certificates(root))}, null);
         var socket = (SSLSocket) context.getSocketFactory().createSocket("127.0.0.1", port.port());
         var parameters = socket.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -217,7 +217,7 @@ final class RemoteApiPortTest {
         try (var client = dial()) {
             send(client, "POST /exec/1/start HTTP/1.1\nHost: docker\nConnection: Upgrade\nUpgrade: tcp\n\n");
             receive(client, "prompt> ");
-            gate.expel(managedBy(Node.Role.WORKER));
+            gate.closeUnauthorized(managedBy(Node.Role.WORKER));
             assertThat(client.getInputStream().readAllBytes()).isEmpty();
         }
     }

@@ -33,7 +33,7 @@ class SwarmEventTest {
     })
     void filtersMatchAsInDocker(String key, String value, boolean fits) throws ApiException {
         var query = Map.of("filters", List.of("{\"" + key + "\":[\"" + value + "\"]}"));
-        assertThat(EVENT.fits(Filters.any(new ApiPath(Optional.empty(), List.of("events"), query))))
+        assertThat(EVENT.matches(Filters.parseAnyKeys(new ApiPath(Optional.empty(), List.of("events"), query))))
                 .isEqualTo(fits);
     }
 }

@@ -101,7 +101,7 @@ class BlobStoreTest {
         store.collect(Set.of());
         assertThat(store.size(DIGEST)).isPresent();
 
-        now = now.plus(BlobLimits.HOLD).plusSeconds(1);
+        now = now.plus(BlobLimits.HOLD_DURATION).plusSeconds(1);
         store.collect(Set.of());
         assertThat(directory).isEmptyDirectory();
     }

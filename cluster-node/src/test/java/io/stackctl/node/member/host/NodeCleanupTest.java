@@ -29,9 +29,9 @@ class NodeCleanupTest {
         clearance.await(Duration.ofMillis(50));
         assertThat(engine.containers()).hasSize(3);
         engine.failNext(FakeRuntime.Verb.REMOVE, new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "in use"));
-        assertThat(clearance.force()).singleElement().asString().endsWith("(in use)");
+        assertThat(clearance.forceRemove()).singleElement().asString().endsWith("(in use)");
         assertThat(engine.containers()).hasSize(1);
-        assertThat(clearance.force()).isEmpty();
+        assertThat(clearance.forceRemove()).isEmpty();
         assertThat(engine.containers()).isEmpty();
         clearance.await(Duration.ofDays(1));
     }

@@ -50,6 +50,6 @@ class DockerApiAddressTest {
         assertThat(parse(line.split(" ", -1)))
                 .isInstanceOfSatisfying(
                         NodeConfig.Parsed.Invalid.class,
-                        invalid -> assertThat(invalid.sentence()).startsWith(reason));
+                        invalid -> assertThat(invalid.message()).startsWith(reason));
     }
 }

@@ -98,7 +98,7 @@ class JoinConnectivityCheckTest {
         var channel = InProcessChannelBuilder.forName(name).build();
         try {
             return new JoinConnectivityCheck(
-                            new NodeId(SELF), ManagerChannels.always(() -> channel), () -> Optional.of(others))
+                            new NodeId(SELF), ManagerChannels.fixed(() -> channel), () -> Optional.of(others))
                     .warning();
         } finally {
             channel.shutdownNow();

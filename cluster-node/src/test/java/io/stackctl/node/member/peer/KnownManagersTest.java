@@ -94,7 +94,7 @@ class KnownManagersTest {
                     Trust.CERTIFICATE_LIFE,
                     Instant.now());
             return NodeCredentials.of(
-                    request.certified(chain),
+                    request.withCertificate(chain),
                     authority.trust(Trust.CERTIFICATE_LIFE).root());
         } catch (TrustException e) {
             throw new AssertionError(e);
@@ -139,11 +139,11 @@ class KnownManagersTest {
         var home = channel();
         try (var managers = known(Optional.of(home))) {
             assertThat(managers.current()).isSameAs(home);
-            assertThat(managers.elsewhere()).isEmpty();
+            assertThat(managers.remoteChannel()).isEmpty();
 
             managers.failed(Optional.empty());
             assertRoutesThere(managers.current());
-            assertThat(managers.elsewhere()).isPresent();
+            assertThat(managers.remoteChannel()).isPresent();
 
             managers.failed(Optional.empty());
             assertThat(managers.current()).isSameAs(home);

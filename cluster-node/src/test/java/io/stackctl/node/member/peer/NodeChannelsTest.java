@@ -85,18 +85,18 @@ class NodeChannelsTest {
         var chain = authority.issue(
                 request.encoded(), SELF, Node.Role.MANAGER, CLUSTER, Trust.CERTIFICATE_LIFE, Instant.now());
         var own = NodeCredentials.of(
-                request.certified(chain),
+                request.withCertificate(chain),
                 authority.trust(Trust.CERTIFICATE_LIFE).root());
         try (var loops = EventLoops.start(1)) {
             try (var first = channels(loops, own, Optional.empty())) {
-                assertThat(first.to(OTHER)).isEmpty();
+                assertThat(first.channelTo(OTHER)).isEmpty();
             }
             try (var knowing = channels(loops, own, Optional.of("192.0.2.7:2377"))) {
-                assertThat(knowing.to(OTHER)).isPresent();
-                assertThat(knowing.urgentlyTo(OTHER)).isPresent().isNotEqualTo(knowing.to(OTHER));
+                assertThat(knowing.channelTo(OTHER)).isPresent();
+                assertThat(knowing.urgentChannelTo(OTHER)).isPresent().isNotEqualTo(knowing.channelTo(OTHER));
             }
             try (var again = channels(loops, own, Optional.empty())) {
-                assertThat(again.to(OTHER)).isPresent();
+                assertThat(again.channelTo(OTHER)).isPresent();
             }
         }
     }

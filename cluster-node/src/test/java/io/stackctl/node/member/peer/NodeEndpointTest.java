@@ -51,7 +51,8 @@ class NodeEndpointTest {
     /** Creates the endpoint of a former manager that is about to learn its current role. */
     private NodeEndpoint endpoint(EventLoops loops, Subject now, MembershipUpdate output) throws TrustException {
         var request = SigningRequest.create();
-        var before = request.certified(issue(request.encoded(), new Subject(NODE, Node.Role.MANAGER, 1, CLUSTER)));
+        var before =
+                request.withCertificate(issue(request.encoded(), new Subject(NODE, Node.Role.MANAGER, 1, CLUSTER)));
         var anywhere = new PeerAddress("127.0.0.1", 0);
         var certificate = new OwnCertificate(loops, Optional.of(NodeCredentials.of(before, root)));
         certificate.membershipReceived(output);

@@ -32,7 +32,7 @@ final class ContainerReader {
 
     /** {@code task} is the task template, which holds both the container spec and the log driver. */
     ContainerSpec read(RequestObject task) throws SpecException {
-        var container = task.part("ContainerSpec");
+        var container = task.object("ContainerSpec");
         if (container.text("Image").isEmpty()) {
             throw new SpecException("ContainerSpec: image reference must be provided");
         }
@@ -41,12 +41,12 @@ final class ContainerReader {
                 command(container),
                 naming(container),
                 container.pairs("Labels"),
-                MountReader.read(container.parts("Mounts")),
-                files(container.parts("Secrets"), "Secret", known::secret),
-                files(container.parts("Configs"), "Config", known::config),
-                container.has("Healthcheck") ? Optional.of(health(container.part("Healthcheck"))) : Optional.empty(),
-                container.given("StopSignal"),
-                container.time("StopGracePeriod").orElse(Defaults.STOP_GRACE),
+                MountReader.read(container.objects("Mounts")),
+                files(container.objects("Secrets"), "Secret", known::secret),
+                files(container.objects("Configs"), "Config", known::config),
+                container.has("Healthcheck") ? Optional.of(health(container.object("Healthcheck"))) : Optional.empty(),
+                container.optionalText("StopSignal"),
+                container.duration("StopGracePeriod").orElse(Defaults.STOP_GRACE),
                 PrivilegeReader.read(container, before.privileges(), submitted),
                 before.access(),
                 logs(task),
@@ -70,8 +70,8 @@ final class ContainerReader {
                 container.texts("Env").stream()
                         .sorted(Comparator.comparing(ContainerReader::variable))
                         .toList(),
-                container.given("Dir"),
-                container.given("User"),
+                container.optionalText("Dir"),
+                container.optionalText("User"),
                 container.texts("Groups"),
                 container.flag("TTY"),
                 container.flag("OpenStdin"),
@@ -107,9 +107,9 @@ final class ContainerReader {
                 hosts.add(new Naming.Host(fields[i], fields[0]));
             }
         }
-        var dns = container.part("DNSConfig");
+        var dns = container.object("DNSConfig");
         return new Naming(
-                container.given("Hostname"),
+                container.optionalText("Hostname"),
                 before.naming().domain(),
                 hosts,
                 servers(dns),
@@ -121,10 +121,10 @@ final class ContainerReader {
         int retries = check.count("Retries");
         return new Healthcheck(
                 check.texts("Test"),
-                check.time("Interval"),
-                check.time("Timeout"),
-                check.time("StartPeriod"),
-                check.time("StartInterval"),
+                check.duration("Interval"),
+                check.duration("Timeout"),
+                check.duration("StartPeriod"),
+                check.duration("StartInterval"),
                 retries == 0 ? Optional.empty() : Optional.of(retries));
     }
 
@@ -132,30 +132,30 @@ final class ContainerReader {
     private static List<FileReference> files(
             List<RequestObject> files, String kind, Function<String, Optional<ContentVersion>> version)
             throws SpecException {
-        var read = new ArrayList<FileReference>();
+        var references = new ArrayList<FileReference>();
         for (var file : files) {
             if (!file.has("File")) {
                 throw new SpecException("a " + kind.toLowerCase(Locale.ROOT)
                         + " without a File is not supported: the cluster does not run Windows containers");
             }
-            var target = file.part("File");
-            read.add(new FileReference(
+            var target = file.object("File");
+            references.add(new FileReference(
                     file.text(kind + "Name"),
                     version.apply(file.text(kind + "ID")),
                     target.text("Name"),
-                    target.given("UID").orElse(Defaults.FILE_OWNER),
-                    target.given("GID").orElse(Defaults.FILE_OWNER),
+                    target.optionalText("UID").orElse(Defaults.FILE_OWNER),
+                    target.optionalText("GID").orElse(Defaults.FILE_OWNER),
                     target.has("Mode") ? target.count("Mode") : Defaults.FILE_MODE));
         }
-        read.sort(Comparator.comparing(FileReference::name).thenComparing(FileReference::target));
-        return read;
+        references.sort(Comparator.comparing(FileReference::name).thenComparing(FileReference::target));
+        return references;
     }
 
     private static Optional<LogDriver> logs(RequestObject task) throws SpecException {
         if (!task.has("LogDriver")) {
             return Optional.empty();
         }
-        var driver = task.part("LogDriver");
+        var driver = task.object("LogDriver");
         return Optional.of(new LogDriver(driver.text("Name"), driver.pairs("Options")));
     }
 }

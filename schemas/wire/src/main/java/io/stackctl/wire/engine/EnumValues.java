@@ -7,20 +7,20 @@ public final class EnumValues {
     private EnumValues() {}
 
     /**
-     * Returns {@code usual} for an empty string. {@code what} names the field in error messages, such as {@code
+     * Returns {@code defaultValue} for an empty string. {@code field} names the field in error messages, such as {@code
      * RestartCondition}.
      */
-    static <E extends Enum<E>> E of(Class<E> type, String word, E usual, String what) throws SpecException {
-        return word.isEmpty() ? usual : of(type, word, what);
+    static <E extends Enum<E>> E parse(Class<E> type, String text, E defaultValue, String field) throws SpecException {
+        return text.isEmpty() ? defaultValue : parse(type, text, field);
     }
 
     /** Parses a value that has no default. */
-    public static <E extends Enum<E>> E of(Class<E> type, String word, String what) throws SpecException {
+    public static <E extends Enum<E>> E parse(Class<E> type, String text, String field) throws SpecException {
         for (var constant : type.getEnumConstants()) {
-            if (constant.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(word)) {
+            if (constant.name().toLowerCase(Locale.ROOT).replace('_', '-').equals(text)) {
                 return constant;
             }
         }
-        throw new SpecException("invalid " + what + ": \"" + word + "\"");
+        throw new SpecException("invalid " + field + ": \"" + text + "\"");
     }
 }

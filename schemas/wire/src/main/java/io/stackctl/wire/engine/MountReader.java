@@ -10,11 +10,11 @@ final class MountReader {
     private MountReader() {}
 
     static List<MountSpec> read(List<RequestObject> mounts) throws SpecException {
-        var read = new ArrayList<MountSpec>();
+        var specs = new ArrayList<MountSpec>();
         for (var mount : mounts) {
-            read.add(read(mount));
+            specs.add(read(mount));
         }
-        return read;
+        return specs;
     }
 
     private static MountSpec read(RequestObject mount) throws SpecException {
@@ -25,17 +25,17 @@ final class MountReader {
         var _ = mount.text("Consistency");
         return switch (type) {
             case "bind" -> {
-                var options = mount.part("BindOptions");
+                var options = mount.object("BindOptions");
                 yield new MountSpec.Bind(
                         mount.text("Source"),
                         target,
                         readOnly,
-                        options.given("Propagation"),
+                        options.optionalText("Propagation"),
                         options.flag("CreateMountpoint"));
             }
             case "", "volume" -> volume(mount, target, readOnly);
             case "tmpfs" -> {
-                var options = mount.part("TmpfsOptions");
+                var options = mount.object("TmpfsOptions");
                 int mode = options.count("Mode");
                 yield new MountSpec.Tmpfs(
                         target,
@@ -50,14 +50,14 @@ final class MountReader {
     }
 
     private static MountSpec volume(RequestObject mount, String target, boolean readOnly) throws SpecException {
-        var options = mount.part("VolumeOptions");
-        var driver = options.part("DriverConfig");
+        var options = mount.object("VolumeOptions");
+        var driver = options.object("DriverConfig");
         return new MountSpec.Volume(
-                mount.given("Source"),
+                mount.optionalText("Source"),
                 target,
                 readOnly,
                 options.flag("NoCopy"),
-                options.given("Subpath"),
+                options.optionalText("Subpath"),
                 options.pairs("Labels"),
                 driver.isEmpty()
                         ? Optional.empty()

@@ -13,7 +13,8 @@ public final class NetworkReader {
     private NetworkReader() {}
 
     public static NetworkSpec read(RequestObject body) throws SpecException {
-        if (body.flag("ConfigOnly") || !body.part("ConfigFrom").text("Network").isEmpty()) {
+        if (body.flag("ConfigOnly")
+                || !body.object("ConfigFrom").text("Network").isEmpty()) {
             throw new SpecException("ConfigOnly and ConfigFrom are not supported for cluster networks");
         }
         // Names are always checked for duplicates, and every cluster network has swarm scope and IPv4.
@@ -35,7 +36,7 @@ public final class NetworkReader {
                 body.flag("Internal"),
                 body.flag("Attachable"),
                 body.pairs("Labels"),
-                pools(body.part("IPAM")),
+                pools(body.object("IPAM")),
                 ipv6(body));
     }
 
@@ -44,7 +45,7 @@ public final class NetworkReader {
             throw new SpecException("invalid IPAM driver " + addresses.text("Driver") + ": only default is supported");
         }
         var pools = new ArrayList<NetworkSpec.Pool>();
-        for (var pool : addresses.parts("Config")) {
+        for (var pool : addresses.objects("Config")) {
             if (pool.has("Subnet") && !isIpv6(pool)) {
                 pools.add(pool(pool));
             }
@@ -63,7 +64,7 @@ public final class NetworkReader {
     /** Ignores the gateway and range of an IPv6 subnet, because clients send back what they read. */
     private static Optional<NetworkSpec.Ipv6Pool> ipv6(RequestObject body) throws SpecException {
         var subnets = new ArrayList<Ipv6Subnet>();
-        for (var pool : body.part("IPAM").parts("Config")) {
+        for (var pool : body.object("IPAM").objects("Config")) {
             if (isIpv6(pool)) {
                 var text = pool.text("Subnet");
                 subnets.add(Ipv6Subnet.parse(text)
@@ -84,12 +85,12 @@ public final class NetworkReader {
     }
 
     private static NetworkSpec.Pool pool(RequestObject pool) throws SpecException {
-        var gateway = pool.given("Gateway");
+        var gateway = pool.optionalText("Gateway");
         var address = gateway.flatMap(Ipv4Address::parse);
         if (gateway.isPresent() && address.isEmpty()) {
             throw new SpecException("invalid gateway " + gateway.get() + ": must be an IPv4 address in the subnet");
         }
-        var range = pool.given("IPRange");
+        var range = pool.optionalText("IPRange");
         return new NetworkSpec.Pool(
                 subnet(pool.text("Subnet")),
                 address,

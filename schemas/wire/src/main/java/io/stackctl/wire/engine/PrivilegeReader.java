@@ -10,16 +10,17 @@ import java.util.Optional;
 
 /** Reads a container's capabilities, ulimits and security options. */
 final class PrivilegeReader {
-    private static final String NO_NEW = "no-new-privileges:true";
+    private static final String NO_NEW_PRIVILEGES = "no-new-privileges:true";
 
     private PrivilegeReader() {}
 
     /** {@code before} supplies the options that the Docker Engine API cannot express. */
     static Privileges read(RequestObject container, Privileges before, SubmittedForm submitted) throws SpecException {
-        readOnly(container, "Privileged", container.flag("Privileged") == before.privileged());
-        readOnly(container, "SecurityOpt", container.texts("SecurityOpt").equals(before.securityOptions()));
+        ignoreReadOnlyField(container, "Privileged", container.flag("Privileged") == before.privileged());
+        ignoreReadOnlyField(
+                container, "SecurityOpt", container.texts("SecurityOpt").equals(before.securityOptions()));
         var ulimits = new ArrayList<Privileges.Ulimit>();
-        for (var limit : container.parts("Ulimits")) {
+        for (var limit : container.objects("Ulimits")) {
             ulimits.add(new Privileges.Ulimit(limit.text("Name"), limit.number("Soft"), limit.number("Hard")));
         }
         ulimits.sort(Comparator.comparing(Privileges.Ulimit::name));
@@ -31,13 +32,13 @@ final class PrivilegeReader {
                 ulimits,
                 container.flag("ReadOnly"),
                 before.privileged(),
-                options(container.part("Privileges"), before.securityOptions(), submitted),
+                options(container.object("Privileges"), before.securityOptions(), submitted),
                 Optional.empty(),
-                container.given("Isolation").filter(isolation -> !isolation.equals("default")));
+                container.optionalText("Isolation").filter(isolation -> !isolation.equals("default")));
     }
 
     /** Inspect shows these fields, which Docker does not have, so clients may send them back unchanged. */
-    private static void readOnly(RequestObject container, String name, boolean unchanged) {
+    private static void ignoreReadOnlyField(RequestObject container, String name, boolean unchanged) {
         container.discard(name);
         if (container.has(name) && !unchanged) {
             container.warn(name, "was ignored: it can be set only in a compose file");
@@ -56,7 +57,7 @@ final class PrivilegeReader {
     private static List<String> options(RequestObject privileges, List<String> before, SubmittedForm submitted)
             throws SpecException {
         for (var name : List.of("CredentialSpec", "SELinuxContext", "Seccomp", "AppArmor")) {
-            if (privileges.part(name).hasValue()) {
+            if (privileges.object(name).hasValue()) {
                 throw new SpecException(
                         "Privileges." + name + " cannot be set through this API yet: deploy the service from a"
                                 + " compose file with security_opt");
@@ -64,11 +65,11 @@ final class PrivilegeReader {
         }
         var options = new ArrayList<>(before);
         boolean wanted = privileges.flag("NoNewPrivileges");
-        if (wanted && !options.contains(NO_NEW)) {
-            options.add(NO_NEW);
+        if (wanted && !options.contains(NO_NEW_PRIVILEGES)) {
+            options.add(NO_NEW_PRIVILEGES);
         } else if (!wanted && SubmittedJson.setsNoNewPrivileges(submitted)) {
-            options.remove(NO_NEW);
-        } else if (!wanted && options.contains(NO_NEW) && privileges.has("NoNewPrivileges")) {
+            options.remove(NO_NEW_PRIVILEGES);
+        } else if (!wanted && options.contains(NO_NEW_PRIVILEGES) && privileges.has("NoNewPrivileges")) {
             privileges.discard("NoNewPrivileges");
             privileges.warn("NoNewPrivileges", "was ignored: the service's security_opt enables it");
         }

@@ -23,10 +23,10 @@ import tools.jackson.databind.node.MissingNode;
  * read, so that no field is dropped without a warning.
  */
 public final class RequestObject {
-    private static final int MOST_WARNINGS = 20;
-    private static final int LONGEST_NAME = 64;
+    private static final int MAX_WARNINGS = 20;
+    private static final int MAX_NAME_LENGTH = 64;
 
-    private final String place;
+    private final String path;
     private final SortedMap<String, JsonNode> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
     private final Set<String> handled = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
     private final Map<String, Value> values = new LinkedHashMap<>();
@@ -34,9 +34,9 @@ public final class RequestObject {
     private final Map<String, List<RequestObject>> lists = new LinkedHashMap<>();
     private final List<String> warnings = new ArrayList<>();
 
-    /** {@code place} is the object's path for error messages, such as {@code ServiceSpec}. */
-    public RequestObject(String place, JsonNode json) {
-        this.place = place;
+    /** {@code path} is the object's path for error messages, such as {@code ServiceSpec}. */
+    public RequestObject(String path, JsonNode json) {
+        this.path = path;
         for (var field : json.properties()) {
             if (!field.getValue().isNull()) {
                 fields.put(field.getKey(), field.getValue());
@@ -68,13 +68,13 @@ public final class RequestObject {
                 : !value.isNull() && !value.asString("").isEmpty();
     }
 
-    private JsonNode field(String name, String type, Predicate<JsonNode> fits) throws SpecException {
+    private JsonNode field(String name, String type, Predicate<JsonNode> isValid) throws SpecException {
         var value = fields.getOrDefault(name, MissingNode.getInstance());
-        if (has(name) && !fits.test(value)) {
+        if (has(name) && !isValid.test(value)) {
             var found = value.isNumber()
                     ? "number " + value
                     : value.getNodeType().name().toLowerCase(Locale.ROOT);
-            throw new SpecException("invalid JSON: json: cannot unmarshal " + found + " into Go struct field " + place
+            throw new SpecException("invalid JSON: json: cannot unmarshal " + found + " into Go struct field " + path
                     + "." + name + " of type " + type);
         }
         handled.add(name);
@@ -94,7 +94,7 @@ public final class RequestObject {
     }
 
     /** Returns empty if the field is absent or an empty string. */
-    public Optional<String> given(String name) throws SpecException {
+    public Optional<String> optionalText(String name) throws SpecException {
         return Optional.of(text(name)).filter(text -> !text.isEmpty());
     }
 
@@ -128,10 +128,10 @@ public final class RequestObject {
     }
 
     /** Reads a duration in nanoseconds, or returns empty if the field is absent. */
-    public Optional<Duration> time(String name) throws SpecException {
+    public Optional<Duration> duration(String name) throws SpecException {
         long nanos = number(name);
         if (nanos < 0) {
-            throw new SpecException(place + "." + name + " must not be negative");
+            throw new SpecException(path + "." + name + " must not be negative");
         }
         return has(name) ? Optional.of(Duration.ofNanos(nanos)) : Optional.empty();
     }
@@ -160,18 +160,18 @@ public final class RequestObject {
     }
 
     /** Returns an empty object if the field is absent. */
-    public RequestObject part(String name) throws SpecException {
+    public RequestObject object(String name) throws SpecException {
         var json = field(name, "object", JsonNode::isObject);
-        return objects.computeIfAbsent(name, _ -> new RequestObject(place + "." + name, json));
+        return objects.computeIfAbsent(name, _ -> new RequestObject(path + "." + name, json));
     }
 
-    public List<RequestObject> parts(String name) throws SpecException {
+    public List<RequestObject> objects(String name) throws SpecException {
         var items = field(
                 name, "array", json -> json.isArray() && json.valueStream().allMatch(JsonNode::isObject));
         return lists.computeIfAbsent(
                 name,
                 _ -> items.valueStream()
-                        .map(item -> new RequestObject(place + "." + name, item))
+                        .map(item -> new RequestObject(path + "." + name, item))
                         .toList());
     }
 
@@ -180,17 +180,17 @@ public final class RequestObject {
         values.remove(name);
     }
 
-    /** Adds a warning that starts with the field's path. {@code what} must not quote values, which may be secret. */
-    void warn(String name, String what) {
-        warnings.add(place + "." + name + " " + what);
+    /** Adds a warning that starts with the field's path. {@code message} must not quote values, which may be secret. */
+    void warn(String name, String message) {
+        warnings.add(path + "." + name + " " + message);
     }
 
     /** Returns a warning for each field that has a value but was not read. Call it after reading the request. */
     public List<String> warnings() {
-        var all = allWarnings().distinct().limit(MOST_WARNINGS + 1L).toList();
-        return all.size() <= MOST_WARNINGS
+        var all = allWarnings().distinct().limit(MAX_WARNINGS + 1L).toList();
+        return all.size() <= MAX_WARNINGS
                 ? all
-                : Stream.concat(all.stream().limit(MOST_WARNINGS), Stream.of("further fields were ignored"))
+                : Stream.concat(all.stream().limit(MAX_WARNINGS), Stream.of("further fields were ignored"))
                         .toList();
     }
 
@@ -198,21 +198,21 @@ public final class RequestObject {
         var unread = fields.entrySet().stream()
                 .filter(field -> !handled.contains(field.getKey()) && hasValue(field.getValue()))
                 .map(Map.Entry::getKey)
-                .map(name -> place + "." + name.substring(0, Math.min(name.length(), LONGEST_NAME))
+                .map(name -> path + "." + name.substring(0, Math.min(name.length(), MAX_NAME_LENGTH))
                         + " is not supported and was ignored");
-        var parts =
+        var children =
                 Stream.concat(objects.values().stream(), lists.values().stream().flatMap(List::stream));
-        return Stream.concat(Stream.concat(warnings.stream(), unread), parts.flatMap(RequestObject::allWarnings));
+        return Stream.concat(Stream.concat(warnings.stream(), unread), children.flatMap(RequestObject::allWarnings));
     }
 
     /** The fields that were sent and read, under their documented names. */
     Value.Struct accepted() {
         var accepted = new LinkedHashMap<>(values);
-        objects.forEach((name, part) -> accepted.put(name, part.accepted()));
-        lists.forEach((name, parts) -> accepted.put(
+        objects.forEach((name, child) -> accepted.put(name, child.accepted()));
+        lists.forEach((name, children) -> accepted.put(
                 name,
                 new Value.Items(
-                        parts.stream().<Value>map(RequestObject::accepted).toList())));
+                        children.stream().<Value>map(RequestObject::accepted).toList())));
         accepted.keySet().removeIf(name -> !has(name));
         return new Value.Struct(accepted);
     }

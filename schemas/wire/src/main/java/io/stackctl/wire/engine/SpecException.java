@@ -4,7 +4,7 @@ package io.stackctl.wire.engine;
 public final class SpecException extends Exception {
     private static final long serialVersionUID = 1;
 
-    public SpecException(String sentence) {
-        super(sentence);
+    public SpecException(String message) {
+        super(message);
     }
 }

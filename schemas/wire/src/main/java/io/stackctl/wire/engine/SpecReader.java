@@ -31,7 +31,7 @@ public final class SpecReader {
             .thenComparingInt(PortSpec::target)
             .thenComparing(PortSpec::protocol);
 
-    private static final long MEMORY_LEAST = 4L << 20;
+    private static final long MIN_MEMORY_BYTES = 4L << 20;
 
     private final ServiceSpec before;
     private final KnownNames known;
@@ -43,24 +43,25 @@ public final class SpecReader {
     }
 
     public ServiceSpec read(RequestObject spec) throws SpecException {
-        var task = spec.part("TaskTemplate");
+        var task = spec.object("TaskTemplate");
         if (!task.has("ContainerSpec") || !List.of("", "container").contains(task.text("Runtime"))) {
             throw new SpecException("mismatched Runtime and *Spec fields");
         }
-        var endpoint = spec.part("EndpointSpec");
-        var mode = EnumValues.of(EndpointMode.class, endpoint.text("Mode"), Defaults.ENDPOINT_MODE, "resolution mode");
+        var endpoint = spec.object("EndpointSpec");
+        var mode =
+                EnumValues.parse(EndpointMode.class, endpoint.text("Mode"), Defaults.ENDPOINT_MODE, "resolution mode");
         return new ServiceSpec(
                 spec.text("Name").isEmpty() ? before.name() : spec.text("Name"),
                 spec.pairs("Labels"),
                 new ContainerReader(before, known).read(task),
-                mode(spec.part("Mode")),
-                resources(task.part("Resources")),
-                restart(task.part("RestartPolicy")),
+                mode(spec.object("Mode")),
+                resources(task.object("Resources")),
+                restart(task.object("RestartPolicy")),
                 rollout(spec, "UpdateConfig"),
                 rollout(spec, "RollbackConfig"),
-                placement(task.part("Placement")),
+                placement(task.object("Placement")),
                 networks(spec, task),
-                ports(endpoint.parts("Ports"), mode),
+                ports(endpoint.objects("Ports"), mode),
                 mode,
                 before.pace(),
                 before.dependencies(),
@@ -73,22 +74,22 @@ public final class SpecReader {
     private static Mode mode(RequestObject mode) throws SpecException {
         var kinds = new ArrayList<Mode>();
         if (mode.has("Replicated")) {
-            var replicated = mode.part("Replicated");
+            var replicated = mode.object("Replicated");
             kinds.add(
                     new Mode.Replicated(replicated.has("Replicas") ? replicated.count("Replicas") : Defaults.REPLICAS));
         }
         if (mode.has("Global")) {
-            var _ = mode.part("Global");
+            var _ = mode.object("Global");
             kinds.add(new Mode.Global());
         }
         if (mode.has("ReplicatedJob")) {
-            var job = mode.part("ReplicatedJob");
+            var job = mode.object("ReplicatedJob");
             int concurrent = job.has("MaxConcurrent") ? job.count("MaxConcurrent") : Defaults.REPLICAS;
             kinds.add(new Mode.ReplicatedJob(
                     concurrent, job.has("TotalCompletions") ? job.count("TotalCompletions") : concurrent));
         }
         if (mode.has("GlobalJob")) {
-            var _ = mode.part("GlobalJob");
+            var _ = mode.object("GlobalJob");
             kinds.add(new Mode.GlobalJob());
         }
         if (kinds.size() > 1) {
@@ -98,25 +99,25 @@ public final class SpecReader {
     }
 
     private static Resources resources(RequestObject resources) throws SpecException {
-        var limits = resources.part("Limits");
-        var reservations = resources.part("Reservations");
+        var limits = resources.object("Limits");
+        var reservations = resources.object("Reservations");
         for (var part : List.of(limits, reservations)) {
             long memory = part.number("MemoryBytes");
-            if (memory != 0 && memory < MEMORY_LEAST) {
+            if (memory != 0 && memory < MIN_MEMORY_BYTES) {
                 throw new SpecException("invalid memory value " + memory + ": Must be at least 4MiB");
             }
         }
         var generic = new TreeMap<String, Long>();
-        for (var resource : reservations.parts("GenericResources")) {
-            var counted = resource.part("DiscreteResourceSpec");
-            if (counted.isEmpty()) {
-                var named = resource.part("NamedResourceSpec");
-                if (named.given("Value").isPresent()) {
+        for (var resource : reservations.objects("GenericResources")) {
+            var discrete = resource.object("DiscreteResourceSpec");
+            if (discrete.isEmpty()) {
+                var named = resource.object("NamedResourceSpec");
+                if (named.optionalText("Value").isPresent()) {
                     named.warn("Value", "was ignored: any one resource of that kind is reserved");
                 }
                 generic.merge(named.text("Kind"), 1L, Long::sum);
             } else {
-                generic.merge(counted.text("Kind"), counted.number("Value"), Long::sum);
+                generic.merge(discrete.text("Kind"), discrete.number("Value"), Long::sum);
             }
         }
         return new Resources(
@@ -127,36 +128,36 @@ public final class SpecReader {
 
     private static Restart restart(RequestObject policy) throws SpecException {
         return new Restart(
-                EnumValues.of(
+                EnumValues.parse(
                         Restart.Condition.class,
                         policy.text("Condition"),
                         Defaults.RESTART.condition(),
                         "RestartCondition"),
-                policy.time("Delay").orElse(Defaults.RESTART.delay()),
+                policy.duration("Delay").orElse(Defaults.RESTART.delay()),
                 policy.count("MaxAttempts"),
-                policy.time("Window").orElse(Duration.ZERO));
+                policy.duration("Window").orElse(Duration.ZERO));
     }
 
     private static Rollout rollout(RequestObject spec, String name) throws SpecException {
         if (!spec.has(name)) {
             return Defaults.ROLLOUT;
         }
-        var rollout = spec.part(name);
+        var rollout = spec.object(name);
         double ratio = rollout.ratio("MaxFailureRatio");
         if (!(ratio >= 0 && ratio <= 1)) {
             throw new SpecException("TaskSpec: update-maxfailureratio cannot be less than 0 or bigger than 1");
         }
         return new Rollout(
                 rollout.count("Parallelism"),
-                rollout.time("Delay").orElse(Duration.ZERO),
-                rollout.time("Monitor").filter(time -> !time.isZero()).orElse(Defaults.ROLLOUT.monitor()),
+                rollout.duration("Delay").orElse(Duration.ZERO),
+                rollout.duration("Monitor").filter(time -> !time.isZero()).orElse(Defaults.ROLLOUT.monitor()),
                 ratio,
-                EnumValues.of(
+                EnumValues.parse(
                         Rollout.OnFailure.class,
                         rollout.text("FailureAction"),
                         Defaults.ROLLOUT.onFailure(),
                         "FailureAction"),
-                EnumValues.of(Rollout.Order.class, rollout.text("Order"), Defaults.ROLLOUT.order(), "Order"));
+                EnumValues.parse(Rollout.Order.class, rollout.text("Order"), Defaults.ROLLOUT.order(), "Order"));
     }
 
     private Placement placement(RequestObject placement) throws SpecException {
@@ -164,30 +165,30 @@ public final class SpecReader {
         for (var text : placement.texts("Constraints")) {
             switch (Constraint.parse(text)) {
                 case Constraint.Parsed.Valid(var constraint) -> constraints.add(constraint);
-                case Constraint.Parsed.Invalid(var why) -> throw new SpecException(why);
+                case Constraint.Parsed.Invalid(var reason) -> throw new SpecException(reason);
             }
         }
         var preferences = new ArrayList<String>();
-        for (var preference : placement.parts("Preferences")) {
-            preferences.add(preference.part("Spread").text("SpreadDescriptor"));
+        for (var preference : placement.objects("Preferences")) {
+            preferences.add(preference.object("Spread").text("SpreadDescriptor"));
         }
         var platforms = new ArrayList<Platform>();
-        for (var platform : placement.parts("Platforms")) {
+        for (var platform : placement.objects("Platforms")) {
             platforms.add(new Platform(platform.text("OS"), platform.text("Architecture")));
         }
         // If no platforms were requested, clients are shown the image's platforms and send those back.
-        boolean ofImage = platforms.equals(before.placement().imagePlatforms());
+        boolean fromImage = platforms.equals(before.placement().imagePlatforms());
         return new Placement(
                 constraints,
                 preferences,
                 placement.count("MaxReplicas"),
-                ofImage ? before.placement().platforms() : platforms,
+                fromImage ? before.placement().platforms() : platforms,
                 before.placement().imagePlatforms());
     }
 
     private List<NetworkAttachment> networks(RequestObject spec, RequestObject task) throws SpecException {
-        var current = attachments(task.parts("Networks"));
-        var deprecated = attachments(spec.parts("Networks"));
+        var current = attachments(task.objects("Networks"));
+        var deprecated = attachments(spec.objects("Networks"));
         if (!current.isEmpty() && !deprecated.isEmpty() && !current.equals(deprecated)) {
             spec.warn("Networks", "was ignored because TaskTemplate.Networks is set");
         }
@@ -209,17 +210,17 @@ public final class SpecReader {
     }
 
     private List<PortSpec> ports(List<RequestObject> ports, EndpointMode endpoint) throws SpecException {
-        var read = new ArrayList<PortSpec>();
+        var specs = new ArrayList<PortSpec>();
         for (var port : ports) {
-            var mode = EnumValues.of(
+            var mode = EnumValues.parse(
                     PortSpec.PublishMode.class, port.text("PublishMode"), Defaults.PUBLISH_MODE, "PublishMode");
             if (mode == PortSpec.PublishMode.INGRESS && endpoint == EndpointMode.DNSRR) {
                 throw new SpecException("EndpointSpec: port published with ingress mode can't be used with dnsrr mode");
             }
-            read.add(port(port, mode));
+            specs.add(port(port, mode));
         }
-        read.sort(ORDER);
-        return read;
+        specs.sort(ORDER);
+        return specs;
     }
 
     private PortSpec port(RequestObject port, PortSpec.PublishMode mode) throws SpecException {
@@ -232,22 +233,22 @@ public final class SpecReader {
                     + ": must be between 1 and 65535");
         }
         var protocol =
-                EnumValues.of(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");
-        var outside = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
-        var same = before.ports().stream()
-                .filter(own -> own.target() == target
-                        && own.published().equals(outside)
-                        && own.protocol() == protocol
-                        && own.mode() == mode)
+                EnumValues.parse(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");
+        var publishedPort = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
+        var existing = before.ports().stream()
+                .filter(candidate -> candidate.target() == target
+                        && candidate.published().equals(publishedPort)
+                        && candidate.protocol() == protocol
+                        && candidate.mode() == mode)
                 .findFirst();
-        var host = port.given("HostIP").or(() -> same.flatMap(PortSpec::hostAddress));
+        var host = port.optionalText("HostIP").or(() -> existing.flatMap(PortSpec::hostAddress));
         return new PortSpec(
                 target,
-                outside,
+                publishedPort,
                 protocol,
                 mode,
                 host,
-                same.flatMap(PortSpec::park),
-                same.map(PortSpec::proxyProtocol).orElse(false));
+                existing.flatMap(PortSpec::park),
+                existing.map(PortSpec::proxyProtocol).orElse(false));
     }
 }

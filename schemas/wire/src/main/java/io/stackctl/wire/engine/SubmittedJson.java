@@ -61,7 +61,7 @@ public final class SubmittedJson {
         differences.put("", "[]");
         compare(
                 "",
-                completed("", request.accepted(), known),
+                withDockerDefaults("", request.accepted(), known),
                 SpecDetails.json(spec, known, DefaultValues.SHOWN),
                 differences);
         return new SubmittedForm(differences);
@@ -86,17 +86,18 @@ public final class SubmittedJson {
     }
 
     /** Omits and adds the fields that Docker omits and adds when it stores a spec. */
-    private static Value.Struct completed(String name, Value.Struct sent, KnownObjects known) {
+    private static Value.Struct withDockerDefaults(String name, Value.Struct sent, KnownObjects known) {
         var fields = new LinkedHashMap<String, Value>();
         sent.fields().forEach((field, value) -> {
             if (value instanceof Value.Struct object) {
-                fields.put(field, completed(field, object, known));
+                fields.put(field, withDockerDefaults(field, object, known));
             } else if (value instanceof Value.Items(var items) && !items.isEmpty()) {
                 fields.put(
                         field,
                         new Value.Items(items.stream()
-                                .map(item ->
-                                        item instanceof Value.Struct object ? completed(field, object, known) : item)
+                                .map(item -> item instanceof Value.Struct object
+                                        ? withDockerDefaults(field, object, known)
+                                        : item)
                                 .toList()));
             } else if (value.truth() || ZERO_RETURNED.contains(name + "." + field)) {
                 fields.put(field, value);
@@ -129,8 +130,8 @@ public final class SubmittedJson {
     }
 
     private static void compare(
-            String parent, Value.Struct sent, Value.Struct normal, Map<String, String> differences) {
-        normal.fields().forEach((name, value) -> {
+            String parent, Value.Struct sent, Value.Struct normalized, Map<String, String> differences) {
+        normalized.fields().forEach((name, value) -> {
             boolean optional = value instanceof Value.Struct || (OPTIONAL_SCALARS.contains(name) && value.truth());
             if (optional && !sent.fields().containsKey(name) && !NORMALIZED.contains(parent + "/" + name)) {
                 differences.put(parent + "/" + name, Json.compact(Value.of(List.of(digest(value)))));
@@ -138,7 +139,7 @@ public final class SubmittedJson {
         });
         sent.fields().forEach((name, value) -> {
             var path = parent + "/" + name;
-            var stored = normal.fields().get(name);
+            var stored = normalized.fields().get(name);
             if (value.equals(stored) || NORMALIZED.contains(path)) {
                 return;
             }
@@ -157,11 +158,11 @@ public final class SubmittedJson {
      * Replaces each item that the normalized list also has with its index there. A reordered environment is then not
      * stored twice, and a variable that is removed later leaves no copy behind.
      */
-    private static Value indexed(List<Value> sent, List<Value> normal) {
+    private static Value indexed(List<Value> sent, List<Value> normalized) {
         var indexes = new HashMap<Value, Value>();
-        for (int i = 0; i < normal.size(); i++) {
-            indexes.put(normal.get(i), Value.of(i));
-            if (normal.get(i) instanceof Value.Struct(var fields, var _) && fields.containsKey("HostIP")) {
+        for (int i = 0; i < normalized.size(); i++) {
+            indexes.put(normalized.get(i), Value.of(i));
+            if (normalized.get(i) instanceof Value.Struct(var fields, var _) && fields.containsKey("HostIP")) {
                 // Docker's clients do not know this field, and the port keeps it.
                 var port = new LinkedHashMap<>(fields);
                 port.remove("HostIP");
@@ -173,19 +174,19 @@ public final class SubmittedJson {
     }
 
     private static Value.Struct restored(
-            String parent, Value.Struct normal, SortedMap<String, String> differences, DefaultValues defaults) {
+            String parent, Value.Struct normalized, SortedMap<String, String> differences, DefaultValues defaults) {
         // The character after '/' is '0', so this is everything below the parent.
-        var below = differences.subMap(parent + "/", parent + "0");
-        if (below.isEmpty()) {
-            return normal;
+        var nested = differences.subMap(parent + "/", parent + "0");
+        if (nested.isEmpty()) {
+            return normalized;
         }
-        var fields = new LinkedHashMap<>(normal.fields());
+        var fields = new LinkedHashMap<>(normalized.fields());
         fields.replaceAll((name, value) -> value instanceof Value.Struct object
                 ? restored(parent + "/" + name, object, differences, defaults)
                 : value);
-        below.forEach((path, text) -> {
+        nested.forEach((path, text) -> {
             var name = path.substring(parent.length() + 1);
-            var stored = normal.fields().get(name);
+            var stored = normalized.fields().get(name);
             if (name.contains("/")) {
                 return;
             }
@@ -206,11 +207,11 @@ public final class SubmittedJson {
         return new Value.Struct(fields);
     }
 
-    /** The numbers in a list are indexes into {@code normal}. */
-    private static Value value(String name, JsonNode json, List<Value> normal) {
+    /** The numbers in a list are indexes into {@code normalized}. */
+    private static Value value(String name, JsonNode json, List<Value> normalized) {
         if (json.isArray()) {
             return new Value.Items(json.valueStream()
-                    .map(item -> item.isInt() ? normal.get(item.intValue()) : value("", item, List.of()))
+                    .map(item -> item.isInt() ? normalized.get(item.intValue()) : value("", item, List.of()))
                     .toList());
         }
         if (json.isObject()) {

@@ -4,34 +4,34 @@ import java.time.Duration;
 
 /** Exponential backoff: each delay doubles, up to a maximum. Not thread-safe. */
 public final class Backoff {
-    private final Duration first;
-    private final Duration longest;
-    private int tries;
+    private final Duration initialDelay;
+    private final Duration maxDelay;
+    private int attempts;
 
-    public Backoff(Duration first, Duration longest) {
-        this.first = first;
-        this.longest = longest;
+    public Backoff(Duration initialDelay, Duration maxDelay) {
+        this.initialDelay = initialDelay;
+        this.maxDelay = maxDelay;
     }
 
     /** Returns the delay before the next attempt. */
     public Duration next() {
-        tries++;
-        return after(tries);
+        attempts++;
+        return after(attempts);
     }
 
     /** Returns the delay after that many failed attempts, without counting one. */
     public Duration after(int failures) {
-        var pause = first.multipliedBy(1L << Math.clamp(failures - 1L, 0, 20));
-        return pause.compareTo(longest) < 0 ? pause : longest;
+        var delay = initialDelay.multipliedBy(1L << Math.clamp(failures - 1L, 0, 20));
+        return delay.compareTo(maxDelay) < 0 ? delay : maxDelay;
     }
 
     /** The number of calls to {@link #next} since the last reset. */
-    public int tries() {
-        return tries;
+    public int attempts() {
+        return attempts;
     }
 
     /** Resets the delay after a success. */
     public void reset() {
-        tries = 0;
+        attempts = 0;
     }
 }

@@ -15,25 +15,25 @@ public final class CertificatePaths {
     private CertificatePaths() {}
 
     /** Returns a trust manager that trusts the given roots. */
-    public static X509ExtendedTrustManager to(List<X509Certificate> roots) {
+    public static X509ExtendedTrustManager trusting(List<X509Certificate> roots) {
         try {
             var store = KeyStore.getInstance("PKCS12");
             store.load(null, null);
-            for (int at = 0; at < roots.size(); at++) {
-                store.setCertificateEntry("root-" + at, roots.get(at));
+            for (int index = 0; index < roots.size(); index++) {
+                store.setCertificateEntry("root-" + index, roots.get(index));
             }
-            return in(store);
+            return trustManager(store);
         } catch (GeneralSecurityException | IOException e) {
             throw new IllegalStateException("cannot create a trust store for the root certificates", e);
         }
     }
 
     /** Returns a trust manager that trusts the JDK's default roots. */
-    public static X509ExtendedTrustManager toPlatformRoots() throws GeneralSecurityException {
-        return in(null);
+    public static X509ExtendedTrustManager trustingPlatformRoots() throws GeneralSecurityException {
+        return trustManager(null);
     }
 
-    private static X509ExtendedTrustManager in(@Nullable KeyStore store) throws GeneralSecurityException {
+    private static X509ExtendedTrustManager trustManager(@Nullable KeyStore store) throws GeneralSecurityException {
         var factory = TrustManagerFactory.getInstance("PKIX");
         factory.init(store);
         return Stream.of(factory.getTrustManagers())

@@ -37,8 +37,8 @@ public record PemBlock(String label, String base64) {
 
     /** Writes a block exactly as Go does, because the digest in a join token covers these bytes. */
     public static String write(String label, byte[] bytes) {
-        var lines = Base64.getMimeEncoder(COLUMNS, "\n".getBytes(StandardCharsets.US_ASCII));
-        return "-----BEGIN " + label + "-----\n" + lines.encodeToString(bytes) + "\n-----END " + label + "-----\n";
+        var encoder = Base64.getMimeEncoder(COLUMNS, "\n".getBytes(StandardCharsets.US_ASCII));
+        return "-----BEGIN " + label + "-----\n" + encoder.encodeToString(bytes) + "\n-----END " + label + "-----\n";
     }
 
     /** Omits the content, which may be secret. */

@@ -29,14 +29,14 @@ final class HostCertificates {
             Path.of("/etc/ssl/cert.pem"));
 
     private static final String VARIABLE = "SSL_CERT_FILE";
-    private static final int BUNDLE_BYTES = 8 * 1024 * 1024;
+    private static final int MAX_BUNDLE_BYTES = 8 * 1024 * 1024;
 
     private HostCertificates() {}
 
     /** Reads the file that {@code SSL_CERT_FILE} names, or else the first of the bundles that exists. */
-    static SSLSocketFactory sockets(Map<String, String> environment, List<Path> bundles) throws IOException {
+    static SSLSocketFactory socketFactory(Map<String, String> environment, List<Path> bundles) throws IOException {
         try {
-            var trusted = new ArrayList<>(ofHost(environment.getOrDefault(VARIABLE, ""), bundles));
+            var trusted = new ArrayList<>(readHostBundle(environment.getOrDefault(VARIABLE, ""), bundles));
             var factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             factory.init((KeyStore) null);
             for (var manager : factory.getTrustManagers()) {
@@ -58,14 +58,15 @@ final class HostCertificates {
         }
     }
 
-    private static List<Certificate> ofHost(String named, List<Path> bundles) throws IOException, CertificateException {
-        if (named.isEmpty()) {
+    private static List<Certificate> readHostBundle(String configuredPath, List<Path> bundles)
+            throws IOException, CertificateException {
+        if (configuredPath.isEmpty()) {
             var bundle = bundles.stream().filter(HostCertificates::isReadable).findFirst();
             return bundle.isPresent() ? read(bundle.get()) : List.of();
         }
-        var found = isReadable(Path.of(named)) ? read(Path.of(named)) : List.<Certificate>of();
+        var found = isReadable(Path.of(configuredPath)) ? read(Path.of(configuredPath)) : List.<Certificate>of();
         if (found.isEmpty()) {
-            throw new IOException("$" + VARIABLE + " must name a readable file of PEM certificates: " + named);
+            throw new IOException("$" + VARIABLE + " must name a readable file of PEM certificates: " + configuredPath);
         }
         return found;
     }
@@ -78,7 +79,8 @@ final class HostCertificates {
         var factory = CertificateFactory.getInstance("X.509");
         var found = new ArrayList<Certificate>();
         try (var input = Files.newInputStream(file)) {
-            for (var block : PemBlock.read(new String(input.readNBytes(BUNDLE_BYTES), StandardCharsets.ISO_8859_1))) {
+            for (var block :
+                    PemBlock.read(new String(input.readNBytes(MAX_BUNDLE_BYTES), StandardCharsets.ISO_8859_1))) {
                 try {
                     if (block.label().equals(PemBlock.CERTIFICATE)) {
                         found.add(factory.generateCertificate(new ByteArrayInputStream(block.bytes())));

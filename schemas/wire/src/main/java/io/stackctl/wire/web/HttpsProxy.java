@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class HttpsProxy extends Authenticator {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     private final URI address;
 
@@ -34,7 +34,7 @@ final class HttpsProxy extends Authenticator {
         var text = variable(environment, "HTTPS_PROXY");
         if (text.isEmpty()
                 || !"https".equals(target.getScheme())
-                || exempt(variable(environment, "NO_PROXY"), target)) {
+                || isExempt(variable(environment, "NO_PROXY"), target)) {
             return Optional.empty();
         }
         // The value can contain a password, so the error neither quotes it nor has a cause.
@@ -43,7 +43,7 @@ final class HttpsProxy extends Authenticator {
             var address = new URI(text.contains("://") ? text : "http://" + text);
             if (!"http".equalsIgnoreCase(address.getScheme())
                     || address.getHost() == null
-                    || address.getPort() > LAST_PORT) {
+                    || address.getPort() > MAX_PORT) {
                 throw invalid;
             }
             return Optional.of(new HttpsProxy(address));
@@ -58,7 +58,7 @@ final class HttpsProxy extends Authenticator {
         return lower.isEmpty() ? environment.getOrDefault(name, "").strip() : lower;
     }
 
-    private static boolean exempt(String list, URI target) {
+    private static boolean isExempt(String list, URI target) {
         var host = String.valueOf(target.getHost()).toLowerCase(Locale.ROOT);
         var withPort = host + ":" + (target.getPort() < 0 ? HTTPS_PORT : target.getPort());
         return Stream.of(list.toLowerCase(Locale.ROOT).split("[,\\s]+", -1))

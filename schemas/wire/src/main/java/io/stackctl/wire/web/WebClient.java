@@ -26,7 +26,7 @@ import javax.net.ssl.SSLException;
 
 /** Fetches and posts small documents. No error contains a query string or a credential. */
 public final class WebClient {
-    private static final Duration FIRST_PAUSE = Duration.ofMillis(250);
+    private static final Duration INITIAL_RETRY_DELAY = Duration.ofMillis(250);
     private static final int TOO_MANY_REQUESTS = 429;
 
     static {
@@ -64,24 +64,24 @@ public final class WebClient {
     private record Fetched(String body) implements Attempt {}
 
     /** {@code temporary} is true if a retry can succeed. */
-    public record Failed(String why, boolean temporary) implements Attempt {}
+    public record Failed(String reason, boolean temporary) implements Attempt {}
 
     /** Returns the body of a response with status 200, and retries failures that may be temporary. A request with a bearer token follows no redirect. */
     public String get(URI url, Optional<String> bearer) throws IOException {
         var proxy = HttpsProxy.of(environment, url);
         long deadline = System.nanoTime() + retryFor.toNanos();
-        long pause = FIRST_PAUSE.toNanos();
+        long pause = INITIAL_RETRY_DELAY.toNanos();
         for (int attempts = 1; ; attempts++, pause *= 2) {
             switch (attempt(open(url, bearer, proxy))) {
                 case Fetched(var body) -> {
                     return body;
                 }
-                case Failed(var why, var temporary) -> {
+                case Failed(var reason, var temporary) -> {
                     if (!temporary || deadline - System.nanoTime() < pause) {
                         throw new IOException(url.getHost()
                                 + proxy.map(used -> " through the proxy " + used.endpoint())
                                         .orElse("")
-                                + ": " + why + (attempts > 1 ? " (" + attempts + " attempts)" : ""));
+                                + ": " + reason + (attempts > 1 ? " (" + attempts + " attempts)" : ""));
                     }
                 }
             }
@@ -104,7 +104,7 @@ public final class WebClient {
         Thread.ofVirtual().name("post").start(attempt);
         try {
             return attempt.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException late) {
+        } catch (TimeoutException expired) {
             return Optional.of(timedOut());
         } catch (ExecutionException failure) {
             return Optional.of(withoutUrl(failure.getCause() == null ? failure : failure.getCause()));
@@ -127,10 +127,10 @@ public final class WebClient {
             connection.setRequestProperty("Content-Type", "application/json");
             connection.setRequestProperty("User-Agent", "stackctl");
             if (url.getUserInfo() != null) {
-                var login = url.getUserInfo().contains(":") ? url.getUserInfo() : url.getUserInfo() + ":";
+                var credentials = url.getUserInfo().contains(":") ? url.getUserInfo() : url.getUserInfo() + ":";
                 connection.setRequestProperty(
                         "Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
+                        "Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)));
             }
             // In streaming mode, Java does not silently repeat a request whose response is lost.
             connection.setFixedLengthStreamingMode(body.length);
@@ -139,13 +139,13 @@ public final class WebClient {
                 out.write(body);
             }
             int status = connection.getResponseCode();
-            return status / 100 == 2 ? Optional.empty() : Optional.of(refused(status));
+            return status / 100 == 2 ? Optional.empty() : Optional.of(statusFailure(status));
         } finally {
             connection.disconnect();
         }
     }
 
-    private static Failed refused(int status) {
+    private static Failed statusFailure(int status) {
         if (status < 0) {
             return new Failed("the response is not HTTP", true);
         }
@@ -167,7 +167,7 @@ public final class WebClient {
     /** The messages of Java's exceptions name the host. */
     private Failed withoutUrl(Throwable failure) {
         return switch (failure) {
-            case HttpRetryException response -> refused(response.responseCode());
+            case HttpRetryException response -> statusFailure(response.responseCode());
             case SocketTimeoutException _ -> timedOut();
             case UnknownHostException _ -> new Failed("cannot resolve the host name", true);
             case ConnectException _, NoRouteToHostException _ -> new Failed("cannot connect", true);
@@ -192,7 +192,7 @@ public final class WebClient {
         proxy.ifPresent(connection::setAuthenticator);
         if (connection instanceof HttpsURLConnection secure) {
             // Read each time, so that a daemon needs no restart after a CA was added.
-            secure.setSSLSocketFactory(HostCertificates.sockets(environment, bundles));
+            secure.setSSLSocketFactory(HostCertificates.socketFactory(environment, bundles));
         }
         connection.setConnectTimeout((int) timeout.toMillis());
         connection.setReadTimeout((int) timeout.toMillis());
@@ -221,10 +221,10 @@ public final class WebClient {
                         false);
             }
             // Java reports a proxy's refusal only as text, and repeated wrong credentials as a redirect loop.
-            var why = String.valueOf(failure.getMessage());
-            return why.contains("redirected too many")
+            var reason = String.valueOf(failure.getMessage());
+            return reason.contains("redirected too many")
                     ? new Failed("too many redirects, or the proxy rejects the credentials", false)
-                    : new Failed(why, !why.matches("Unable to tunnel.*HTTP/\\S+ 40[37].*"));
+                    : new Failed(reason, !reason.matches("Unable to tunnel.*HTTP/\\S+ 40[37].*"));
         } finally {
             connection.disconnect();
         }

@@ -84,14 +84,14 @@ class WebClientPostTest {
     @CsvSource({"302,false", "307,false", "401,false", "404,false", "429,true", "503,true"})
     void anyOtherStatusIsAFailureAfterOneRequest(int status, boolean temporary) throws InterruptedException {
         var failure = post(status, certificate.pem()).orElseThrow();
-        assertThat(failure.why()).startsWith("HTTP status " + status);
+        assertThat(failure.reason()).startsWith("HTTP status " + status);
         assertThat(failure.temporary()).isEqualTo(temporary);
         assertThat(received).hasSize(1);
     }
 
     @Test
     void aServerThatIsNotTrustedGetsNothingAndIsNotNamed() throws InterruptedException {
-        assertThat(post(200).orElseThrow().why())
+        assertThat(post(200).orElseThrow().reason())
                 .startsWith("its certificate is not trusted")
                 .doesNotContain("127.0.0.1");
         assertThat(received).isEmpty();

@@ -9,7 +9,7 @@ import io.stackctl.wire.DecodeException;
 
 /** Makes gRPC calls, retries them where that is safe, and converts their failures to {@link ClusterException}. */
 public final class Calls {
-    private static final String NOT_UNDERSTOOD =
+    private static final String DECODE_FAILURE =
             "cannot decode the daemon's response; the daemon may be newer than this CLI: ";
 
     private Calls() {}
@@ -19,9 +19,9 @@ public final class Calls {
         T call() throws DecodeException;
     }
 
-    /** Retries for up to {@link Limits#RETRY} while there is no leader or the outcome is unknown. */
+    /** Retries for up to {@link Limits#RETRY_TIMEOUT} while there is no leader or the outcome is unknown. */
     public static <T> T retried(Call<T> call) throws ClusterException, InterruptedException {
-        var retries = new RetryWindow(Limits.RETRY);
+        var retries = new RetryWindow(Limits.RETRY_TIMEOUT);
         while (true) {
             try {
                 return once(call);
@@ -37,21 +37,21 @@ public final class Calls {
         try {
             return call.call();
         } catch (StatusRuntimeException failure) {
-            throw of(failure);
-        } catch (DecodeException newer) {
-            throw notUnderstood(newer);
+            throw toClusterException(failure);
+        } catch (DecodeException cause) {
+            throw decodeFailure(cause);
         }
     }
 
-    static ClusterException of(StatusRuntimeException failure) {
+    static ClusterException toClusterException(StatusRuntimeException failure) {
         return GrpcErrors.of(failure.getStatus(), failure.getTrailers());
     }
 
-    public static ClusterException of(StatusException failure) {
+    public static ClusterException toClusterException(StatusException failure) {
         return GrpcErrors.of(failure.getStatus(), failure.getTrailers());
     }
 
-    public static ClusterException notUnderstood(DecodeException newer) {
-        return new ClusterException(Reason.OTHER, NOT_UNDERSTOOD + newer.getMessage());
+    public static ClusterException decodeFailure(DecodeException cause) {
+        return new ClusterException(Reason.OTHER, DECODE_FAILURE + cause.getMessage());
     }
 }

@@ -34,17 +34,17 @@ public final class ManagerAddressCache implements ClientInterceptor {
     }
 
     /** Returns the specified manager, followed by the cached managers. */
-    public static List<HostAddress.Tcp> candidates(HostAddress.Tcp named) {
+    public static List<HostAddress.Tcp> candidates(HostAddress.Tcp specified) {
         var all = new ArrayList<HostAddress.Tcp>();
-        all.add(named);
-        for (var line : named.managers().map(ManagerAddressCache::lines).orElse(List.of())) {
+        all.add(specified);
+        for (var line : specified.managers().map(ManagerAddressCache::lines).orElse(List.of())) {
             HostAddress.Tcp.parse("tcp://" + line)
                     .flatMap(found -> found instanceof HostAddress.Tcp tcp ? Optional.of(tcp) : Optional.empty())
-                    .map(found -> named.at(found.host(), found.port()))
+                    .map(found -> specified.withAddress(found.host(), found.port()))
                     .filter(found -> !all.contains(found))
                     .ifPresent(all::add);
         }
-        return all.subList(0, Math.min(all.size(), Limits.MANAGERS));
+        return all.subList(0, Math.min(all.size(), Limits.MAX_MANAGERS));
     }
 
     private static List<String> lines(Path file) {
@@ -64,7 +64,7 @@ public final class ManagerAddressCache implements ClientInterceptor {
                         new SimpleForwardingClientCallListener<>(listener) {
                             @Override
                             public void onHeaders(Metadata responseHeaders) {
-                                keep(responseHeaders.get(ManagersHeader.KEY));
+                                store(responseHeaders.get(ManagersHeader.KEY));
                                 super.onHeaders(responseHeaders);
                             }
                         },
@@ -73,7 +73,7 @@ public final class ManagerAddressCache implements ClientInterceptor {
         };
     }
 
-    private void keep(@Nullable String managers) {
+    private void store(@Nullable String managers) {
         if (managers == null || managers.isEmpty() || !received.compareAndSet(false, true)) {
             return;
         }
@@ -82,10 +82,10 @@ public final class ManagerAddressCache implements ClientInterceptor {
             return;
         }
         try {
-            var fresh =
+            var temporary =
                     Files.createTempFile(file.toAbsolutePath().resolveSibling("."), file.getFileName() + ".", ".new");
-            Files.write(fresh, lines);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            Files.write(temporary, lines);
+            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException readOnly) {
             // Without the cache, the next command contacts the specified manager, as this command did.
         }

@@ -25,27 +25,28 @@ public final class ManagerFailover {
     }
 
     /** The result of one attempt. {@code failure} is empty if the manager is reachable. */
-    private record Tried(HostAddress.Tcp host, Optional<ClusterException> failure) {}
+    private record Attempt(HostAddress.Tcp host, Optional<ClusterException> failure) {}
 
     /**
      * Returns the first manager that accepts a connection.
      *
      * @throws ClusterException if none does; it is the failure of the first candidate, which the user specified
      */
-    public static HostAddress.Tcp of(List<HostAddress.Tcp> candidates, Probe probe)
+    public static HostAddress.Tcp firstReachable(List<HostAddress.Tcp> candidates, Probe probe)
             throws ClusterException, InterruptedException {
         var executor = Executors.newVirtualThreadPerTaskExecutor();
         try {
-            var tried = new ExecutorCompletionService<Tried>(executor);
-            var failed = new ArrayList<Tried>();
+            var attempts = new ExecutorCompletionService<Attempt>(executor);
+            var failed = new ArrayList<Attempt>();
             int started = 0;
             while (failed.size() < candidates.size()) {
                 if (started < candidates.size()) {
                     var next = candidates.get(started++);
-                    tried.submit(() -> tried(next, probe));
+                    attempts.submit(() -> attempt(next, probe));
                 }
                 boolean last = started == candidates.size();
-                var done = last ? tried.take() : tried.poll(Limits.NEXT_MANAGER.toMillis(), TimeUnit.MILLISECONDS);
+                var done =
+                        last ? attempts.take() : attempts.poll(Limits.FAILOVER_DELAY.toMillis(), TimeUnit.MILLISECONDS);
                 if (done != null && done.get().failure.isEmpty()) {
                     return done.get().host;
                 }
@@ -54,9 +55,9 @@ public final class ManagerFailover {
                 }
             }
             throw failed.stream()
-                    .filter(one -> one.host.equals(candidates.getFirst()))
+                    .filter(attempt -> attempt.host.equals(candidates.getFirst()))
                     .findFirst()
-                    .flatMap(Tried::failure)
+                    .flatMap(Attempt::failure)
                     .orElseGet(() -> new ClusterException(Reason.UNREACHABLE, "no manager was specified"));
         } catch (ExecutionException bug) {
             throw new IllegalStateException("unexpected failure while connecting to a manager", bug);
@@ -66,12 +67,12 @@ public final class ManagerFailover {
         }
     }
 
-    private static Tried tried(HostAddress.Tcp host, Probe probe) {
+    private static Attempt attempt(HostAddress.Tcp host, Probe probe) {
         try {
             probe.run(host);
-            return new Tried(host, Optional.empty());
+            return new Attempt(host, Optional.empty());
         } catch (ClusterException failure) {
-            return new Tried(host, Optional.of(failure));
+            return new Attempt(host, Optional.of(failure));
         }
     }
 }

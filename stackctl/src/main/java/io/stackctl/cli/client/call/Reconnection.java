@@ -4,7 +4,7 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.Limits;
 import java.util.Optional;
 
-/** Paces the attempts to reopen a broken stream, for up to {@link Limits#RECONNECT} per outage. */
+/** Paces the attempts to reopen a broken stream, for up to {@link Limits#RECONNECT_TIMEOUT} per outage. */
 public final class Reconnection {
     private Optional<RetryWindow> outage = Optional.empty();
 
@@ -18,7 +18,7 @@ public final class Reconnection {
         if (failure.reason() != ClusterException.Reason.TRY_AGAIN) {
             throw failure;
         }
-        var retries = outage.orElseGet(() -> new RetryWindow(Limits.RECONNECT));
+        var retries = outage.orElseGet(() -> new RetryWindow(Limits.RECONNECT_TIMEOUT));
         outage = Optional.of(retries);
         if (!retries.pause()) {
             throw failure;

@@ -7,21 +7,21 @@ import java.util.concurrent.TimeUnit;
 
 /** The time within which a call is retried, with a backoff between the attempts. */
 public final class RetryWindow {
-    private final long end;
-    private final Backoff backoff = new Backoff(Limits.FIRST_BACK_OFF, Limits.LONGEST_BACK_OFF);
+    private final long deadline;
+    private final Backoff backoff = new Backoff(Limits.INITIAL_BACKOFF, Limits.MAX_BACKOFF);
 
     /** Starts the time limit now. */
-    public RetryWindow(Duration bound) {
-        this.end = System.nanoTime() + bound.toNanos();
+    public RetryWindow(Duration timeout) {
+        this.deadline = System.nanoTime() + timeout.toNanos();
     }
 
     /** Sleeps before the next attempt. Returns false immediately if that would exceed the time limit. */
     public boolean pause() throws InterruptedException {
-        var next = backoff.next();
-        if (System.nanoTime() + next.toNanos() - end > 0) {
+        var delay = backoff.next();
+        if (System.nanoTime() + delay.toNanos() - deadline > 0) {
             return false;
         }
-        TimeUnit.NANOSECONDS.sleep(next.toNanos());
+        TimeUnit.NANOSECONDS.sleep(delay.toNanos());
 
         return true;
     }

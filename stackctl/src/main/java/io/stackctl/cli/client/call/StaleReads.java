@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** Asks the connected manager to answer each call from its own state, and reports how stale the response is. */
 public final class StaleReads implements ClientInterceptor {
     private final Consumer<String> notices;
-    private final AtomicBoolean once = new AtomicBoolean();
+    private final AtomicBoolean reported = new AtomicBoolean();
 
     public StaleReads(Consumer<String> notices) {
         this.notices = notices;
@@ -52,7 +52,7 @@ public final class StaleReads implements ClientInterceptor {
         var revision = responseHeaders.get(StaleRead.REVISION);
         var age = responseHeaders.get(StaleRead.AGE_MILLIS);
         var manager = responseHeaders.get(StaleRead.MANAGER);
-        if (revision != null && age != null && once.compareAndSet(false, true)) {
+        if (revision != null && age != null && reported.compareAndSet(false, true)) {
             notices.accept("revision " + revision + " as seen by manager " + manager + "; " + age(age));
         }
     }

@@ -33,13 +33,13 @@ import java.util.stream.Collectors;
  * the meantime.
  */
 public final class WaitNotice implements ClientInterceptor {
-    private final Channel plain;
+    private final Channel rawChannel;
     private final Consumer<String> notices;
-    private Optional<Thread> watch = Optional.empty();
+    private Optional<Thread> watcher = Optional.empty();
 
-    /** {@code plain} is a channel to the same daemon, without the commands' interceptors. */
-    public WaitNotice(Channel plain, Consumer<String> notices) {
-        this.plain = plain;
+    /** {@code rawChannel} is a channel to the same daemon, without the commands' interceptors. */
+    public WaitNotice(Channel rawChannel, Consumer<String> notices) {
+        this.rawChannel = rawChannel;
         this.notices = notices;
     }
 
@@ -64,7 +64,7 @@ public final class WaitNotice implements ClientInterceptor {
 
                             @Override
                             public void onClose(Status status, Metadata trailers) {
-                                if (!triedAgain(status)) {
+                                if (!isRetryable(status)) {
                                     end();
                                 }
                                 super.onClose(status, trailers);
@@ -75,32 +75,33 @@ public final class WaitNotice implements ClientInterceptor {
         };
     }
 
-    private static boolean triedAgain(Status status) {
+    private static boolean isRetryable(Status status) {
         return status.getCode() == Status.Code.UNAVAILABLE || status.getCode() == Status.Code.ABORTED;
     }
 
     private synchronized void begin() {
-        if (watch.isEmpty()) {
+        if (watcher.isEmpty()) {
             // Not a virtual thread, because starting the first virtual thread takes longer than a short command's
             // call.
-            watch = Optional.of(Thread.ofPlatform().daemon().name("wait-notice").start(this::watch));
+            watcher =
+                    Optional.of(Thread.ofPlatform().daemon().name("wait-notice").start(this::watch));
         }
     }
 
     private synchronized void end() {
-        watch.ifPresent(Thread::interrupt);
-        watch = Optional.empty();
+        watcher.ifPresent(Thread::interrupt);
+        watcher = Optional.empty();
     }
 
     private void watch() {
-        long began = System.nanoTime();
+        long startNanos = System.nanoTime();
         try {
             // Poll less and less often, because the logs of a quiet service may be followed for days.
             for (var pause = Limits.WAIT_BEFORE_DIAGNOSIS; true; pause = pause.multipliedBy(2)) {
                 TimeUnit.NANOSECONDS.sleep(pause.toNanos());
                 var problem = problem();
                 if (problem.isPresent()) {
-                    TimeUnit.NANOSECONDS.sleep(Limits.WAIT_BEFORE_NOTICE.toNanos() - (System.nanoTime() - began));
+                    TimeUnit.NANOSECONDS.sleep(Limits.WAIT_BEFORE_NOTICE.toNanos() - (System.nanoTime() - startNanos));
                     notices.accept(problem.get());
                     return;
                 }
@@ -120,7 +121,7 @@ public final class WaitNotice implements ClientInterceptor {
                     ? problem(control()
                             .diagnose(DiagnoseRequest.newBuilder().setDepth(1).build()))
                     : Optional.empty();
-        } catch (StatusRuntimeException silent) {
+        } catch (StatusRuntimeException unresponsive) {
             return Optional.empty();
         }
     }
@@ -140,28 +141,29 @@ public final class WaitNotice implements ClientInterceptor {
     }
 
     private ControlGrpc.ControlBlockingStub control() {
-        return ControlGrpc.newBlockingStub(plain).withDeadlineAfter(Limits.CALL.toMillis(), TimeUnit.MILLISECONDS);
+        return ControlGrpc.newBlockingStub(rawChannel)
+                .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     static Optional<String> problem(DiagnoseReply reply) {
-        var silent = reply.getOthersList().stream()
+        var unresponsive = reply.getOthersList().stream()
                 .filter(other -> !other.hasReply())
                 .toList();
-        int all = reply.getOthersCount() + 1;
-        boolean majority = (all - silent.size()) * 2 > all;
-        if (majority && (!reply.hasLeader() || !reply.getLeader().isEmpty())) {
+        int total = reply.getOthersCount() + 1;
+        boolean hasQuorum = (total - unresponsive.size()) * 2 > total;
+        if (hasQuorum && (!reply.hasLeader() || !reply.getLeader().isEmpty())) {
             return Optional.empty();
         }
-        return Optional.of((majority
+        return Optional.of((hasQuorum
                         ? "waiting: the managers are electing a leader"
-                        : "waiting: the swarm has no quorum, only " + (all - silent.size()) + " of " + all
+                        : "waiting: the swarm has no quorum, only " + (total - unresponsive.size()) + " of " + total
                                 + " managers are responding")
-                + (silent.isEmpty() ? "" : ". No response from " + named(silent))
+                + (unresponsive.isEmpty() ? "" : ". No response from " + describe(unresponsive))
                 + ". Still trying");
     }
 
-    private static String named(List<OtherManagerMessage> silent) {
-        return silent.stream()
+    private static String describe(List<OtherManagerMessage> unresponsive) {
+        return unresponsive.stream()
                 .map(other -> (other.getHostname().isEmpty() ? other.getNodeId() : other.getHostname()) + " ("
                         + other.getProblem() + ")")
                 .collect(Collectors.joining(", "));

@@ -35,7 +35,7 @@ public final class ClassPreloading {
     }
 
     private static void loadNetty() {
-        UnixConnection.silence();
+        UnixConnection.silenceLoggers();
         var _ = Epoll.isAvailable();
         var _ = NettyChannelBuilder.forAddress("localhost", 1);
         PooledByteBufAllocator.DEFAULT.directBuffer().release();

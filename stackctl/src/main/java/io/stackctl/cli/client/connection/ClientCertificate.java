@@ -26,7 +26,7 @@ import javax.naming.ldap.LdapName;
  * private key, and the root certificates for verifying managers, in that order.
  */
 public final class ClientCertificate {
-    private static final String UNIT = "swarm-client";
+    private static final String CLIENT_UNIT = "swarm-client";
 
     private final PrivateKey key;
     private final List<X509Certificate> chain;
@@ -51,15 +51,15 @@ public final class ClientCertificate {
     public static ClientCertificate read(Path file) throws ClusterException {
         try (var in = Files.newInputStream(file)) {
             return parse(new String(in.readNBytes(Limits.CERTIFICATE_BYTES), StandardCharsets.UTF_8), file.toString());
-        } catch (NoSuchFileException none) {
+        } catch (NoSuchFileException missing) {
             throw refused("client certificate file " + file + " does not exist");
         } catch (IOException failure) {
             throw refused("cannot read the client certificate " + file + ": " + failure.getMessage());
         }
     }
 
-    /** Parses the text of a file. {@code where} names the source in error messages. */
-    public static ClientCertificate parse(String text, String where) throws ClusterException {
+    /** Parses the text of a file. {@code source} names the source in error messages. */
+    public static ClientCertificate parse(String text, String source) throws ClusterException {
         var chain = new ArrayList<X509Certificate>();
         var roots = new ArrayList<X509Certificate>();
         Optional<PrivateKey> key = Optional.empty();
@@ -74,38 +74,38 @@ public final class ClientCertificate {
                         key = Optional.of(
                                 KeyFactory.getInstance("EC").generatePrivate(new PKCS8EncodedKeySpec(block.bytes())));
                     default ->
-                        throw refused(where + " is not a client certificate: it contains a PEM block of type "
+                        throw refused(source + " is not a client certificate: it contains a PEM block of type "
                                 + block.label());
                 }
             }
         } catch (GeneralSecurityException | IllegalArgumentException damaged) {
-            throw refused(where + " is corrupt: " + damaged.getMessage());
+            throw refused(source + " is corrupt: " + damaged.getMessage());
         }
         if (key.isEmpty() || chain.isEmpty() || roots.isEmpty()) {
-            throw refused(
-                    where + " is not a client certificate: it must contain a certificate, its key and the swarm's root "
-                            + "certificate, as written by stackctl swarm client create");
+            throw refused(source
+                    + " is not a client certificate: it must contain a certificate, its key and the swarm's root "
+                    + "certificate, as written by stackctl swarm client create");
         }
-        var read = new ClientCertificate(key.get(), chain, roots);
-        if (!read.part("OU").equals(UNIT)) {
-            throw refused(where + " contains a certificate that was not issued to a client: "
+        var parsed = new ClientCertificate(key.get(), chain, roots);
+        if (!parsed.subjectAttribute("OU").equals(CLIENT_UNIT)) {
+            throw refused(source + " contains a certificate that was not issued to a client: "
                     + chain.getFirst().getSubjectX500Principal().getName());
         }
-        return read;
+        return parsed;
     }
 
-    private static ClusterException refused(String sentence) {
-        return new ClusterException(Reason.REFUSED, sentence);
+    private static ClusterException refused(String message) {
+        return new ClusterException(Reason.REFUSED, message);
     }
 
     /** The ID by which managers identify and revoke the certificate. */
     public String id() {
-        return part("CN");
+        return subjectAttribute("CN");
     }
 
     /** The ID of the cluster that issued the certificate. */
     public String cluster() {
-        return part("O");
+        return subjectAttribute("O");
     }
 
     public Instant expires() {
@@ -113,9 +113,9 @@ public final class ClientCertificate {
     }
 
     /** Throws if the certificate has expired. */
-    public void checkHolds(String where, Instant now) throws ClusterException {
+    public void checkNotExpired(String source, Instant now) throws ClusterException {
         if (!now.isBefore(expires())) {
-            throw refused("the client certificate " + where + " expired at " + expires() + "; this host's clock reads "
+            throw refused("the client certificate " + source + " expired at " + expires() + "; this host's clock reads "
                     + now.truncatedTo(java.time.temporal.ChronoUnit.SECONDS)
                     + ". Create a new certificate with: stackctl swarm client create");
         }
@@ -133,17 +133,17 @@ public final class ClientCertificate {
         return roots;
     }
 
-    private String part(String type) {
-        return part(chain.getFirst(), type);
+    private String subjectAttribute(String type) {
+        return subjectAttribute(chain.getFirst(), type);
     }
 
     /** Returns an attribute of the subject, or an empty string if it has none of that type. */
-    static String part(X509Certificate certificate, String type) {
+    static String subjectAttribute(X509Certificate certificate, String type) {
         try {
             return new LdapName(certificate.getSubjectX500Principal().getName())
                     .getRdns().stream()
-                            .filter(part -> part.getType().equalsIgnoreCase(type))
-                            .map(part -> String.valueOf(part.getValue()))
+                            .filter(rdn -> rdn.getType().equalsIgnoreCase(type))
+                            .map(rdn -> String.valueOf(rdn.getValue()))
                             .findFirst()
                             .orElse("");
         } catch (InvalidNameException impossible) {

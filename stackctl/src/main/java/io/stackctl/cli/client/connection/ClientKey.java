@@ -22,7 +22,7 @@ public final class ClientKey {
     private static final int SEQUENCE = 0x30;
     private static final int SET = 0x31;
     private static final int NO_ATTRIBUTES = 0xa0;
-    private static final int ONE_BYTE_LENGTH = 0x80;
+    private static final int LONG_FORM = 0x80;
 
     /** OID 2.5.4.3. */
     private static final byte[] COMMON_NAME = {0x55, 0x04, 0x03};
@@ -56,13 +56,13 @@ public final class ClientKey {
                                 SEQUENCE,
                                 der(OBJECT_IDENTIFIER, COMMON_NAME),
                                 der(UTF8_STRING, "client".getBytes(StandardCharsets.UTF_8)))));
-        var requested =
+        var requestInfo =
                 der(SEQUENCE, der(INTEGER, new byte[1]), name, keys.getPublic().getEncoded(), der(NO_ATTRIBUTES));
         try {
             var signature = Signature.getInstance("SHA256withECDSA");
             signature.initSign(keys.getPrivate());
-            signature.update(requested);
-            return der(SEQUENCE, requested, algorithm, der(BIT_STRING, new byte[1], signature.sign()));
+            signature.update(requestInfo);
+            return der(SEQUENCE, requestInfo, algorithm, der(BIT_STRING, new byte[1], signature.sign()));
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("the JDK cannot sign with ECDSA", e);
         }
@@ -84,13 +84,13 @@ public final class ClientKey {
         }
         var out = new ByteArrayOutputStream();
         out.write(tag);
-        if (length < ONE_BYTE_LENGTH) {
+        if (length < LONG_FORM) {
             out.write(length);
         } else if (length < 1 << Byte.SIZE) {
-            out.write(ONE_BYTE_LENGTH | 1);
+            out.write(LONG_FORM | 1);
             out.write(length);
         } else {
-            out.write(ONE_BYTE_LENGTH | 2);
+            out.write(LONG_FORM | 2);
             out.write(length >> Byte.SIZE);
             out.write(length);
         }

@@ -26,7 +26,7 @@ public final class ConnectionThread implements AutoCloseable {
     /** Closes the remaining sockets and waits for the thread to end. */
     @Override
     public synchronized void close() {
-        long limit = Limits.CLOSE.toMillis();
+        long limit = Limits.CLOSE_TIMEOUT.toMillis();
         group.ifPresent(started ->
                 started.shutdownGracefully(0, limit, TimeUnit.MILLISECONDS).awaitUninterruptibly(limit));
     }

@@ -29,7 +29,8 @@ public record DaemonHint(Path data, Path root) {
     public String command() {
         boolean supervised = Files.isDirectory(root.resolve("run/systemd/system"))
                 && Stream.of("etc", "lib", "usr/lib")
-                        .anyMatch(in -> Files.exists(root.resolve(in).resolve(UNIT)));
+                        .anyMatch(directory ->
+                                Files.exists(root.resolve(directory).resolve(UNIT)));
         return supervised ? "systemctl start stackd" : "stackctl swarm init";
     }
 }

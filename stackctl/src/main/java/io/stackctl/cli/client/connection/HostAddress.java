@@ -24,20 +24,19 @@ public sealed interface HostAddress {
      */
     record Ssh(String destination, Optional<Integer> port) implements HostAddress {
         /** Rejects a host or user that starts with a hyphen, which ssh would parse as an option. */
-        private static final Pattern SHAPE = Pattern.compile(
+        private static final Pattern PATTERN = Pattern.compile(
                 "ssh://((?:[A-Za-z0-9_.][A-Za-z0-9_.-]*@)?(?:[A-Za-z0-9_.][A-Za-z0-9_.-]*))(?::(\\d{1,5}))?/?");
 
-        private static final int LAST_PORT = 65_535;
+        private static final int MAX_PORT = 65_535;
 
         static Optional<HostAddress> parse(String text) {
-            var found = SHAPE.matcher(text);
-            if (!found.matches()) {
+            var matcher = PATTERN.matcher(text);
+            if (!matcher.matches()) {
                 return Optional.empty();
             }
-            var port = Optional.ofNullable(found.group(2)).map(Integer::parseInt);
-            boolean possible =
-                    port.map(number -> number > 0 && number <= LAST_PORT).orElse(true);
-            return possible ? Optional.of(new Ssh(found.group(1), port)) : Optional.empty();
+            var port = Optional.ofNullable(matcher.group(2)).map(Integer::parseInt);
+            boolean valid = port.map(number -> number > 0 && number <= MAX_PORT).orElse(true);
+            return valid ? Optional.of(new Ssh(matcher.group(1), port)) : Optional.empty();
         }
 
         @Override
@@ -57,23 +56,23 @@ public sealed interface HostAddress {
         /** Docker's default port for cluster management traffic. */
         static final int DEFAULT_PORT = 2377;
 
-        private static final Pattern SHAPE =
+        private static final Pattern PATTERN =
                 Pattern.compile("tcp://(?:\\[([0-9A-Fa-f:.%]+)]|([A-Za-z0-9_.-]+))(?::(\\d{1,5}))?/?");
-        private static final int LAST_PORT = 65_535;
+        private static final int MAX_PORT = 65_535;
 
         public static Optional<HostAddress> parse(String text) {
-            var found = SHAPE.matcher(text);
-            if (!found.matches()) {
+            var matcher = PATTERN.matcher(text);
+            if (!matcher.matches()) {
                 return Optional.empty();
             }
-            int port = found.group(3) == null ? DEFAULT_PORT : Integer.parseInt(found.group(3));
-            var host = found.group(1) == null ? found.group(2) : found.group(1);
-            return port > 0 && port <= LAST_PORT
+            int port = matcher.group(3) == null ? DEFAULT_PORT : Integer.parseInt(matcher.group(3));
+            var host = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
+            return port > 0 && port <= MAX_PORT
                     ? Optional.of(new Tcp(host, port, Optional.empty(), Optional.empty()))
                     : Optional.empty();
         }
 
-        public Tcp with(Path file) {
+        public Tcp withCertificate(Path file) {
             return new Tcp(host, port, Optional.of(file), managers);
         }
 
@@ -82,7 +81,7 @@ public sealed interface HostAddress {
         }
 
         /** Returns the address of another manager of the same cluster. */
-        public Tcp at(String otherHost, int otherPort) {
+        public Tcp withAddress(String otherHost, int otherPort) {
             return new Tcp(otherHost, otherPort, certificate, managers);
         }
 

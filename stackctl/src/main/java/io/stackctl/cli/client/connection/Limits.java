@@ -7,48 +7,48 @@ public final class Limits {
     private Limits() {}
 
     /** The deadline of an ordinary call. */
-    public static final Duration CALL = Duration.ofSeconds(30);
+    public static final Duration CALL_TIMEOUT = Duration.ofSeconds(30);
 
     /** The deadline of a long poll for a new revision. */
     public static final Duration LONG_POLL_DEADLINE = Duration.ofSeconds(60);
 
     /** The deadline for testing the network paths between nodes, which includes waiting for unresponsive nodes. */
-    public static final Duration PROBE_CALL = Duration.ofSeconds(60);
+    public static final Duration PROBE_TIMEOUT = Duration.ofSeconds(60);
 
     /** The deadline for leaving the swarm. Containers get a minute to stop and are then killed and removed. */
-    public static final Duration LEAVE_CALL = Duration.ofMinutes(5);
+    public static final Duration LEAVE_TIMEOUT = Duration.ofMinutes(5);
 
     /** The deadline for joining a swarm, which may involve trying several managers. */
-    public static final Duration JOIN_CALL = Duration.ofSeconds(60);
+    public static final Duration JOIN_TIMEOUT = Duration.ofSeconds(60);
 
     /** The deadline for committing a deploy, during which the manager may query registries for digests. */
-    public static final Duration DEPLOY_CALL = Duration.ofMinutes(2);
+    public static final Duration DEPLOY_TIMEOUT = Duration.ofMinutes(2);
 
     /** The deadline for a restore, which loads a possibly large state and then holds an election. */
-    public static final Duration RESTORE_CALL = Duration.ofMinutes(10);
+    public static final Duration RESTORE_TIMEOUT = Duration.ofMinutes(10);
 
     /**
      * The deadline for a recovery, in which the manager verifies that the other managers are gone and continues alone.
      */
-    public static final Duration RECOVER_CALL = Duration.ofSeconds(90);
+    public static final Duration RECOVER_TIMEOUT = Duration.ofSeconds(90);
 
     /** The connect timeout of ssh. */
-    static final Duration SSH = Duration.ofSeconds(10);
+    static final Duration SSH_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long to wait for the daemon behind an ssh connection. The user may first have to answer ssh's prompts. */
     static final Duration SSH_TIMEOUT = Duration.ofSeconds(60);
 
     /** The connect timeout for a manager's TCP port. */
-    static final Duration TCP_CONNECT = Duration.ofSeconds(10);
+    static final Duration TCP_CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long to wait for one manager before also trying the next. */
-    public static final Duration NEXT_MANAGER = Duration.ofSeconds(1);
+    public static final Duration FAILOVER_DELAY = Duration.ofSeconds(1);
 
     /** The maximum number of managers to try. */
-    public static final int MANAGERS = 9;
+    public static final int MAX_MANAGERS = 9;
 
     /** How long a TCP connection may be idle before a keepalive ping is sent. */
-    static final Duration KEEP_ALIVE = Duration.ofSeconds(30);
+    static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(30);
 
     /** The timeout for the response to a keepalive ping. */
     static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
@@ -57,16 +57,16 @@ public final class Limits {
     static final int CERTIFICATE_BYTES = 256 << 10;
 
     /** The default lifetime of a client certificate. */
-    public static final Duration CERTIFICATE_LIFE = Duration.ofDays(30);
+    public static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(30);
 
     /** The buffer size for copying between ssh and a socket, in bytes. */
     static final int COPY_BYTES = 32 << 10;
 
     /** The chunk size for sending a backup to the daemon, in bytes. */
-    public static final int BACKUP_PIECE_BYTES = 256 << 10;
+    public static final int BACKUP_CHUNK_BYTES = 256 << 10;
 
     /** How long a call is retried while there is no leader or its outcome is unknown. */
-    public static final Duration RETRY = Duration.ofSeconds(20);
+    public static final Duration RETRY_TIMEOUT = Duration.ofSeconds(20);
 
     /** How long a command waits before it reports why it is waiting. */
     public static final Duration WAIT_BEFORE_NOTICE = Duration.ofSeconds(3);
@@ -75,22 +75,22 @@ public final class Limits {
     public static final Duration WAIT_BEFORE_DIAGNOSIS = Duration.ofSeconds(1);
 
     /** How long a broken stream keeps trying to reconnect. */
-    public static final Duration RECONNECT = Duration.ofMinutes(1);
+    public static final Duration RECONNECT_TIMEOUT = Duration.ofMinutes(1);
 
     /** The first delay between attempts. Each further delay doubles. */
-    public static final Duration FIRST_BACK_OFF = Duration.ofMillis(100);
+    public static final Duration INITIAL_BACKOFF = Duration.ofMillis(100);
 
     /** The longest delay between attempts. An election takes about a second, so longer delays would waste time. */
-    public static final Duration LONGEST_BACK_OFF = Duration.ofMillis(500);
+    public static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
     /** The maximum size of a response in bytes, enough for the tasks of a very large cluster. */
     static final int RESPONSE_BYTES = 256 << 20;
 
     /** How long to wait for a connection to close before the process exits anyway. */
-    static final Duration CLOSE = Duration.ofSeconds(1);
+    static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a newly started daemon may take to respond on its socket. */
-    public static final Duration DAEMON_START = Duration.ofSeconds(60);
+    public static final Duration DAEMON_START_TIMEOUT = Duration.ofSeconds(60);
 
     /** The number of daemon log lines shown when the daemon fails to start. */
     public static final int DAEMON_LOG_LINES = 20;

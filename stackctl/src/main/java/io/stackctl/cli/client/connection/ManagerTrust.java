@@ -21,7 +21,7 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
 
     private final HostAddress.Tcp host;
     private final String cluster;
-    private final X509ExtendedTrustManager paths;
+    private final X509ExtendedTrustManager delegate;
 
     /** Thrown when the server is not a manager of the expected cluster. */
     static final class UntrustedServerException extends CertificateException {
@@ -30,8 +30,8 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
 
         private final Reason reason;
 
-        UntrustedServerException(Reason reason, String sentence) {
-            super(sentence);
+        UntrustedServerException(Reason reason, String message) {
+            super(message);
             this.reason = reason;
         }
 
@@ -43,18 +43,18 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
     public ManagerTrust(HostAddress.Tcp host, String cluster, List<X509Certificate> roots) {
         this.host = host;
         this.cluster = cluster;
-        this.paths = CertificatePaths.to(roots);
+        this.delegate = CertificatePaths.trusting(roots);
     }
 
     private void check(X509Certificate[] chain, String authType) throws CertificateException {
-        var message = ClientCertificate.part(chain[0], "O");
-        var unit = ClientCertificate.part(chain[0], "OU");
+        var organization = ClientCertificate.subjectAttribute(chain[0], "O");
+        var unit = ClientCertificate.subjectAttribute(chain[0], "OU");
         try {
             // Hostnames are not verified, because the CA vouches for the certificate's subject.
-            paths.checkServerTrusted(chain, authType);
+            delegate.checkServerTrusted(chain, authType);
         } catch (CertificateException untrusted) {
-            if (!message.equals(cluster)) {
-                throw other();
+            if (!organization.equals(cluster)) {
+                throw wrongCluster();
             }
             throw new UntrustedServerException(
                     Reason.REFUSED,
@@ -63,8 +63,8 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
                             + "client certificate file. If the swarm's root certificate was rotated, create a new client "
                             + "certificate with: stackctl swarm client create (" + untrusted.getMessage() + ")");
         }
-        if (!message.equals(cluster)) {
-            throw other();
+        if (!organization.equals(cluster)) {
+            throw wrongCluster();
         }
         if (unit.equals(WORKER)) {
             throw new UntrustedServerException(
@@ -79,7 +79,7 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
         }
     }
 
-    private UntrustedServerException other() {
+    private UntrustedServerException wrongCluster() {
         return new UntrustedServerException(
                 Reason.REFUSED,
                 host + " does not belong to swarm " + cluster + ", which issued the client certificate");
@@ -121,6 +121,6 @@ public final class ManagerTrust extends X509ExtendedTrustManager {
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return paths.getAcceptedIssuers();
+        return delegate.getAcceptedIssuers();
     }
 }

@@ -49,10 +49,11 @@ public final class SshConnection implements AutoCloseable {
 
     /** Returns the ssh command line whose stdin and stdout form the connection to the remote daemon. */
     public static List<String> command(String program, HostAddress.Ssh host) {
-        var words = new ArrayList<>(List.of(program, "-o", "ConnectTimeout=" + Limits.SSH.toSeconds(), "-T"));
-        host.port().ifPresent(port -> words.addAll(List.of("-p", port.toString())));
-        words.addAll(List.of("--", host.destination(), "stackctl", "dial-stdio"));
-        return words;
+        var arguments = new ArrayList<>(
+                List.of(program, "-o", "ConnectTimeout=" + Limits.SSH_CONNECT_TIMEOUT.toSeconds(), "-T"));
+        host.port().ifPresent(port -> arguments.addAll(List.of("-p", port.toString())));
+        arguments.addAll(List.of("--", host.destination(), "stackctl", "dial-stdio"));
+        return arguments;
     }
 
     /**
@@ -72,7 +73,7 @@ public final class SshConnection implements AutoCloseable {
             server.bind(UnixDomainSocketAddress.of(socket));
             var connection = new SshConnection(command, directory, server);
             try {
-                connection.first = Optional.of(connection.begin());
+                connection.first = Optional.of(connection.startSsh());
             } catch (ClusterException | InterruptedException | IOException failed) {
                 connection.close();
                 throw failed;
@@ -89,7 +90,7 @@ public final class SshConnection implements AutoCloseable {
         return new HostAddress.Unix(directory.resolve("socket"));
     }
 
-    private Link begin() throws ClusterException, IOException, InterruptedException {
+    private Link startSsh() throws ClusterException, IOException, InterruptedException {
         var process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -99,7 +100,7 @@ public final class SshConnection implements AutoCloseable {
         try {
             return awaitFirstByte(process);
         } catch (ClusterException | IOException | InterruptedException failed) {
-            end(process);
+            stop(process);
             throw failed;
         }
     }
@@ -138,7 +139,7 @@ public final class SshConnection implements AutoCloseable {
         try {
             // The user may first have to answer ssh's prompts.
             return received.get(Limits.SSH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException late) {
+        } catch (TimeoutException timedOut) {
             process.destroy();
             throw new ClusterException(
                     Reason.UNREACHABLE,
@@ -151,8 +152,8 @@ public final class SshConnection implements AutoCloseable {
     private void accept() {
         try {
             while (true) {
-                var dialled = server.accept();
-                Thread.ofVirtual().name("ssh-connection").start(() -> join(dialled));
+                var client = server.accept();
+                Thread.ofVirtual().name("ssh-connection").start(() -> serve(client));
             }
         } catch (IOException _) {
             // The client was closed.
@@ -166,10 +167,10 @@ public final class SshConnection implements AutoCloseable {
     }
 
     /** Copies bytes in both directions until either side closes. */
-    private void join(SocketChannel dialled) {
-        try (dialled) {
+    private void serve(SocketChannel client) {
+        try (client) {
             var taken = takeFirst();
-            carry(dialled, taken.isPresent() ? taken.get() : begin());
+            relay(client, taken.isPresent() ? taken.get() : startSsh());
         } catch (IOException | ClusterException broken) {
             // gRPC notices the lost connection and either reconnects or reports it.
         } catch (InterruptedException e) {
@@ -177,22 +178,22 @@ public final class SshConnection implements AutoCloseable {
         }
     }
 
-    private void carry(SocketChannel dialled, Link link) throws IOException, InterruptedException {
+    private void relay(SocketChannel client, Link link) throws IOException, InterruptedException {
         try {
-            var up = Thread.ofVirtual().name("ssh-up").start(() -> {
-                copy(Channels.newInputStream(dialled), link.process.getOutputStream());
+            var uplink = Thread.ofVirtual().name("ssh-up").start(() -> {
+                copy(Channels.newInputStream(client), link.process.getOutputStream());
                 link.process.destroy();
             });
-            copy(link.output, Channels.newOutputStream(dialled));
+            copy(link.output, Channels.newOutputStream(client));
             link.process.destroy();
-            dialled.close();
-            up.join();
+            client.close();
+            uplink.join();
         } finally {
-            end(link.process);
+            stop(link.process);
         }
     }
 
-    private void end(Process process) {
+    private void stop(Process process) {
         process.destroy();
         synchronized (this) {
             processes.remove(process);

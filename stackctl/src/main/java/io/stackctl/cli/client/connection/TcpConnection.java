@@ -35,7 +35,8 @@ public final class TcpConnection {
      */
     public static void probe(HostAddress.Tcp host) throws ClusterException {
         try (var socket = new Socket()) {
-            socket.connect(new InetSocketAddress(host.host(), host.port()), (int) Limits.TCP_CONNECT.toMillis());
+            socket.connect(
+                    new InetSocketAddress(host.host(), host.port()), (int) Limits.TCP_CONNECT_TIMEOUT.toMillis());
         } catch (IOException failure) {
             throw new ClusterException(Reason.UNREACHABLE, "cannot connect to " + host + ": " + explain(failure));
         }
@@ -45,7 +46,7 @@ public final class TcpConnection {
         return switch (failure) {
             case UnknownHostException _ -> "no such host";
             case SocketTimeoutException _ ->
-                "no response within " + Limits.TCP_CONNECT.toSeconds()
+                "no response within " + Limits.TCP_CONNECT_TIMEOUT.toSeconds()
                         + " s. Check that the host is up and that no firewall blocks the port";
             default -> {
                 String reason = String.valueOf(failure.getMessage());
@@ -57,18 +58,18 @@ public final class TcpConnection {
         };
     }
 
-    public static ManagedChannel open(HostAddress.Tcp host, ClientCertificate own, ConnectionThread thread) {
+    public static ManagedChannel open(HostAddress.Tcp host, ClientCertificate certificate, ConnectionThread thread) {
         return open(
                 host,
                 SslContextBuilder.forClient()
-                        .keyManager(own.key(), own.chain())
-                        .trustManager(new ManagerTrust(host, own.cluster(), own.roots())),
+                        .keyManager(certificate.key(), certificate.chain())
+                        .trustManager(new ManagerTrust(host, certificate.cluster(), certificate.roots())),
                 thread);
     }
 
     /** {@code identities} determines which servers are trusted, and which certificate is presented, if any. */
     public static ManagedChannel open(HostAddress.Tcp host, SslContextBuilder identities, ConnectionThread thread) {
-        UnixConnection.silence();
+        UnixConnection.silenceLoggers();
         try {
             var tls = GrpcSslContexts.configure(identities, SslProvider.JDK)
                     .protocols("TLSv1.3")
@@ -76,15 +77,15 @@ public final class TcpConnection {
             return NettyChannelBuilder.forAddress(host.host(), host.port())
                     .channelType(Transport.tcpChannel())
                     .eventLoopGroup(thread.group())
-                    .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.TCP_CONNECT.toMillis())
-                    .keepAliveTime(Limits.KEEP_ALIVE.toSeconds(), TimeUnit.SECONDS)
+                    .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) Limits.TCP_CONNECT_TIMEOUT.toMillis())
+                    .keepAliveTime(Limits.KEEP_ALIVE_INTERVAL.toSeconds(), TimeUnit.SECONDS)
                     .keepAliveTimeout(Limits.KEEP_ALIVE_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                     // Connect directly, as nodes do, ignoring the host's proxy settings.
                     .proxyDetector(_ -> null)
                     .sslContext(tls)
                     .overrideAuthority(ANY_MANAGER)
                     .maxInboundMessageSize(Limits.RESPONSE_BYTES)
-                    .maxInboundMetadataSize(MetadataLimit.BYTES)
+                    .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
                     .intercept(MetadataLimit.announcer(), ReaderFormat.announcer())
                     .build();
         } catch (SSLException e) {

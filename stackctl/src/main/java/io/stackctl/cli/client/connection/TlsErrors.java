@@ -15,8 +15,8 @@ public final class TlsErrors {
     /** Returns empty if the failure has another cause. */
     public static Optional<ClusterException> of(Status status) {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
-            if (cause instanceof ManagerTrust.UntrustedServerException other) {
-                return Optional.of(new ClusterException(other.reason(), String.valueOf(other.getMessage())));
+            if (cause instanceof ManagerTrust.UntrustedServerException untrusted) {
+                return Optional.of(new ClusterException(untrusted.reason(), String.valueOf(untrusted.getMessage())));
             }
             if (cause instanceof NotSslRecordException) {
                 return Optional.of(new ClusterException(
@@ -32,16 +32,16 @@ public final class TlsErrors {
                                 + "new certificate with: stackctl swarm client create (" + cause.getMessage() + ")"));
             }
         }
-        return notServed(status);
+        return unimplemented(status);
     }
 
-    private static Optional<ClusterException> notServed(Status status) {
-        var sentence = String.valueOf(status.getDescription());
+    private static Optional<ClusterException> unimplemented(Status status) {
+        var description = String.valueOf(status.getDescription());
         if (status.getCode() != Status.Code.UNIMPLEMENTED) {
             return Optional.empty();
         }
         return Optional.of(
-                sentence.contains(DAEMON)
+                description.contains(DAEMON)
                         ? new ClusterException(
                                 Reason.REFUSED,
                                 "this command acts on the daemon's host and is not available over TCP: run it on that host, "

@@ -43,13 +43,13 @@ public final class UnixConnection {
             channel.finishConnect();
         } catch (IOException failure) {
             throw new ClusterException(
-                    forbidden(host) ? ClusterException.Reason.REFUSED : ClusterException.Reason.NO_DAEMON,
+                    isAccessDenied(host) ? ClusterException.Reason.REFUSED : ClusterException.Reason.NO_DAEMON,
                     explain(host, failure));
         }
     }
 
     /** In a directory that the user may not enter, a socket seems not to exist although its daemon is running. */
-    private static boolean forbidden(HostAddress.Unix host) {
+    private static boolean isAccessDenied(HostAddress.Unix host) {
         try {
             host.socket().getFileSystem().provider().checkAccess(host.socket(), AccessMode.READ, AccessMode.WRITE);
             return false;
@@ -60,7 +60,7 @@ public final class UnixConnection {
 
     private static String explain(HostAddress.Unix host, IOException failure) {
         String text = "cannot connect to the stackctl daemon at " + host + ": ";
-        if (forbidden(host)) {
+        if (isAccessDenied(host)) {
             return text + "permission denied. Run the command as root or as a member of the docker group";
         }
         if (!Files.exists(host.socket())) {
@@ -78,31 +78,31 @@ public final class UnixConnection {
      * Returns a lightweight channel to the local daemon. Few commands need the libraries that make {@link #open} slow
      * to load.
      */
-    public static ManagedChannel quick(HostAddress.Unix host, ConnectionThread thread) {
+    public static ManagedChannel openLightweight(HostAddress.Unix host, ConnectionThread thread) {
         return new LocalChannel(
                 host.socket(),
                 Limits.RESPONSE_BYTES,
-                MetadataLimit.BYTES,
+                MetadataLimit.MAX_BYTES,
                 () -> open(host, thread),
                 MetadataLimit.announcer(),
                 ReaderFormat.announcer());
     }
 
-    static void silence() {
+    static void silenceLoggers() {
         // Otherwise Netty first searches every jar for other logging frameworks.
         InternalLoggerFactory.setDefaultFactory(JdkLoggerFactory.INSTANCE);
         Loggers.SILENCED.forEach(logger -> logger.setLevel(Level.OFF));
     }
 
     public static ManagedChannel open(HostAddress.Unix host, ConnectionThread thread) {
-        silence();
+        silenceLoggers();
         return NettyChannelBuilder.forAddress(Transport.unixAddress(host.socket()))
                 .channelType(Transport.unixChannel())
                 .eventLoopGroup(thread.group())
                 .overrideAuthority("localhost")
                 .usePlaintext()
                 .maxInboundMessageSize(Limits.RESPONSE_BYTES)
-                .maxInboundMetadataSize(MetadataLimit.BYTES)
+                .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
                 .intercept(MetadataLimit.announcer(), ReaderFormat.announcer())
                 .build();
     }

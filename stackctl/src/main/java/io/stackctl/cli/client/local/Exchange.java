@@ -19,12 +19,12 @@ final class Exchange {
     private static final int PRIORITY = 0x20;
 
     // Setting identifiers.
-    private static final int TABLE = 1;
-    private static final int PUSH = 2;
-    private static final int WINDOW = 4;
+    private static final int HEADER_TABLE_SIZE = 1;
+    private static final int ENABLE_PUSH = 2;
+    private static final int INITIAL_WINDOW_SIZE = 4;
 
     /** The default flow-control window of HTTP/2. */
-    private static final int FIRST_WINDOW = 65_535;
+    private static final int DEFAULT_WINDOW = 65_535;
 
     private static final int SETTING_BYTES = 6;
     private static final int REFUSED_STREAM = 7;
@@ -33,34 +33,34 @@ final class Exchange {
     private final LocalResponse response;
 
     // The send windows, in bytes: for the connection, for this stream, and the initial value for a stream.
-    private long connectionWindow = FIRST_WINDOW;
-    private long streamWindow = FIRST_WINDOW;
-    private int firstWindow = FIRST_WINDOW;
+    private long connectionWindow = DEFAULT_WINDOW;
+    private long streamWindow = DEFAULT_WINDOW;
+    private int initialWindow = DEFAULT_WINDOW;
 
     /** The receive window in bytes, followed by the bytes received since the last window update. */
-    private final int window;
+    private final int receiveWindow;
 
-    private int taken;
+    private int consumed;
 
-    Exchange(FrameSocket socket, LocalResponse response, int window) {
-        this.window = window;
+    Exchange(FrameSocket socket, LocalResponse response, int receiveWindow) {
+        this.receiveWindow = receiveWindow;
         this.socket = socket;
         this.response = response;
     }
 
     void send(byte[] headers, byte[] request) throws IOException, CallEndedException {
-        var out = new ByteArrayOutputStream(FrameSocket.BODY_BYTES);
+        var out = new ByteArrayOutputStream(FrameSocket.MAX_PAYLOAD_BYTES);
         out.writeBytes("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.ISO_8859_1));
         // Disable the HPACK dynamic table and server push.
         var settings = ByteBuffer.allocate(3 * SETTING_BYTES)
-                .putShort((short) TABLE)
+                .putShort((short) HEADER_TABLE_SIZE)
                 .putInt(0)
-                .putShort((short) PUSH)
+                .putShort((short) ENABLE_PUSH)
                 .putInt(0)
-                .putShort((short) WINDOW)
-                .putInt(window);
+                .putShort((short) INITIAL_WINDOW_SIZE)
+                .putInt(receiveWindow);
         put(out, FrameSocket.SETTINGS, 0, 0, settings.array());
-        put(out, FrameSocket.WINDOW_UPDATE, 0, 0, number(Integer.MAX_VALUE - FIRST_WINDOW));
+        put(out, FrameSocket.WINDOW_UPDATE, 0, 0, int32(Integer.MAX_VALUE - DEFAULT_WINDOW));
         putHeaders(out, headers);
 
         var data = ByteBuffer.allocate(LocalResponse.PREFIX_BYTES + request.length)
@@ -69,9 +69,10 @@ final class Exchange {
                 .put(request)
                 .array();
         int sent = 0;
-        while (sent < data.length && !response.complete()) {
+        while (sent < data.length && !response.isComplete()) {
             int length = (int) Math.min(
-                    Math.min(connectionWindow, streamWindow), Math.min(data.length - sent, FrameSocket.BODY_BYTES));
+                    Math.min(connectionWindow, streamWindow),
+                    Math.min(data.length - sent, FrameSocket.MAX_PAYLOAD_BYTES));
             if (length > 0) {
                 boolean last = sent + length == data.length;
                 FrameSocket.put(out, FrameSocket.DATA, last ? END_STREAM : 0, STREAM, data, sent, length);
@@ -79,12 +80,12 @@ final class Exchange {
                 connectionWindow -= length;
                 streamWindow -= length;
             }
-            if (length <= 0 || sent == data.length || out.size() > FrameSocket.BODY_BYTES) {
+            if (length <= 0 || sent == data.length || out.size() > FrameSocket.MAX_PAYLOAD_BYTES) {
                 socket.write(out);
                 out.reset();
             }
             if (length <= 0) {
-                take(socket.read());
+                handle(socket.read());
             }
         }
     }
@@ -93,18 +94,18 @@ final class Exchange {
     void next() throws IOException, CallEndedException {
         var frame = socket.poll();
         if (frame.isPresent()) {
-            take(frame.get());
+            handle(frame.get());
         }
     }
 
     /** Sends a window update for the bytes received so far. */
-    void more() throws IOException, CallEndedException {
-        if (taken >= window / 2 && !response.complete()) {
+    void updateWindow() throws IOException, CallEndedException {
+        if (consumed >= receiveWindow / 2 && !response.isComplete()) {
             var out = new ByteArrayOutputStream();
-            put(out, FrameSocket.WINDOW_UPDATE, 0, 0, number(taken));
-            put(out, FrameSocket.WINDOW_UPDATE, 0, STREAM, number(taken));
+            put(out, FrameSocket.WINDOW_UPDATE, 0, 0, int32(consumed));
+            put(out, FrameSocket.WINDOW_UPDATE, 0, STREAM, int32(consumed));
             reply(out);
-            taken = 0;
+            consumed = 0;
         }
     }
 
@@ -120,7 +121,7 @@ final class Exchange {
         }
     }
 
-    private void take(Frame frame) throws IOException, CallEndedException {
+    private void handle(Frame frame) throws IOException, CallEndedException {
         switch (frame.type()) {
             case FrameSocket.SETTINGS, FrameSocket.PING -> {
                 if (!frame.has(ACKNOWLEDGED)) {
@@ -134,15 +135,15 @@ final class Exchange {
                 }
             }
             case FrameSocket.WINDOW_UPDATE -> {
-                int more = frame.body().getInt() & Integer.MAX_VALUE;
+                int increment = frame.body().getInt() & Integer.MAX_VALUE;
                 if (frame.stream() == 0) {
-                    connectionWindow += more;
+                    connectionWindow += increment;
                 } else {
-                    streamWindow += more;
+                    streamWindow += increment;
                 }
             }
             case FrameSocket.DATA -> {
-                taken += frame.body().remaining();
+                consumed += frame.body().remaining();
                 response.data(content(frame), frame.has(END_STREAM));
             }
             case FrameSocket.HEADERS, FrameSocket.CONTINUATION ->
@@ -167,9 +168,9 @@ final class Exchange {
         while (settings.remaining() >= SETTING_BYTES) {
             int name = settings.getShort();
             int value = settings.getInt();
-            if (name == WINDOW) {
-                streamWindow += value - firstWindow;
-                firstWindow = value;
+            if (name == INITIAL_WINDOW_SIZE) {
+                streamWindow += value - initialWindow;
+                initialWindow = value;
             }
         }
     }
@@ -194,10 +195,11 @@ final class Exchange {
     }
 
     private static void putHeaders(ByteArrayOutputStream out, byte[] headers) {
-        for (int at = 0; at == 0 || at < headers.length; at += FrameSocket.BODY_BYTES) {
-            int length = Math.min(headers.length - at, FrameSocket.BODY_BYTES);
-            int type = at == 0 ? FrameSocket.HEADERS : FrameSocket.CONTINUATION;
-            FrameSocket.put(out, type, at + length == headers.length ? END_HEADERS : 0, STREAM, headers, at, length);
+        for (int offset = 0; offset == 0 || offset < headers.length; offset += FrameSocket.MAX_PAYLOAD_BYTES) {
+            int length = Math.min(headers.length - offset, FrameSocket.MAX_PAYLOAD_BYTES);
+            int type = offset == 0 ? FrameSocket.HEADERS : FrameSocket.CONTINUATION;
+            FrameSocket.put(
+                    out, type, offset + length == headers.length ? END_HEADERS : 0, STREAM, headers, offset, length);
         }
     }
 
@@ -205,7 +207,7 @@ final class Exchange {
         FrameSocket.put(out, type, flags, stream, body, 0, body.length);
     }
 
-    private static byte[] number(int number) {
+    private static byte[] int32(int number) {
         return ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
     }
 }

@@ -24,9 +24,9 @@ final class FrameSocket implements AutoCloseable {
     static final int CONTINUATION = 9;
 
     /** The default maximum frame size of HTTP/2. */
-    static final int BODY_BYTES = 16 << 10;
+    static final int MAX_PAYLOAD_BYTES = 16 << 10;
 
-    private static final int HEAD_BYTES = 9;
+    private static final int HEADER_BYTES = 9;
     private static final int LENGTH_BYTES = 3;
 
     private final SocketChannel socket;
@@ -45,7 +45,7 @@ final class FrameSocket implements AutoCloseable {
     /** Supplies the time that a call may still wait. */
     interface TimeBudget {
         /** Returns the remaining time in nanoseconds, or throws if the call has ended. */
-        long left() throws CallEndedException;
+        long remainingNanos() throws CallEndedException;
     }
 
     private FrameSocket(SocketChannel socket, Selector selector, SelectionKey key, TimeBudget timeout) {
@@ -68,7 +68,7 @@ final class FrameSocket implements AutoCloseable {
     }
 
     static void put(ByteArrayOutputStream out, int type, int flags, int stream, byte[] body, int from, int length) {
-        out.writeBytes(ByteBuffer.allocate(HEAD_BYTES)
+        out.writeBytes(ByteBuffer.allocate(HEADER_BYTES)
                 .put((byte) (length >> 16))
                 .putShort((short) length)
                 .put((byte) type)
@@ -79,8 +79,8 @@ final class FrameSocket implements AutoCloseable {
     }
 
     void write(ByteArrayOutputStream frames) throws IOException, CallEndedException {
-        var left = ByteBuffer.wrap(frames.toByteArray());
-        while (socket.write(left) >= 0 && left.hasRemaining()) {
+        var pending = ByteBuffer.wrap(frames.toByteArray());
+        while (socket.write(pending) >= 0 && pending.hasRemaining()) {
             await(SelectionKey.OP_WRITE);
         }
     }
@@ -95,7 +95,7 @@ final class FrameSocket implements AutoCloseable {
 
     /** Returns the next frame, or empty if the thread was woken before the frame was complete. */
     Optional<Frame> poll() throws IOException, CallEndedException {
-        while (received.remaining() < HEAD_BYTES || received.remaining() < HEAD_BYTES + length()) {
+        while (received.remaining() < HEADER_BYTES || received.remaining() < HEADER_BYTES + length()) {
             received.compact();
             int count = socket.read(received);
             received.flip();
@@ -118,9 +118,9 @@ final class FrameSocket implements AutoCloseable {
     /** Returns the payload length of the frame at the start of the buffer. */
     private int length() throws IOException {
         int length = received.getInt(received.position()) >>> Byte.SIZE;
-        if (length > BODY_BYTES) {
-            throw new IOException(
-                    "received an HTTP/2 frame of " + length + " bytes, which exceeds the limit of " + BODY_BYTES);
+        if (length > MAX_PAYLOAD_BYTES) {
+            throw new IOException("received an HTTP/2 frame of " + length + " bytes, which exceeds the limit of "
+                    + MAX_PAYLOAD_BYTES);
         }
         return length;
     }
@@ -129,10 +129,10 @@ final class FrameSocket implements AutoCloseable {
     private boolean await(int operation) throws IOException, CallEndedException {
         key.interestOps(operation);
         // Rounded up, because a timeout of 0 would block forever.
-        int ready = selector.select(TimeUnit.NANOSECONDS.toMillis(timeout.left()) + 1);
+        int ready = selector.select(TimeUnit.NANOSECONDS.toMillis(timeout.remainingNanos()) + 1);
         selector.selectedKeys().clear();
         // A cancellation or timeout during the wait ends the call even if the socket is ready.
-        timeout.left();
+        timeout.remainingNanos();
         return ready > 0;
     }
 

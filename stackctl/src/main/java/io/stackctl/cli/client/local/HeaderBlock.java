@@ -24,14 +24,14 @@ final class HeaderBlock {
     private static final String BINARY = Metadata.BINARY_HEADER_SUFFIX;
 
     // Indexes in the HPACK static table.
-    private static final int NAME = 1;
+    private static final int AUTHORITY_INDEX = 1;
     private static final int POST = 3;
     private static final int PATH = 4;
     private static final int HTTP = 6;
     private static final int OK = 8;
     private static final int CONTENT_TYPE = 31;
 
-    private static final int FROM_TABLE = 0x80;
+    private static final int INDEXED = 0x80;
     private static final int HUFFMAN = 0x80;
 
     /** A dynamic table size update to zero. */
@@ -43,49 +43,52 @@ final class HeaderBlock {
 
     private HeaderBlock() {}
 
-    static byte[] of(String path, Metadata headers) {
+    static byte[] encode(String path, Metadata headers) {
         var out = new ByteArrayOutputStream();
-        out.write(FROM_TABLE | POST);
-        out.write(FROM_TABLE | HTTP);
+        out.write(INDEXED | POST);
+        out.write(INDEXED | HTTP);
         out.write(PATH);
         put(out, ascii(path));
-        out.write(NAME);
+        out.write(AUTHORITY_INDEX);
         put(out, ascii(AUTHORITY));
         put(out, ascii("content-type"), ascii("application/grpc"));
         put(out, ascii("te"), ascii("trailers"));
-        var own = InternalMetadata.serialize(headers);
-        for (int at = 0; at < own.length; at += 2) {
-            var name = new String(own[at], StandardCharsets.ISO_8859_1);
+        var serialized = InternalMetadata.serialize(headers);
+        for (int i = 0; i < serialized.length; i += 2) {
+            var name = new String(serialized[i], StandardCharsets.ISO_8859_1);
             boolean binary = name.endsWith(BINARY);
-            put(out, own[at], binary ? Base64.getEncoder().withoutPadding().encode(own[at + 1]) : own[at + 1]);
+            put(
+                    out,
+                    serialized[i],
+                    binary ? Base64.getEncoder().withoutPadding().encode(serialized[i + 1]) : serialized[i + 1]);
         }
         return out.toByteArray();
     }
 
-    /** @param roomBytes the maximum total size of names and values */
-    static Metadata read(byte[] block, int roomBytes) throws IOException {
+    /** @param maxBytes the maximum total size of names and values */
+    static Metadata decode(byte[] block, int maxBytes) throws IOException {
         try {
-            var plain = plain(ByteBuffer.wrap(block));
-            return plain.isPresent() ? plain.get() : any(block, roomBytes);
-        } catch (Http2Exception | IllegalArgumentException | BufferUnderflowException notRead) {
-            throw new IOException("cannot decode the response headers", notRead);
+            var decoded = decodeSimple(ByteBuffer.wrap(block));
+            return decoded.isPresent() ? decoded.get() : decodeWithNetty(block, maxBytes);
+        } catch (Http2Exception | IllegalArgumentException | BufferUnderflowException malformed) {
+            throw new IOException("cannot decode the response headers", malformed);
         }
     }
 
     /** Returns empty if the block uses an encoding that this class does not support. */
-    private static Optional<Metadata> plain(ByteBuffer in) {
+    private static Optional<Metadata> decodeSimple(ByteBuffer in) {
         var headers = new Metadata();
         while (in.hasRemaining()) {
             int first = in.get() & 0xff;
-            if (first == (FROM_TABLE | OK) || first == NO_TABLE) {
+            if (first == (INDEXED | OK) || first == NO_TABLE) {
                 continue;
             }
-            int place = first < 1 << LITERAL_BITS ? number(in, first, LITERAL_BITS) : -1;
-            if (place != 0 && place != CONTENT_TYPE) {
+            int nameIndex = first < 1 << LITERAL_BITS ? readInteger(in, first, LITERAL_BITS) : -1;
+            if (nameIndex != 0 && nameIndex != CONTENT_TYPE) {
                 return Optional.empty();
             }
-            var name = place == CONTENT_TYPE ? Optional.of("content-type") : string(in);
-            var value = name.isPresent() ? string(in) : Optional.<String>empty();
+            var name = nameIndex == CONTENT_TYPE ? Optional.of("content-type") : readString(in);
+            var value = name.isPresent() ? readString(in) : Optional.<String>empty();
             if (value.isEmpty()) {
                 return Optional.empty();
             }
@@ -95,12 +98,12 @@ final class HeaderBlock {
     }
 
     /** Returns empty for a Huffman-coded string. */
-    private static Optional<String> string(ByteBuffer in) {
+    private static Optional<String> readString(ByteBuffer in) {
         int first = in.get() & 0xff;
         if (first >= HUFFMAN) {
             return Optional.empty();
         }
-        int length = number(in, first, TEXT_BITS);
+        int length = readInteger(in, first, TEXT_BITS);
         if (length > in.remaining()) {
             throw new BufferUnderflowException();
         }
@@ -112,25 +115,25 @@ final class HeaderBlock {
     /**
      * Decodes an HPACK integer. A value that fills its prefix continues in the following bytes, seven bits per byte.
      */
-    private static int number(ByteBuffer in, int first, int bits) {
-        int most = (1 << bits) - 1;
-        int number = first & most;
-        if (number < most) {
+    private static int readInteger(ByteBuffer in, int first, int bits) {
+        int maxPrefix = (1 << bits) - 1;
+        int number = first & maxPrefix;
+        if (number < maxPrefix) {
             return number;
         }
         for (int shift = 0; shift <= 21; shift += 7) {
-            int more = in.get() & 0xff;
-            number += (more & 0x7f) << shift;
-            if (more < 0x80) {
+            int nextByte = in.get() & 0xff;
+            number += (nextByte & 0x7f) << shift;
+            if (nextByte < 0x80) {
                 return number;
             }
         }
         throw new BufferUnderflowException();
     }
 
-    private static Metadata any(byte[] block, int roomBytes) throws Http2Exception {
+    private static Metadata decodeWithNetty(byte[] block, int maxBytes) throws Http2Exception {
         var headers = new Metadata();
-        new DefaultHttp2HeadersDecoder(false, roomBytes)
+        new DefaultHttp2HeadersDecoder(false, maxBytes)
                 .decodeHeaders(1, Unpooled.wrappedBuffer(block))
                 .forEach(header -> add(
                         headers, header.getKey().toString(), header.getValue().toString()));
@@ -140,17 +143,17 @@ final class HeaderBlock {
     private static void add(Metadata headers, String name, String value) {
         if (name.endsWith(BINARY)) {
             // One header may hold several comma-separated values.
-            for (String one : value.split(",", -1)) {
+            for (String item : value.split(",", -1)) {
                 headers.put(
                         Metadata.Key.of(name, Metadata.BINARY_BYTE_MARSHALLER),
-                        Base64.getDecoder().decode(one.strip()));
+                        Base64.getDecoder().decode(item.strip()));
             }
         } else if (!name.startsWith(":")) {
-            headers.put(text(name), value);
+            headers.put(asciiKey(name), value);
         }
     }
 
-    private static Metadata.Key<String> text(String name) {
+    private static Metadata.Key<String> asciiKey(String name) {
         return Metadata.Key.of(name, Metadata.ASCII_STRING_MARSHALLER);
     }
 
@@ -165,10 +168,10 @@ final class HeaderBlock {
     }
 
     private static void put(ByteArrayOutputStream out, byte[] bytes) {
-        int most = (1 << TEXT_BITS) - 1;
-        out.write(Math.min(bytes.length, most));
-        if (bytes.length >= most) {
-            int rest = bytes.length - most;
+        int maxPrefix = (1 << TEXT_BITS) - 1;
+        out.write(Math.min(bytes.length, maxPrefix));
+        if (bytes.length >= maxPrefix) {
+            int rest = bytes.length - maxPrefix;
             for (; rest >= 0x80; rest >>= 7) {
                 out.write((rest & 0x7f) | 0x80);
             }

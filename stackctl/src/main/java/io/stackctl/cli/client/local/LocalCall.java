@@ -28,18 +28,18 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     private final LocalChannel channel;
     private final MethodDescriptor<Q, R> method;
     private final CallOptions options;
-    private final boolean single;
+    private final boolean unary;
 
     private @Nullable Listener<R> listener;
     private Metadata headers = new Metadata();
     private byte[] request = {};
 
     // Accessed only by the thread that performs the call.
-    private final Deque<byte[]> arrived = new ArrayDeque<>();
+    private final Deque<byte[]> pending = new ArrayDeque<>();
     private boolean headersDelivered;
 
     /** The number of further messages that the listener has requested. */
-    private long wanted;
+    private long demand;
 
     private volatile Optional<Status> cancelled = Optional.empty();
     private volatile Optional<FrameSocket> connection = Optional.empty();
@@ -48,8 +48,8 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         this.channel = channel;
         this.method = method;
         this.options = options;
-        this.single = method.getType() == MethodType.UNARY;
-        this.wanted = single ? Long.MAX_VALUE : 0;
+        this.unary = method.getType() == MethodType.UNARY;
+        this.demand = unary ? Long.MAX_VALUE : 0;
     }
 
     @Override
@@ -60,9 +60,9 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
 
     @Override
     public void request(int messages) {
-        if (!single) {
+        if (!unary) {
             synchronized (this) {
-                wanted += messages;
+                demand += messages;
                 notifyAll();
             }
             connection.ifPresent(FrameSocket::wake);
@@ -93,30 +93,30 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         if (receiver == null) {
             throw new IllegalStateException("the call has not started");
         }
-        if (single) {
+        if (unary) {
             perform(receiver, Runnable::run);
             return;
         }
-        channel.begins(this);
+        channel.register(this);
         Executor executor = options.getExecutor() == null ? Runnable::run : options.getExecutor();
         // Not a virtual thread, because starting the first virtual thread takes longer than the call.
         Thread.ofPlatform().daemon().name("daemon-answers").start(() -> {
             try {
                 perform(receiver, executor);
-            } catch (RuntimeException | Error fault) {
+            } catch (RuntimeException | Error bug) {
                 // A bug in the CLI. The waiting caller must still be notified.
                 var status = Status.INTERNAL
-                        .withDescription("cannot read the response: " + fault)
-                        .withCause(fault);
+                        .withDescription("cannot read the response: " + bug)
+                        .withCause(bug);
                 executor.execute(() -> receiver.onClose(status, new Metadata()));
             } finally {
-                channel.ended(this);
+                channel.unregister(this);
             }
         });
     }
 
     private void perform(Listener<R> listener, Executor executor) {
-        var response = new LocalResponse(channel.responseBytes, channel.metadataBytes, arrived::add);
+        var response = new LocalResponse(channel.responseBytes, channel.metadataBytes, pending::add);
         var status = status(response, listener, executor);
         executor.execute(() -> listener.onClose(status, response.trailers()));
     }
@@ -124,8 +124,8 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     /** Returns the call's status after all received messages have been delivered. */
     private Status status(LocalResponse response, Listener<R> listener, Executor executor) {
         try {
-            var status = received(response, listener, executor);
-            while (!arrived.isEmpty()) {
+            var status = receive(response, listener, executor);
+            while (!pending.isEmpty()) {
                 awaitDemand();
                 deliver(response, listener, executor);
             }
@@ -140,21 +140,21 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         }
     }
 
-    private Status received(LocalResponse response, Listener<R> listener, Executor executor) throws CallEndedException {
-        try (var open = FrameSocket.open(channel.socket, this::left)) {
-            connection = Optional.of(open);
-            var exchange = new Exchange(open, response, single ? Integer.MAX_VALUE : STREAM_WINDOW);
-            exchange.send(HeaderBlock.of("/" + method.getFullMethodName(), timed(headers)), request);
-            while (!response.complete()) {
+    private Status receive(LocalResponse response, Listener<R> listener, Executor executor) throws CallEndedException {
+        try (var socket = FrameSocket.open(channel.socket, this::remainingNanos)) {
+            connection = Optional.of(socket);
+            var exchange = new Exchange(socket, response, unary ? Integer.MAX_VALUE : STREAM_WINDOW);
+            exchange.send(HeaderBlock.encode("/" + method.getFullMethodName(), withTimeoutHeader(headers)), request);
+            while (!response.isComplete()) {
                 deliver(response, listener, executor);
-                if (arrived.isEmpty()) {
-                    exchange.more();
+                if (pending.isEmpty()) {
+                    exchange.updateWindow();
                 }
                 exchange.next();
             }
             deliver(response, listener, executor);
             return response.status();
-        } catch (EOFException gone) {
+        } catch (EOFException closed) {
             return Status.UNAVAILABLE.withDescription(
                     "the daemon closed the connection before responding; check its log for the cause");
         } catch (IOException broken) {
@@ -169,29 +169,29 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
             var headers = response.headers().get();
             executor.execute(() -> listener.onHeaders(headers));
         }
-        while (!arrived.isEmpty() && takeDemand()) {
-            var message = method.parseResponse(new ByteArrayInputStream(arrived.removeFirst()));
+        while (!pending.isEmpty() && takeDemand()) {
+            var message = method.parseResponse(new ByteArrayInputStream(pending.removeFirst()));
             executor.execute(() -> listener.onMessage(message));
         }
     }
 
     private synchronized boolean takeDemand() {
-        if (wanted == 0) {
+        if (demand == 0) {
             return false;
         }
-        wanted--;
+        demand--;
         return true;
     }
 
     private synchronized void awaitDemand() throws CallEndedException, InterruptedException {
-        while (wanted == 0) {
-            TimeUnit.NANOSECONDS.timedWait(this, left());
-            left();
+        while (demand == 0) {
+            TimeUnit.NANOSECONDS.timedWait(this, remainingNanos());
+            remainingNanos();
         }
     }
 
     /** Adds the deadline header, so that the daemon gives up when the caller does. */
-    private Metadata timed(Metadata headers) {
+    private Metadata withTimeoutHeader(Metadata headers) {
         if (options.getDeadline() != null) {
             long millis = Math.clamp(options.getDeadline().timeRemaining(TimeUnit.MILLISECONDS), 1, 99_999_999);
             headers.put(Metadata.Key.of("grpc-timeout", Metadata.ASCII_STRING_MARSHALLER), millis + "m");
@@ -199,7 +199,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         return headers;
     }
 
-    private long left() throws CallEndedException {
+    private long remainingNanos() throws CallEndedException {
         if (cancelled.isPresent()) {
             throw new CallEndedException(cancelled.get());
         }
@@ -207,11 +207,11 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
             throw new CallEndedException(Status.CANCELLED.withDescription("interrupted"));
         }
         var deadline = options.getDeadline();
-        long left = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
-        if (left <= 0) {
+        long remaining = deadline == null ? Long.MAX_VALUE : deadline.timeRemaining(TimeUnit.NANOSECONDS);
+        if (remaining <= 0) {
             throw new CallEndedException(
                     Status.DEADLINE_EXCEEDED.withDescription("the daemon did not respond in time"));
         }
-        return left;
+        return remaining;
     }
 }

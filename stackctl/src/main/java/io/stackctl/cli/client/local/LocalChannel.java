@@ -24,35 +24,35 @@ public final class LocalChannel extends ManagedChannel {
      * The number of calls after which the regular channel takes over. A connection costs the daemon several times as
      * much as a call, and this many connections cost as much as starting that channel.
      */
-    static final int OWN_CALLS = 100;
+    static final int MAX_DIRECT_CALLS = 100;
 
     final Path socket;
     final int responseBytes;
     final int metadataBytes;
 
-    private final Channel own;
-    private final Supplier<ManagedChannel> others;
+    private final Channel direct;
+    private final Supplier<ManagedChannel> fallbackFactory;
     private final Set<LocalCall<?, ?>> streams = new HashSet<>();
-    private Optional<ManagedChannel> opened = Optional.empty();
-    private int ownCalls;
+    private Optional<ManagedChannel> fallbackChannel = Optional.empty();
+    private int directCalls;
     private boolean closed;
 
     /**
      * @param responseBytes the maximum size of a response message
      * @param metadataBytes the maximum size of the response metadata
-     * @param others creates the channel for client-streaming calls
-     * @param interceptors the interceptors for all other calls; {@code others} has its own
+     * @param fallbackFactory creates the channel for client-streaming calls
+     * @param interceptors the interceptors for all other calls; {@code fallbackFactory} has its own
      */
     public LocalChannel(
             Path socket,
             int responseBytes,
             int metadataBytes,
-            Supplier<ManagedChannel> others,
+            Supplier<ManagedChannel> fallbackFactory,
             ClientInterceptor... interceptors) {
         this.socket = socket;
         this.responseBytes = responseBytes;
         this.metadataBytes = metadataBytes;
-        this.others = others;
+        this.fallbackFactory = fallbackFactory;
         var calls = new Channel() {
             @Override
             public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
@@ -64,48 +64,48 @@ public final class LocalChannel extends ManagedChannel {
                 return HeaderBlock.AUTHORITY;
             }
         };
-        this.own = ClientInterceptors.intercept(calls, interceptors);
+        this.direct = ClientInterceptors.intercept(calls, interceptors);
     }
 
     @Override
     public <Q, R> ClientCall<Q, R> newCall(MethodDescriptor<Q, R> method, CallOptions options) {
         synchronized (this) {
             if (closed || !method.getType().clientSendsOneMessage()) {
-                return others().newCall(method, options);
+                return fallback().newCall(method, options);
             }
-            if (ownCalls == OWN_CALLS) {
+            if (directCalls == MAX_DIRECT_CALLS) {
                 // Reconnect to a restarted daemon as quickly as a new connection would.
-                others().resetConnectBackoff();
-                return others().newCall(method, options);
+                fallback().resetConnectBackoff();
+                return fallback().newCall(method, options);
             }
-            ownCalls++;
+            directCalls++;
         }
-        return own.newCall(method, options);
+        return direct.newCall(method, options);
     }
 
-    private ManagedChannel others() {
-        var channel = opened.orElseGet(others);
-        if (opened.isEmpty() && closed) {
+    private ManagedChannel fallback() {
+        var channel = fallbackChannel.orElseGet(fallbackFactory);
+        if (fallbackChannel.isEmpty() && closed) {
             channel.shutdownNow();
         }
-        opened = Optional.of(channel);
+        fallbackChannel = Optional.of(channel);
         return channel;
     }
 
     /** Registers a streaming call, which is cancelled when the channel is closed. */
-    synchronized void begins(LocalCall<?, ?> stream) {
+    synchronized void register(LocalCall<?, ?> stream) {
         streams.add(stream);
         if (closed) {
-            end(stream);
+            cancel(stream);
         }
     }
 
-    synchronized void ended(LocalCall<?, ?> stream) {
+    synchronized void unregister(LocalCall<?, ?> stream) {
         streams.remove(stream);
         notifyAll();
     }
 
-    private static void end(LocalCall<?, ?> stream) {
+    private static void cancel(LocalCall<?, ?> stream) {
         stream.cancel("the connection to the daemon is closed", null);
     }
 
@@ -117,15 +117,15 @@ public final class LocalChannel extends ManagedChannel {
     @Override
     public synchronized ManagedChannel shutdown() {
         closed = true;
-        opened.ifPresent(ManagedChannel::shutdown);
+        fallbackChannel.ifPresent(ManagedChannel::shutdown);
         return this;
     }
 
     @Override
     public synchronized ManagedChannel shutdownNow() {
         closed = true;
-        List.copyOf(streams).forEach(LocalChannel::end);
-        opened.ifPresent(ManagedChannel::shutdownNow);
+        List.copyOf(streams).forEach(LocalChannel::cancel);
+        fallbackChannel.ifPresent(ManagedChannel::shutdownNow);
         return this;
     }
 
@@ -138,22 +138,24 @@ public final class LocalChannel extends ManagedChannel {
     public synchronized boolean isTerminated() {
         return closed
                 && streams.isEmpty()
-                && opened.map(ManagedChannel::isTerminated).orElse(true);
+                && fallbackChannel.map(ManagedChannel::isTerminated).orElse(true);
     }
 
     @Override
     public boolean awaitTermination(long timeout, TimeUnit unit) throws InterruptedException {
-        long end = System.nanoTime() + unit.toNanos(timeout);
+        long deadline = System.nanoTime() + unit.toNanos(timeout);
         Optional<ManagedChannel> channel;
         synchronized (this) {
-            for (long left = end - System.nanoTime(); !streams.isEmpty(); left = end - System.nanoTime()) {
-                if (left <= 0) {
+            for (long remaining = deadline - System.nanoTime();
+                    !streams.isEmpty();
+                    remaining = deadline - System.nanoTime()) {
+                if (remaining <= 0) {
                     return false;
                 }
-                TimeUnit.NANOSECONDS.timedWait(this, left);
+                TimeUnit.NANOSECONDS.timedWait(this, remaining);
             }
-            channel = opened;
+            channel = fallbackChannel;
         }
-        return channel.isEmpty() || channel.get().awaitTermination(end - System.nanoTime(), TimeUnit.NANOSECONDS);
+        return channel.isEmpty() || channel.get().awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 }

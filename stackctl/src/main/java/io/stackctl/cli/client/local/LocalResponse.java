@@ -17,11 +17,11 @@ final class LocalResponse {
     private static final Metadata.Key<String> STATUS = Metadata.Key.of("grpc-status", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> TEXT = Metadata.Key.of("grpc-message", Metadata.ASCII_STRING_MARSHALLER);
 
-    private final int mostBytes;
+    private final int maxBytes;
     private final int metadataBytes;
 
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
-    private boolean blockEndsAll;
+    private boolean blockEndsStream;
     private Optional<Metadata> headers = Optional.empty();
     private final Consumer<byte[]> messages;
     private final ByteBuffer prefix = ByteBuffer.allocate(PREFIX_BYTES);
@@ -34,54 +34,54 @@ final class LocalResponse {
     private Metadata trailers = new Metadata();
     private Optional<Status> status = Optional.empty();
 
-    LocalResponse(int mostBytes, int metadataBytes, Consumer<byte[]> messages) {
+    LocalResponse(int maxBytes, int metadataBytes, Consumer<byte[]> messages) {
         this.messages = messages;
-        this.mostBytes = mostBytes;
+        this.maxBytes = maxBytes;
         this.metadataBytes = metadataBytes;
     }
 
-    void headers(ByteBuffer part, boolean last, boolean endsAll) throws IOException {
+    void headers(ByteBuffer part, boolean endHeaders, boolean endStream) throws IOException {
         if (block.size() + part.remaining() > metadataBytes) {
             throw new IOException("response metadata exceeds " + metadataBytes + " bytes");
         }
         block.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
-        blockEndsAll |= endsAll;
-        if (last) {
-            var read = HeaderBlock.read(block.toByteArray(), metadataBytes);
+        blockEndsStream |= endStream;
+        if (endHeaders) {
+            var decoded = HeaderBlock.decode(block.toByteArray(), metadataBytes);
             block.reset();
-            if (blockEndsAll) {
-                trailers = read;
-                end(statusOf(read));
+            if (blockEndsStream) {
+                trailers = decoded;
+                end(statusOf(decoded));
             } else {
-                headers = Optional.of(read);
+                headers = Optional.of(decoded);
             }
         }
     }
 
-    void data(ByteBuffer part, boolean endsAll) throws IOException {
-        while (part.hasRemaining() && !complete()) {
+    void data(ByteBuffer part, boolean endStream) throws IOException {
+        while (part.hasRemaining() && !isComplete()) {
             if (message.isEmpty()) {
                 prefix.put(part.get());
-                begin();
+                startMessage();
             } else {
                 int count = Math.min(part.remaining(), message.get().length - filled);
                 part.get(message.get(), filled, count);
                 filled += count;
             }
             if (message.isPresent() && filled == message.get().length) {
-                var whole = message.get();
+                var completed = message.get();
                 message = Optional.empty();
                 prefix.clear();
-                messages.accept(whole);
+                messages.accept(completed);
             }
         }
-        if (endsAll) {
+        if (endStream) {
             end(Status.INTERNAL.withDescription("the daemon ended its response without a status"));
         }
     }
 
     /** Allocates the next message once its prefix is complete. */
-    private void begin() throws IOException {
+    private void startMessage() throws IOException {
         if (prefix.hasRemaining()) {
             return;
         }
@@ -89,9 +89,9 @@ final class LocalResponse {
         if (prefix.get(0) != 0) {
             throw new IOException("received a compressed response although compression was not requested");
         }
-        if (length < 0 || length > mostBytes) {
+        if (length < 0 || length > maxBytes) {
             end(Status.RESOURCE_EXHAUSTED.withDescription("the response has " + Integer.toUnsignedString(length)
-                    + " bytes, which exceeds the limit of " + mostBytes));
+                    + " bytes, which exceeds the limit of " + maxBytes));
             return;
         }
         message = Optional.of(new byte[length]);
@@ -99,17 +99,17 @@ final class LocalResponse {
     }
 
     /** Ends the call. Only the first status counts. */
-    void end(Status why) {
+    void end(Status finalStatus) {
         if (status.isEmpty()) {
-            boolean within = message.isPresent() || prefix.position() > 0;
+            boolean truncated = message.isPresent() || prefix.position() > 0;
             status = Optional.of(
-                    why.isOk() && within
+                    finalStatus.isOk() && truncated
                             ? Status.INTERNAL.withDescription("the daemon's response was truncated")
-                            : why);
+                            : finalStatus);
         }
     }
 
-    boolean complete() {
+    boolean isComplete() {
         return status.isPresent();
     }
 
@@ -133,7 +133,7 @@ final class LocalResponse {
         try {
             var status = Status.fromCodeValue(Integer.parseInt(String.valueOf(code)));
             return text == null ? status : status.withDescription(decoded(text));
-        } catch (NumberFormatException none) {
+        } catch (NumberFormatException missing) {
             return Status.UNKNOWN.withDescription("the daemon ended the call without a status");
         }
     }
@@ -141,12 +141,12 @@ final class LocalResponse {
     /** Decodes percent-encoded UTF-8 bytes ({@code %XX}). */
     private static String decoded(String text) {
         var bytes = new ByteArrayOutputStream(text.length());
-        for (int at = 0; at < text.length(); at++) {
-            char letter = text.charAt(at);
-            int high = letter == '%' && at + 2 < text.length() ? Character.digit(text.charAt(at + 1), 16) : -1;
-            int low = high >= 0 ? Character.digit(text.charAt(at + 2), 16) : -1;
-            bytes.write(low >= 0 ? high << 4 | low : letter);
-            at += low >= 0 ? 2 : 0;
+        for (int index = 0; index < text.length(); index++) {
+            char c = text.charAt(index);
+            int high = c == '%' && index + 2 < text.length() ? Character.digit(text.charAt(index + 1), 16) : -1;
+            int low = high >= 0 ? Character.digit(text.charAt(index + 2), 16) : -1;
+            bytes.write(low >= 0 ? high << 4 | low : c);
+            index += low >= 0 ? 2 : 0;
         }
         return bytes.toString(StandardCharsets.UTF_8);
     }

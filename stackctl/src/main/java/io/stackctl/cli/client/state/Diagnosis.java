@@ -23,19 +23,19 @@ public record Diagnosis(
         String node,
         Instant now,
         long revision,
-        List<Other> others,
+        List<Peer> peers,
         List<Clock> clocks,
         List<Quarantine> quarantines,
         boolean safeMode,
         List<String> violations) {
 
     /** Creates the diagnosis of a manager that has no quarantines and is not in safe mode. */
-    public Diagnosis(String node, Instant now, long revision, List<Other> others, List<Clock> clocks) {
-        this(node, now, revision, others, clocks, List.of(), false, List.of());
+    public Diagnosis(String node, Instant now, long revision, List<Peer> peers, List<Clock> clocks) {
+        this(node, now, revision, peers, clocks, List.of(), false, List.of());
     }
 
     public Diagnosis {
-        others = List.copyOf(others);
+        peers = List.copyOf(peers);
         clocks = List.copyOf(clocks);
         quarantines = List.copyOf(quarantines);
         violations = List.copyOf(violations);
@@ -47,21 +47,21 @@ public record Diagnosis(
      * @param problem why it did not respond; empty if it did
      * @param requestedAt the time on the querying manager's clock, as is {@code respondedAt}
      */
-    public record Other(
+    public record Peer(
             String node, String problem, Instant requestedAt, Instant respondedAt, Optional<Diagnosis> reply) {}
 
     /** The readings of a manager's and a node's clock at the same moment. */
-    public record Clock(String node, Instant manager, Instant there) {}
+    public record Clock(String node, Instant managerTime, Instant nodeTime) {}
 
     public static Diagnosis of(DiagnoseReply reply) throws DecodeException {
-        var others = new ArrayList<Other>();
-        for (var other : reply.getOthersList()) {
-            others.add(new Other(
-                    other.getNodeId(),
-                    other.getProblem(),
-                    instant(other.getRequestedAt()),
-                    instant(other.getRespondedAt()),
-                    other.hasReply() ? Optional.of(of(other.getReply())) : Optional.empty()));
+        var peers = new ArrayList<Peer>();
+        for (var peer : reply.getOthersList()) {
+            peers.add(new Peer(
+                    peer.getNodeId(),
+                    peer.getProblem(),
+                    instant(peer.getRequestedAt()),
+                    instant(peer.getRespondedAt()),
+                    peer.hasReply() ? Optional.of(of(peer.getReply())) : Optional.empty()));
         }
         var quarantines = new ArrayList<Quarantine>();
         for (var quarantine : reply.getQuarantinesList()) {
@@ -71,7 +71,7 @@ public record Diagnosis(
                 reply.getNodeId(),
                 instant(reply.getNow()),
                 reply.getRevision(),
-                others,
+                peers,
                 reply.getClocksList().stream()
                         .map(clock ->
                                 new Clock(clock.getNodeId(), instant(clock.getManager()), instant(clock.getNode())))

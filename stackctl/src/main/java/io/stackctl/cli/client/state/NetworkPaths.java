@@ -22,9 +22,9 @@ public record NetworkPaths(List<Member> members, List<NetworkPath> paths, int po
      * @param tunnel whether the path for container traffic was tested
      * @param arrives whether packets arrive at the target
      * @param responded whether responses to small packets come back
-     * @param mtu the interface's MTU; {@code passes} is the largest packet that got a response
+     * @param mtu the interface's MTU; {@code largestPacket} is the largest packet that got a response
      * @param streamProblem how a TCP connection failed; empty if data passed in both directions
-     * @param silent whether the nodes share encrypted networks and the target does not respond to encrypted traffic
+     * @param encryptedUnreachable whether the nodes share encrypted networks and the target does not respond to encrypted traffic
      */
     public record NetworkPath(
             String from,
@@ -34,9 +34,9 @@ public record NetworkPaths(List<Member> members, List<NetworkPath> paths, int po
             boolean arrives,
             boolean responded,
             int mtu,
-            int passes,
+            int largestPacket,
             String streamProblem,
-            boolean silent) {}
+            boolean encryptedUnreachable) {}
 
     public static NetworkPaths of(ProbeNodesReply reply) {
         return new NetworkPaths(

@@ -37,7 +37,7 @@ public record NetworkState(
         Instant createdAt,
         boolean used,
         List<Member> services,
-        List<Place> nodes,
+        List<AttachedNode> nodes,
         List<String> withoutAddress,
         Optional<Ipv6Subnet> ipv6) {
     /** Returns whether this is the ingress network of the routing mesh. */
@@ -60,7 +60,7 @@ public record NetworkState(
                 subnet.isEmpty()
                         ? Optional.empty()
                         : Optional.of(new InspectedNetwork.Addresses(subnet, range, gateway)),
-                ipv6.map(own -> new InspectedNetwork.Addresses(own.toString(), "", ipv6(gateway))));
+                ipv6.map(ipv6Subnet -> new InspectedNetwork.Addresses(ipv6Subnet.toString(), "", ipv6(gateway))));
     }
 
     /**
@@ -85,5 +85,5 @@ public record NetworkState(
      * A node on the network. {@code address} is where other nodes reach it; {@code gateway} is its own address on the
      * network.
      */
-    public record Place(String id, String hostname, String address, String gateway) {}
+    public record AttachedNode(String id, String hostname, String address, String gateway) {}
 }

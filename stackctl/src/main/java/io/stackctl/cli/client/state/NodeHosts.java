@@ -17,21 +17,21 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
     /**
      * The results for one host.
      *
-     * @param taken the published ports that other programs are using, one line each
-     * @param dropping other programs' firewall chains that may drop DNS or tunnel traffic, one line each
+     * @param portConflicts the published ports that other programs are using, one line each
+     * @param droppingChains other programs' firewall chains that may drop DNS or tunnel traffic, one line each
      * @param acceptRule the rule that those chains lack, in nft syntax
      * @param closeWait the kernel's conntrack timeout for half-closed connections; empty if the daemon sets the timeout
      *     itself
-     * @param connectionsRefused why the kernel denies the daemon access to conntrack
+     * @param conntrackError why the kernel denies the daemon access to conntrack
      * @param resticVersion the empty string if restic is not installed; absent if the daemon is too old to report it
      */
     public record Host(
             String name,
-            List<String> taken,
-            List<String> dropping,
+            List<String> portConflicts,
+            List<String> droppingChains,
             String acceptRule,
             Optional<Duration> closeWait,
-            Optional<String> connectionsRefused,
+            Optional<String> conntrackError,
             Optional<String> resticVersion) {}
 
     public static NodeHosts of(ProbeHostsReply reply) {

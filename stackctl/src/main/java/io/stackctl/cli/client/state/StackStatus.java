@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param stackRevision the stack's revision number; 0 if the stack does not exist
  * @param at the time on the leader's clock
- * @param whyBack why the stack was rolled back automatically
+ * @param rollbackReason why the stack was rolled back automatically
  */
 public record StackStatus(
         Revision revision,
@@ -22,7 +22,7 @@ public record StackStatus(
         List<ServiceState> services,
         List<Node> nodes,
         Instant at,
-        Optional<String> whyBack) {
+        Optional<String> rollbackReason) {
     public StackStatus {
         services = List.copyOf(services);
         nodes = List.copyOf(nodes);

@@ -20,23 +20,23 @@ public record VolumeState(String name, String stack, List<String> services, List
      * The volume on one node.
      *
      * @param status current, old, incomplete, moving, receiving or untracked
-     * @param found empty if the node did not respond or does not have the volume
+     * @param details empty if the node did not respond or does not have the volume
      */
-    public record Copy(String nodeId, String hostname, String status, boolean responded, Optional<Details> found) {
+    public record Copy(String nodeId, String hostname, String status, boolean responded, Optional<Details> details) {
         public boolean isCurrent() {
             return status.equals("current") || status.equals("moving");
         }
 
         public Optional<Long> size() {
-            return found.flatMap(Details::size);
+            return details.flatMap(Details::size);
         }
 
         public Map<String, String> labels() {
-            return found.map(Details::labels).orElse(Map.of());
+            return details.map(Details::labels).orElse(Map.of());
         }
 
         public String driver() {
-            return found.map(Details::driver).orElse("local");
+            return details.map(Details::driver).orElse("local");
         }
     }
 

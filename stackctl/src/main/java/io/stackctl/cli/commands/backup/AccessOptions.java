@@ -16,7 +16,7 @@ import picocli.CommandLine.Option;
 
 /** Collects what opens a repository. Credentials are not options, because every user on the host can read a command line. */
 public final class AccessOptions {
-    private static final int FILE_BYTES = 64 << 10;
+    private static final int MAX_FILE_BYTES = 64 << 10;
 
     /** By the prefix of a location. Variables that name a file are left out, because the nodes do not have it. */
     private static final Map<String, Backend> BACKENDS = Map.of(
@@ -85,7 +85,7 @@ public final class AccessOptions {
                 found.put(
                         name,
                         context.terminal()
-                                .hidden(name + ": ")
+                                .readPassword(name + ": ")
                                 .map(String::strip)
                                 .filter(typed -> !typed.isEmpty())
                                 .orElseThrow(() -> CommandException.error("no " + name
@@ -117,9 +117,9 @@ public final class AccessOptions {
 
     private static byte[] content(String file) throws CommandException {
         try (var in = Files.newInputStream(Path.of(file))) {
-            var bytes = in.readNBytes(FILE_BYTES + 1);
-            if (bytes.length > FILE_BYTES) {
-                throw CommandException.error(file + " is larger than " + (FILE_BYTES >> 10) + " KiB");
+            var bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+            if (bytes.length > MAX_FILE_BYTES) {
+                throw CommandException.error(file + " is larger than " + (MAX_FILE_BYTES >> 10) + " KiB");
             }
             return bytes;
         } catch (IOException failure) {

@@ -17,8 +17,8 @@ import picocli.CommandLine.Option;
  * line, which every user on the host can read.
  */
 public final class PassphraseOption {
-    private static final String CREDENTIALS = "CREDENTIALS_DIRECTORY";
-    private static final String CREDENTIAL = "stackctl-backup-passphrase";
+    private static final String CREDENTIALS_VARIABLE = "CREDENTIALS_DIRECTORY";
+    private static final String CREDENTIAL_NAME = "stackctl-backup-passphrase";
 
     @Option(
             names = "--passphrase-file",
@@ -27,50 +27,51 @@ public final class PassphraseOption {
                     + "credential stackctl-backup-passphrase, otherwise prompt)")
     private String file = "";
 
-    /** {@code twice} asks for confirmation, to catch typos in a new passphrase. */
-    public String read(CommandContext context, boolean twice) throws CommandException {
-        var text = given(context);
-        var passphrase = text.isPresent() ? text.get() : prompt(context, twice);
-        if (passphrase.length() < Limits.PASSPHRASE_LEAST) {
-            throw CommandException.error(
-                    "the passphrase is too short: it must have at least " + Limits.PASSPHRASE_LEAST + " characters");
+    /** {@code confirm} asks for confirmation, to catch typos in a new passphrase. */
+    public String read(CommandContext context, boolean confirm) throws CommandException {
+        var text = readProvided(context);
+        var passphrase = text.isPresent() ? text.get() : prompt(context, confirm);
+        if (passphrase.length() < Limits.MIN_PASSPHRASE_LENGTH) {
+            throw CommandException.error("the passphrase is too short: it must have at least "
+                    + Limits.MIN_PASSPHRASE_LENGTH + " characters");
         }
         return passphrase;
     }
 
-    private Optional<String> given(CommandContext context) throws CommandException {
+    private Optional<String> readProvided(CommandContext context) throws CommandException {
         if (file.equals("-")) {
             return Optional.of(firstLine("standard input", context.terminal()::in));
         }
         if (!file.isEmpty()) {
             return Optional.of(firstLine(file, () -> Files.newInputStream(Path.of(file))));
         }
-        var credential = Path.of(context.environment().getOrDefault(CREDENTIALS, ""), CREDENTIAL);
-        return context.environment().containsKey(CREDENTIALS) && Files.exists(credential)
+        var credential = Path.of(context.environment().getOrDefault(CREDENTIALS_VARIABLE, ""), CREDENTIAL_NAME);
+        return context.environment().containsKey(CREDENTIALS_VARIABLE) && Files.exists(credential)
                 ? Optional.of(firstLine(credential.toString(), () -> Files.newInputStream(credential)))
                 : Optional.empty();
     }
 
-    private interface Opening {
+    private interface StreamSource {
         InputStream open() throws IOException;
     }
 
-    private static String firstLine(String name, Opening opening) throws CommandException {
-        try (var in = opening.open()) {
-            var text = new String(in.readNBytes(Limits.PASSPHRASE_BYTES), StandardCharsets.UTF_8);
+    private static String firstLine(String name, StreamSource source) throws CommandException {
+        try (var in = source.open()) {
+            var text = new String(in.readNBytes(Limits.MAX_PASSPHRASE_BYTES), StandardCharsets.UTF_8);
             return text.lines().findFirst().orElse("");
         } catch (IOException failure) {
             throw CommandException.error("cannot read " + name + ": " + FileErrors.reason(failure));
         }
     }
 
-    private static String prompt(CommandContext context, boolean twice) throws CommandException {
+    private static String prompt(CommandContext context, boolean confirm) throws CommandException {
         var first = context.terminal()
-                .hidden("Backup passphrase: ")
+                .readPassword("Backup passphrase: ")
                 .orElseThrow(() -> CommandException.error("no passphrase given: provide one with --passphrase-file"));
-        if (twice
-                && !first.equals(
-                        context.terminal().hidden("Repeat the passphrase: ").orElse(""))) {
+        if (confirm
+                && !first.equals(context.terminal()
+                        .readPassword("Repeat the passphrase: ")
+                        .orElse(""))) {
             throw CommandException.error("the passphrases do not match");
         }
         return first;

@@ -53,7 +53,7 @@ final class RepositorySettings {
     private boolean readWrite;
 
     Optional<BackupRepository.Mode> mode() throws CommandException {
-        if (Stream.of(appendOnly, readOnly, readWrite).filter(given -> given).count() > 1) {
+        if (Stream.of(appendOnly, readOnly, readWrite).filter(isSet -> isSet).count() > 1) {
             throw CommandException.error("use only one of --append-only, --read-only and --read-write");
         }
         if (appendOnly) {
@@ -103,7 +103,7 @@ final class RepositorySettings {
         var counts = new TreeMap<BackupPolicy.Period, Integer>();
         for (var pair : String.join(",", keep).split(", *", -1)) {
             var period = Stream.of(BackupPolicy.Period.values())
-                    .filter(each -> pair.matches(each.text() + "=[0-9]{1,9}"))
+                    .filter(candidate -> pair.matches(candidate.text() + "=[0-9]{1,9}"))
                     .findFirst()
                     .orElseThrow(() -> CommandException.error("invalid --keep \"" + pair
                             + "\": use PERIOD=N with last, hourly, daily, weekly, monthly or yearly"));

@@ -84,11 +84,11 @@ public final class RestoreBackupCommand implements Callable<Integer> {
     }
 
     private void cancel() throws Exception {
-        if (selection.specified() || node.isPresent() || asStack.isPresent() || dryRun || detach) {
+        if (selection.isSpecified() || node.isPresent() || asStack.isPresent() || dryRun || detach) {
             throw CommandException.error("--cancel cannot be used with the options of a restore");
         }
         try (var client = context.connect()) {
-            if (asks()) {
+            if (needsConfirmation()) {
                 Confirmation.require(
                         context,
                         "This gives up the unfinished restores of " + target
@@ -113,7 +113,7 @@ public final class RestoreBackupCommand implements Callable<Integer> {
                 client.backups().restore(request, true, new TransferSteps(context::printLine, context::printNotice));
                 return;
             }
-            if (asks()) {
+            if (needsConfirmation()) {
                 client.backups().restore(request, true, new TransferSteps(context::printNotice, context::printNotice));
                 Confirmation.require(context, "This stops the tasks that mount these volumes, and replaces the data.");
             }
@@ -123,18 +123,18 @@ public final class RestoreBackupCommand implements Callable<Integer> {
 
     private void follow(ClusterClient client, BackupClient.Restore request)
             throws ClusterException, InterruptedException {
-        var continues = "A restore that has begun continues in the cluster. Check it with: stackctl backup status";
-        try (var _ = new Interruption(() -> context.printNotice("\ninterrupted. " + continues));
+        var hint = "A restore that has begun continues in the cluster. Check it with: stackctl backup status";
+        try (var _ = new Interruption(() -> context.printNotice("\ninterrupted. " + hint));
                 var progress = new TransferProgress(context, quiet, 0)) {
             client.backups().restore(request, false, progress);
         } catch (ClusterException failure) {
             throw failure.reason() == ClusterException.Reason.TRY_AGAIN
-                    ? new ClusterException(failure.reason(), failure.getMessage() + "\n" + continues, failure.details())
+                    ? new ClusterException(failure.reason(), failure.getMessage() + "\n" + hint, failure.details())
                     : failure;
         }
     }
 
-    private boolean asks() {
+    private boolean needsConfirmation() {
         return !yes && context.terminal().inIsTerminal();
     }
 }

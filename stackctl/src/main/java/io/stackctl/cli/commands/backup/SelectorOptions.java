@@ -41,7 +41,7 @@ public final class SelectorOptions {
     @Option(names = "--from", paramLabel = "NODE", description = "Select the backups that were taken on this node")
     private Optional<String> from = Optional.empty();
 
-    boolean specified() {
+    boolean isSpecified() {
         return Stream.of(id, at, repository, cluster, from).anyMatch(Optional::isPresent);
     }
 
@@ -56,19 +56,19 @@ public final class SelectorOptions {
     }
 
     /** Returns the empty string for an option that was not given. */
-    static String value(String option, Optional<String> given) throws CommandException {
-        if (given.filter(String::isBlank).isPresent()) {
+    static String value(String option, Optional<String> argument) throws CommandException {
+        if (argument.filter(String::isBlank).isPresent()) {
             throw CommandException.error(option + " must not be empty");
         }
-        return given.orElse("");
+        return argument.orElse("");
     }
 
     /** Parses {@code --at}. A date alone means the start of that day. */
-    public static Optional<Instant> time(Optional<String> given, Instant now) throws CommandException {
-        if (given.isEmpty()) {
+    public static Optional<Instant> time(Optional<String> argument, Instant now) throws CommandException {
+        if (argument.isEmpty()) {
             return Optional.empty();
         }
-        var text = given.get().strip().replace(' ', 'T');
+        var text = argument.get().strip().replace(' ', 'T');
         var ago = text.matches("[0-9]{1,4}d")
                 ? Optional.of(Duration.parse("P" + text))
                 : GoDurations.parse(text).filter(duration -> !duration.isNegative());
@@ -86,7 +86,7 @@ public final class SelectorOptions {
                     text.contains(".") ? instant : instant.plusSeconds(1).minusNanos(1));
         } catch (DateTimeException _) {
             throw CommandException.error(
-                    "invalid --at \"" + given.get()
+                    "invalid --at \"" + argument.get()
                             + "\": use a time such as 2026-01-02T15:04:05Z or \"2026-01-02 15:04\", or a duration such as 90m or 2d");
         }
     }

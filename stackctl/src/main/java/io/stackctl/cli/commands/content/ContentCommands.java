@@ -12,36 +12,36 @@ public final class ContentCommands {
     private ContentCommands() {}
 
     public static List<Branch> of(ContentKind kind) {
-        String word = kind.noun();
+        String noun = kind.noun();
         return List.of(
                 branch(
                         List.of("create"),
                         kind,
                         CreateContentCommand::new,
-                        "Create a " + word + " from a file or stdin and print its ID",
-                        "  stackctl " + word + " create --label tier=front site.conf ./site.conf",
-                        "  printf %s \"$PASSWORD\" | stackctl " + word + " create db_password -"),
+                        "Create a " + noun + " from a file or stdin and print its ID",
+                        "  stackctl " + noun + " create --label tier=front site.conf ./site.conf",
+                        "  printf %s \"$PASSWORD\" | stackctl " + noun + " create db_password -"),
                 branch(
                         List.of("ls", "list"),
                         kind,
                         ListContentsCommand::new,
-                        "List " + word + "s",
-                        "  stackctl " + word + " ls",
-                        "  stackctl " + word + " ls --filter name=db -q"),
+                        "List " + noun + "s",
+                        "  stackctl " + noun + " ls",
+                        "  stackctl " + noun + " ls --filter name=db -q"),
                 branch(
                         List.of("inspect"),
                         kind,
                         InspectContentCommand::new,
-                        "Display detailed information on one or more " + word + "s"
+                        "Display detailed information on one or more " + noun + "s"
                                 + (kind == ContentKind.SECRET ? " (the secret value is never shown)" : ""),
-                        "  stackctl " + word + " inspect db_password",
-                        "  stackctl " + word + " inspect --format '{{.Spec.Name}}' db_password"),
+                        "  stackctl " + noun + " inspect db_password",
+                        "  stackctl " + noun + " inspect --format '{{.Spec.Name}}' db_password"),
                 branch(
                         List.of("rm", "remove"),
                         kind,
                         RemoveContentsCommand::new,
-                        "Remove one or more " + word + "s",
-                        "  stackctl " + word + " rm db_password"));
+                        "Remove one or more " + noun + "s",
+                        "  stackctl " + noun + " rm db_password"));
     }
 
     private static Branch branch(

@@ -12,11 +12,11 @@ final class ContentNames {
     private ContentNames() {}
 
     /** Returns an error such as {@code no such secret: db_pasword (did you mean db_password?)}. */
-    static String missing(ContentKind kind, String name, List<StoredContent> known) {
+    static String notFoundMessage(ContentKind kind, String name, List<StoredContent> known) {
         var names = known.stream().map(StoredContent::name).toList();
         return "no such " + kind.noun() + ": " + name
                 + Suggestion.nearest(name, names)
-                        .map(near -> " (did you mean " + near + "?)")
+                        .map(suggestion -> " (did you mean " + suggestion + "?)")
                         .orElse("");
     }
 

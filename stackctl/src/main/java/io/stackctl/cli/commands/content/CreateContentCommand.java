@@ -61,13 +61,13 @@ public final class CreateContentCommand implements Callable<Integer> {
                     + " is not available: secrets are kept in the cluster's own encrypted store; omit --driver");
         }
         Bytes content = read();
-        int tooLarge = switch (kind) {
-            case SECRET -> Limits.SECRET_BYTES;
-            case CONFIG -> Limits.CONFIG_BYTES;
+        int sizeLimit = switch (kind) {
+            case SECRET -> Limits.SECRET_SIZE_LIMIT;
+            case CONFIG -> Limits.CONFIG_SIZE_LIMIT;
         };
-        if (content.size() == 0 || content.size() >= tooLarge) {
+        if (content.size() == 0 || content.size() >= sizeLimit) {
             throw CommandException.error(
-                    kind.noun() + " data must be larger than 0 and less than " + tooLarge + " bytes");
+                    kind.noun() + " data must be larger than 0 and less than " + sizeLimit + " bytes");
         }
         try (var client = context.connect()) {
             context.printLine(client.create(kind, new Requests.Content(name, labels(), content, templateDriver)));
@@ -79,7 +79,7 @@ public final class CreateContentCommand implements Callable<Integer> {
     private Bytes read() throws CommandException {
         boolean standardInput = file.equals("-");
         try (InputStream in = standardInput ? context.terminal().in() : Files.newInputStream(Path.of(file))) {
-            return Bytes.of(in.readNBytes(Limits.CONFIG_BYTES));
+            return Bytes.of(in.readNBytes(Limits.CONFIG_SIZE_LIMIT));
         } catch (IOException failure) {
             throw CommandException.error(
                     "cannot read " + (standardInput ? "standard input" : file) + ": " + FileErrors.reason(failure));
@@ -87,11 +87,11 @@ public final class CreateContentCommand implements Callable<Integer> {
     }
 
     private SortedMap<String, String> labels() {
-        var all = new TreeMap<String, String>();
+        var parsed = new TreeMap<String, String>();
         for (String label : labels) {
             int equals = label.indexOf('=');
-            all.put(equals < 0 ? label : label.substring(0, equals), equals < 0 ? "" : label.substring(equals + 1));
+            parsed.put(equals < 0 ? label : label.substring(0, equals), equals < 0 ? "" : label.substring(equals + 1));
         }
-        return all;
+        return parsed;
     }
 }

@@ -31,7 +31,7 @@ public final class InspectContentCommand implements Callable<Integer>, SpecCusto
     }
 
     @Override
-    public void complete(CommandSpec spec) {
+    public void customize(CommandSpec spec) {
         ContentNames.label(spec, kind);
     }
 
@@ -50,7 +50,7 @@ public final class InspectContentCommand implements Callable<Integer>, SpecCusto
                 throw CommandException.error(String.join(
                         "\n",
                         response.notFound().stream()
-                                .map(name -> ContentNames.missing(kind, name, known))
+                                .map(name -> ContentNames.notFoundMessage(kind, name, known))
                                 .toList()));
             }
         }

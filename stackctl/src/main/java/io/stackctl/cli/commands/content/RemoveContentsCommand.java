@@ -25,7 +25,7 @@ public final class RemoveContentsCommand implements Callable<Integer>, SpecCusto
     }
 
     @Override
-    public void complete(CommandSpec spec) {
+    public void customize(CommandSpec spec) {
         ContentNames.label(spec, kind);
     }
 

@@ -22,12 +22,12 @@ public final class Certificates {
         }
     }
 
-    static ContextRows.Shown shown(NamedContexts.NamedContext named, String current) {
-        return new ContextRows.Shown(
-                named.name(),
-                named.description(),
-                named.host().toString(),
-                named.name().equals(current),
-                named.host() instanceof HostAddress.Tcp tcp ? of(tcp) : Optional.empty());
+    static ContextRows.ContextView describe(NamedContexts.NamedContext namedContext, String current) {
+        return new ContextRows.ContextView(
+                namedContext.name(),
+                namedContext.description(),
+                namedContext.host().toString(),
+                namedContext.name().equals(current),
+                namedContext.host() instanceof HostAddress.Tcp tcp ? of(tcp) : Optional.empty());
     }
 }

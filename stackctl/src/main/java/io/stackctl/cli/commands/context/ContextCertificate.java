@@ -27,19 +27,19 @@ public final class ContextCertificate {
             description =
                     "Request a client certificate from this manager, e.g. ssh://root@manager1; the private key is "
                             + "generated locally")
-    private String from = "";
+    private String issuerAddress = "";
 
     @Mixin
-    private final ValidityOption valid = new ValidityOption();
+    private final ValidityOption validity = new ValidityOption();
 
     /** Rejects conflicting flags before any request is sent. */
     void check(CommandContext context, Optional<HostAddress> host) throws CommandException {
-        boolean file = !context.globals().certificate.isEmpty();
-        if (file && !from.isEmpty()) {
+        boolean hasFile = !context.globals().certificate.isEmpty();
+        if (hasFile && !issuerAddress.isEmpty()) {
             throw CommandException.error(
                     "conflicting options: cannot specify both --certificate and --certificate-from");
         }
-        if ((file || !from.isEmpty())
+        if ((hasFile || !issuerAddress.isEmpty())
                 && host.map(address -> !(address instanceof HostAddress.Tcp)).orElse(false)) {
             throw CommandException.error(
                     "a client certificate applies only to tcp:// hosts, but the host is " + host.get());
@@ -47,34 +47,34 @@ public final class ContextCertificate {
     }
 
     boolean isRequested() {
-        return !from.isEmpty();
+        return !issuerAddress.isEmpty();
     }
 
-    Duration life() throws CommandException {
-        return valid.duration();
+    Duration lifetime() throws CommandException {
+        return validity.duration();
     }
 
-    boolean validGiven() {
-        return valid.given();
+    boolean isValiditySpecified() {
+        return validity.isSpecified();
     }
 
     /** Returns the certificate as PEM text; empty if none was requested. {@code name} is the context's name. */
-    Optional<String> text(CommandContext context, String name)
+    Optional<String> obtainPem(CommandContext context, String name)
             throws CommandException, ClusterException, InterruptedException {
         var file = context.globals().certificate;
         if (!file.isEmpty()) {
-            return Optional.of(copied(context, Path.of(file)));
+            return Optional.of(readPem(context, Path.of(file)));
         }
-        if (from.isEmpty()) {
+        if (issuerAddress.isEmpty()) {
             return Optional.empty();
         }
-        return Optional.of(requestCertificate(context, GlobalOptions.parsed(from), name, life()));
+        return Optional.of(requestCertificate(context, GlobalOptions.parseHost(issuerAddress), name, lifetime()));
     }
 
-    private static String copied(CommandContext context, Path file) throws CommandException, ClusterException {
-        var read = ClientCertificate.read(file);
-        if (!context.clock().instant().isBefore(read.expires())) {
-            throw CommandException.error("the client certificate " + file + " expired at " + read.expires());
+    private static String readPem(CommandContext context, Path file) throws CommandException, ClusterException {
+        var certificate = ClientCertificate.read(file);
+        if (!context.clock().instant().isBefore(certificate.expires())) {
+            throw CommandException.error("the client certificate " + file + " expired at " + certificate.expires());
         }
         try {
             return Files.readString(file);
@@ -84,17 +84,17 @@ public final class ContextCertificate {
     }
 
     /** Requests a certificate from the manager at the address. It is named after the user and the context. */
-    static String requestCertificate(CommandContext context, HostAddress by, String name, Duration life)
+    static String requestCertificate(CommandContext context, HostAddress manager, String name, Duration lifetime)
             throws ClusterException, InterruptedException {
-        try (var client = context.connector().connect(by)) {
-            var issued = client.certificates().issue(request(context, name, life));
+        try (var client = context.connector().connect(manager)) {
+            var issued = client.certificates().issue(request(context, name, lifetime));
             context.printNotice(summary(issued.client()));
             return issued.text();
         }
     }
 
-    static CertificateClient.CertificateRequest request(CommandContext context, String name, Duration life) {
-        return new CertificateClient.CertificateRequest(name(context, name), life);
+    static CertificateClient.CertificateRequest request(CommandContext context, String name, Duration lifetime) {
+        return new CertificateClient.CertificateRequest(name(context, name), lifetime);
     }
 
     private static String name(CommandContext context, String name) {

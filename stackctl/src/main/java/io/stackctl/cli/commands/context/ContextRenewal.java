@@ -20,13 +20,13 @@ public final class ContextRenewal {
     }
 
     /** Revokes the old certificate once the new one is saved. {@code after} is the updated context. */
-    void run(NamedContext before, NamedContext after, Duration life)
+    void run(NamedContext before, NamedContext after, Duration lifetime)
             throws CommandException, ClusterException, InterruptedException {
         if (!(before.host() instanceof HostAddress.Tcp tcp) || tcp.certificate().isEmpty()) {
             throw CommandException.error("context \"" + before.name() + "\" has no client certificate to renew");
         }
         var old = ClientCertificate.read(tcp.certificate().get());
-        replace(before, after, life);
+        replace(before, after, lifetime);
         try (var client = context.connector().connect(context.contexts().host(before.name()))) {
             for (var removed : client.certificates().revoke(List.of(old.id()))) {
                 removed.error().ifPresent(context::printNotice);
@@ -34,51 +34,55 @@ public final class ContextRenewal {
         }
     }
 
-    private void replace(NamedContext before, NamedContext after, Duration life)
+    private void replace(NamedContext before, NamedContext after, Duration lifetime)
             throws CommandException, ClusterException, InterruptedException {
-        var created = ContextCertificate.requestCertificate(context, before.host(), before.name(), life);
+        var created = ContextCertificate.requestCertificate(context, before.host(), before.name(), lifetime);
         context.contexts().replace(after, Optional.of(created));
     }
 
     /** A context and the certificate to request for it. */
-    public record PendingRenewal(NamedContext named, CertificateClient.CertificateRequest request) {}
+    public record PendingRenewal(NamedContext namedContext, CertificateClient.CertificateRequest request) {}
 
     /**
      * Prepares a replacement for the active context's certificate, which a root CA rotation will invalidate. The
      * replacement expires at the same time. Empty if the CLI uses no certificate, or one that does not belong to a
      * context.
      */
-    public Optional<PendingRenewal> outliving() throws CommandException, ClusterException {
-        var name = context.globals().certificate.isEmpty() ? context.named() : Optional.<String>empty();
+    public Optional<PendingRenewal> prepareForRotation() throws CommandException, ClusterException {
+        var name = context.globals().certificate.isEmpty() ? context.contextName() : Optional.<String>empty();
         if (name.isEmpty()) {
             return Optional.empty();
         }
-        var named = context.contexts().find(name.get());
-        if (!(named.host() instanceof HostAddress.Tcp tcp) || tcp.certificate().isEmpty()) {
+        var namedContext = context.contexts().find(name.get());
+        if (!(namedContext.host() instanceof HostAddress.Tcp tcp)
+                || tcp.certificate().isEmpty()) {
             return Optional.empty();
         }
-        var until = ClientCertificate.read(tcp.certificate().get()).expires();
-        var life = Duration.between(context.clock().instant(), until);
-        return Optional.of(new PendingRenewal(named, ContextCertificate.request(context, named.name(), life)));
+        var expiry = ClientCertificate.read(tcp.certificate().get()).expires();
+        var lifetime = Duration.between(context.clock().instant(), expiry);
+        return Optional.of(
+                new PendingRenewal(namedContext, ContextCertificate.request(context, namedContext.name(), lifetime)));
     }
 
     /**
      * Saves the certificate issued with the rotation. If the daemon is too old to issue one that way, requests it
      * separately, and returns false if that is too late.
      */
-    public boolean outlive(PendingRenewal context, Optional<CertificateClient.Issued> issued)
+    public boolean completeAfterRotation(PendingRenewal renewal, Optional<CertificateClient.Issued> issued)
             throws CommandException, InterruptedException {
-        var named = context.named();
+        var namedContext = renewal.namedContext();
         try {
             if (issued.isEmpty()) {
-                replace(named, named, context.request().life());
+                replace(namedContext, namedContext, renewal.request().lifetime());
                 return true;
             }
-            this.context.contexts().replace(named, Optional.of(issued.get().text()));
+            this.context
+                    .contexts()
+                    .replace(namedContext, Optional.of(issued.get().text()));
             this.context.printNotice(ContextCertificate.summary(issued.get().client()));
             return true;
         } catch (ClusterException failure) {
-            this.context.printNotice("the client certificate of context " + named.name()
+            this.context.printNotice("the client certificate of context " + namedContext.name()
                     + " becomes invalid with the rotation and could not be replaced: " + failure.getMessage());
             return false;
         }

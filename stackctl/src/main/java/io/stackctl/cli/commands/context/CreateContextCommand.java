@@ -50,16 +50,16 @@ public final class CreateContextCommand implements Callable<Integer> {
             throw CommandException.error(
                     "specify the context's host: --host ssh://[USER@]HOST, tcp://HOST or unix:///PATH");
         }
-        var host = GlobalOptions.parsed(context.globals().host);
-        context.contexts().checkFree(name);
+        var host = GlobalOptions.parseHost(context.globals().host);
+        context.contexts().checkAvailable(name);
         certificate.check(context, Optional.of(host));
-        var text = certificate.text(context, name);
-        if (host instanceof HostAddress.Tcp && text.isEmpty()) {
+        var pem = certificate.obtainPem(context, name);
+        if (host instanceof HostAddress.Tcp && pem.isEmpty()) {
             throw CommandException.error(
                     "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "
                             + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
         }
-        context.contexts().create(new NamedContexts.NamedContext(name, description, host), text);
+        context.contexts().create(new NamedContexts.NamedContext(name, description, host), pem);
         context.printLine(name);
         context.printNotice("Successfully created context \"" + name + "\"");
         return ExitCode.SUCCESS.number();

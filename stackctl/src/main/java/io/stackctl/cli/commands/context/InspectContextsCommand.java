@@ -33,26 +33,28 @@ public final class InspectContextsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         options.check();
-        var current = ShowContextCommand.shown(context);
-        var wanted = names.isEmpty() ? List.of(current) : names;
+        var current = ShowContextCommand.currentName(context);
+        var requested = names.isEmpty() ? List.of(current) : names;
         var found = new ArrayList<NamedContexts.NamedContext>();
-        for (var name : wanted) {
+        for (var name : requested) {
             found.add(context.contexts().find(name));
         }
         context.print(options.print(
                 found,
-                named -> ContextRows.inspected(
-                        Certificates.shown(named, current), context.clock().instant()),
-                named -> pretty(named, current)));
+                namedContext -> ContextRows.details(
+                        Certificates.describe(namedContext, current),
+                        context.clock().instant()),
+                namedContext -> pretty(namedContext, current)));
         return ExitCode.SUCCESS.number();
     }
 
-    private static String pretty(NamedContexts.NamedContext named, String current) {
-        var certificate = Certificates.shown(named, current).certificate();
-        return "Name: " + named.name() + "\nDescription: " + named.description() + "\nEndpoint: " + named.host() + "\n"
+    private static String pretty(NamedContexts.NamedContext namedContext, String current) {
+        var certificate = Certificates.describe(namedContext, current).certificate();
+        return "Name: " + namedContext.name() + "\nDescription: " + namedContext.description() + "\nEndpoint: "
+                + namedContext.host() + "\n"
                 + certificate
-                        .map(own -> "Client certificate: " + own.id() + "\n Swarm: " + own.cluster() + "\n Expires: "
-                                + own.expires() + "\n")
+                        .map(clientCertificate -> "Client certificate: " + clientCertificate.id() + "\n Swarm: "
+                                + clientCertificate.cluster() + "\n Expires: " + clientCertificate.expires() + "\n")
                         .orElse("");
     }
 }

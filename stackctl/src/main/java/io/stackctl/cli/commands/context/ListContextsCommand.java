@@ -31,10 +31,11 @@ public final class ListContextsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var listing = new Listing(ContextRows.LAYOUT, format.output(), quiet.quiet);
-        var current = ShowContextCommand.shown(context);
+        var current = ShowContextCommand.currentName(context);
         var rows = context.contexts().all().stream()
-                .map(named -> ContextRows.of(
-                        Certificates.shown(named, current), context.clock().instant()))
+                .map(namedContext -> ContextRows.of(
+                        Certificates.describe(namedContext, current),
+                        context.clock().instant()))
                 .toList();
         context.print(listing.print(rows));
         return ExitCode.SUCCESS.number();

@@ -44,9 +44,10 @@ public final class RemoveContextsCommand implements Callable<Integer> {
             }
             var certificate = certificate(contexts, name);
             contexts.remove(name);
-            certificate.ifPresent(own -> context.printNotice("The local copy of client certificate " + own.id()
-                    + " was deleted, but the certificate is valid until " + own.expires()
-                    + "; revoke it with stackctl swarm client rm."));
+            certificate.ifPresent(clientCertificate ->
+                    context.printNotice("The local copy of client certificate " + clientCertificate.id()
+                            + " was deleted, but the certificate is valid until " + clientCertificate.expires()
+                            + "; revoke it with stackctl swarm client rm."));
             if (inUse) {
                 contexts.use(NamedContexts.DEFAULT);
             }
@@ -60,7 +61,8 @@ public final class RemoveContextsCommand implements Callable<Integer> {
         try {
             return contexts.exists(name) && contexts.host(name) instanceof HostAddress.Tcp tcp
                     ? Certificates.of(tcp)
-                            .filter(own -> context.clock().instant().isBefore(own.expires()))
+                            .filter(clientCertificate ->
+                                    context.clock().instant().isBefore(clientCertificate.expires()))
                     : Optional.empty();
         } catch (CommandException damaged) {
             return Optional.empty();

@@ -21,7 +21,7 @@ public final class ShowContextCommand implements Callable<Integer> {
     }
 
     /** An explicit host overrides any context; like Docker, this then reports the default context. */
-    static String shown(CommandContext context) throws CommandException {
+    static String currentName(CommandContext context) throws CommandException {
         var globals = context.globals();
         if (!globals.context.isEmpty()) {
             return globals.context;
@@ -30,16 +30,16 @@ public final class ShowContextCommand implements Callable<Integer> {
         if (globals.host.isEmpty() && !variable.isEmpty()) {
             return variable;
         }
-        boolean named = !globals.host.isEmpty()
+        boolean hasExplicitHost = !globals.host.isEmpty()
                 || !context.environment()
                         .getOrDefault(GlobalOptions.HOST_VARIABLE, "")
                         .isEmpty();
-        return named ? NamedContexts.DEFAULT : context.contexts().current();
+        return hasExplicitHost ? NamedContexts.DEFAULT : context.contexts().current();
     }
 
     @Override
     public Integer call() throws Exception {
-        context.printLine(shown(context));
+        context.printLine(currentName(context));
         return ExitCode.SUCCESS.number();
     }
 }

@@ -50,8 +50,8 @@ public final class UpdateContextCommand implements Callable<Integer> {
         NamedContexts.check(name);
         var contexts = context.contexts();
         var before = contexts.find(name);
-        var given = context.globals().host;
-        var host = given.isEmpty() ? before.host() : GlobalOptions.parsed(given);
+        var hostOption = context.globals().host;
+        var host = hostOption.isEmpty() ? before.host() : GlobalOptions.parseHost(hostOption);
         certificate.check(context, Optional.of(host));
         if (renew
                 && (certificate.isRequested() || !context.globals().certificate.isEmpty())) {
@@ -59,22 +59,23 @@ public final class UpdateContextCommand implements Callable<Integer> {
         }
         var after = new NamedContext(name, description.orElse(before.description()), host);
         if (renew) {
-            new ContextRenewal(context).run(before, after, certificate.life());
+            new ContextRenewal(context).run(before, after, certificate.lifetime());
         } else {
-            var text = certificate.text(context, name);
-            if (host instanceof HostAddress.Tcp && text.isEmpty() && !hasCertificate(before)) {
+            var pem = certificate.obtainPem(context, name);
+            if (host instanceof HostAddress.Tcp && pem.isEmpty() && !hasCertificate(before)) {
                 throw CommandException.error(
                         "a tcp:// host needs a client certificate: request one from a manager with --certificate-from "
                                 + "ssh://[USER@]HOST, or use an existing one with --certificate FILE");
             }
-            contexts.replace(after, text);
+            contexts.replace(after, pem);
         }
         context.printLine(name);
         context.printNotice("Successfully updated context \"" + name + "\"");
         return ExitCode.SUCCESS.number();
     }
 
-    private static boolean hasCertificate(NamedContext named) {
-        return named.host() instanceof HostAddress.Tcp tcp && tcp.certificate().isPresent();
+    private static boolean hasCertificate(NamedContext namedContext) {
+        return namedContext.host() instanceof HostAddress.Tcp tcp
+                && tcp.certificate().isPresent();
     }
 }

@@ -22,21 +22,21 @@ final class ClusterSnapshot {
 
     /** {@code members} tells which node is the leader and which managers do not respond to it. */
     static String json(
-            Responses.Tasks found,
+            Responses.Tasks response,
             List<Stack> stacks,
             Responses.Nodes members,
             BackupOverview backups,
             ProblemStarts starts,
             Instant now) {
         starts.nextSnapshot();
-        var tasks = new TaskFields(found, now);
-        var services = new ServiceFields(found.nodes(), tasks, starts, now);
+        var tasks = new TaskFields(response, now);
+        var services = new ServiceFields(response.nodes(), tasks, starts, now);
         var stacksByName = new HashMap<String, Stack>();
         stacks.forEach(stack -> stacksByName.put(stack.name(), stack));
         return Json.compact(new Fields()
                 .put(
                         "nodes",
-                        JsonValues.list(found.nodes().stream()
+                        JsonValues.list(response.nodes().stream()
                                 .map(node -> node(node, tasks, members)
                                         .put("since", JsonValues.time(since(node, members, starts, now))))))
                 // A client sees only the stacks that its role covers, so the role alone decides.
@@ -44,11 +44,11 @@ final class ClusterSnapshot {
                 .put("stacks", JsonValues.list(stacks.stream().map(ClusterSnapshot::stack)))
                 .put(
                         "services",
-                        JsonValues.list(found.services().stream()
+                        JsonValues.list(response.services().stream()
                                 .sorted(NaturalOrder.by(ServiceState::name))
-                                .map(service ->
-                                        services.of(service, service.stackName().map(stacksByName::get)))))
-                .put("tasks", JsonValues.list(found.services().stream().flatMap(tasks::alive)))
+                                .map(service -> services.describe(
+                                        service, service.stackName().map(stacksByName::get)))))
+                .put("tasks", JsonValues.list(response.services().stream().flatMap(tasks::alive)))
                 .put("volumeBackups", BackupFields.volumes(backups))
                 .put("backupProblems", BackupFields.problems(backups, now))
                 .value());
@@ -56,10 +56,10 @@ final class ClusterSnapshot {
 
     /** The cluster does not record when a manager stopped responding to the leader, so that counts from when it is first seen. */
     private static Instant since(Node node, Responses.Nodes members, ProblemStarts starts, Instant now) {
-        boolean inState = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
-        return inState || members.isReachable(node)
-                ? starts.of(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
-                : starts.of(node.id().value(), "unreachable", now);
+        boolean isRecorded = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
+        return isRecorded || members.isReachable(node)
+                ? starts.earliestStart(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
+                : starts.earliestStart(node.id().value(), "unreachable", now);
     }
 
     private static Fields node(Node node, TaskFields tasks, Responses.Nodes members) {
@@ -81,7 +81,7 @@ final class ClusterSnapshot {
                                         .put("kind", Value.of(condition.kind().label()))
                                         .put("message", Value.of(condition.message()))
                                         .put("since", JsonValues.time(condition.since())))))
-                .put("unreachable", Value.of(members.silent().contains(id)))
+                .put("unreachable", Value.of(members.unreachable().contains(id)))
                 .put("address", Value.of(node.status().address()))
                 .put("cpus", new Value.Decimal(description.nanoCpus() / 1e9))
                 .put("memory", Value.of(description.memoryBytes()))
@@ -98,7 +98,7 @@ final class ClusterSnapshot {
                         .put("at", JsonValues.time(revision.at()))
                         .put("author", Value.of(revision.author()))
                         .put("message", Value.of(revision.message()))
-                        .put("unfinished", Value.of(ServiceFields.unfinished(revision))));
+                        .put("unfinished", Value.of(ServiceFields.isUnfinished(revision))));
         stack.settledBefore().ifPresent(revision -> fields.put("fallback", Value.of(revision.number())));
         return fields;
     }

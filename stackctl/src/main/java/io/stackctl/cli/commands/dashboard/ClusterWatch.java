@@ -25,10 +25,10 @@ final class ClusterWatch implements AutoCloseable {
     private final InstantSource clock;
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
-    private final Condition moved = lock.newCondition();
+    private final Condition changed = lock.newCondition();
     private final ProblemStarts starts = new ProblemStarts();
-    private int pages;
-    private volatile Responses.Tasks found = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
+    private int subscribers;
+    private volatile Responses.Tasks tasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
     private List<Stack> stacks = List.of();
     private BackupOverview backups = BackupOverview.NONE;
     private Snapshot latest = new Snapshot(0, "");
@@ -44,34 +44,34 @@ final class ClusterWatch implements AutoCloseable {
 
     /** The services of the latest snapshot. */
     List<ServiceState> services() {
-        return found.services();
+        return tasks.services();
     }
 
-    void opened() {
-        count(1);
+    void subscribe() {
+        addSubscribers(1);
     }
 
-    void closed() {
-        count(-1);
+    void unsubscribe() {
+        addSubscribers(-1);
     }
 
-    private void count(int more) {
+    private void addSubscribers(int delta) {
         lock.lock();
         try {
-            pages += more;
-            moved.signalAll();
+            subscribers += delta;
+            changed.signalAll();
         } finally {
             lock.unlock();
         }
     }
 
     /** Waits for a snapshot newer than {@code seen}. Returns empty on timeout. */
-    Optional<Snapshot> after(long seen, Duration limit) throws InterruptedException {
-        long left = limit.toNanos();
+    Optional<Snapshot> awaitSnapshot(long seen, Duration timeout) throws InterruptedException {
+        long remainingNanos = timeout.toNanos();
         lock.lockInterruptibly();
         try {
-            while (latest.number() <= seen && left > 0) {
-                left = moved.awaitNanos(left);
+            while (latest.number() <= seen && remainingNanos > 0) {
+                remainingNanos = changed.awaitNanos(remainingNanos);
             }
             return Optional.of(latest).filter(snapshot -> snapshot.number() > seen);
         } finally {
@@ -79,11 +79,11 @@ final class ClusterWatch implements AutoCloseable {
         }
     }
 
-    private void awaitPage() throws InterruptedException {
+    private void awaitSubscriber() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            while (pages == 0) {
-                moved.await();
+            while (subscribers == 0) {
+                changed.await();
             }
         } finally {
             lock.unlock();
@@ -94,7 +94,7 @@ final class ClusterWatch implements AutoCloseable {
         var known = Revision.ZERO;
         try {
             while (true) {
-                awaitPage();
+                awaitSubscriber();
                 long requestedAt = System.nanoTime();
                 try {
                     var next = awaitRevision(known);
@@ -107,10 +107,10 @@ final class ClusterWatch implements AutoCloseable {
                     publish(snapshot());
                 } catch (ClusterException failure) {
                     known = Revision.ZERO;
-                    publish(problem(failure));
-                    TimeUnit.NANOSECONDS.sleep(Limits.AGAIN.toNanos());
+                    publish(errorJson(failure));
+                    TimeUnit.NANOSECONDS.sleep(Limits.RETRY_DELAY.toNanos());
                 }
-                TimeUnit.NANOSECONDS.sleep(Limits.PACE.toNanos() - (System.nanoTime() - requestedAt));
+                TimeUnit.NANOSECONDS.sleep(Limits.MIN_FETCH_INTERVAL.toNanos() - (System.nanoTime() - requestedAt));
             }
         } catch (InterruptedException _) {
             // The dashboard is shutting down.
@@ -121,13 +121,13 @@ final class ClusterWatch implements AutoCloseable {
         stacks = unlessRefused(client::stacks, List.<Responses.StackSummary>of()).stream()
                 .map(Responses.StackSummary::stack)
                 .toList();
-        found = client.tasks(Optional.empty(), List.of());
+        tasks = client.tasks(Optional.empty(), List.of());
         backups = unlessRefused(client.backups()::describeIfSupported, BackupOverview.NONE);
     }
 
     private String snapshot() throws ClusterException, InterruptedException {
         var members = unlessRefused(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
-        return ClusterSnapshot.json(found, stacks, members, backups, starts, clock.instant());
+        return ClusterSnapshot.json(tasks, stacks, members, backups, starts, clock.instant());
     }
 
     private interface Query<T> {
@@ -155,12 +155,12 @@ final class ClusterWatch implements AutoCloseable {
                     && failure.reason() != ClusterException.Reason.REFUSED) {
                 throw failure;
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.AGAIN.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.RETRY_DELAY.toNanos());
             return new Revision(known.value() + 1);
         }
     }
 
-    private static String problem(ClusterException failure) {
+    private static String errorJson(ClusterException failure) {
         return Json.compact(new Fields()
                 .put("problem", Value.of(String.valueOf(failure.getMessage())))
                 .put("refused", Value.of(failure.reason() == ClusterException.Reason.REFUSED))
@@ -172,7 +172,7 @@ final class ClusterWatch implements AutoCloseable {
         try {
             if (!json.equals(latest.json())) {
                 latest = new Snapshot(latest.number() + 1, json);
-                moved.signalAll();
+                changed.signalAll();
             }
         } finally {
             lock.unlock();

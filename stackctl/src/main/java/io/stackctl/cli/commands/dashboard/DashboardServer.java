@@ -24,7 +24,7 @@ import java.util.concurrent.Semaphore;
 /** Serves the dashboard's page, data and actions. */
 public final class DashboardServer implements AutoCloseable {
     /** The page may only run, load and request this server's resources, and may not be framed. */
-    private static final String POLICY =
+    private static final String CONTENT_SECURITY_POLICY =
             "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self' data:;"
                     + " connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
@@ -33,27 +33,27 @@ public final class DashboardServer implements AutoCloseable {
     private final HttpServer server;
     private final RequestGuard guard;
 
-    private final CommandLines commands;
+    private final CommandRunner commands;
     private final ClusterWatch watch;
     private final DetailQueries details;
     private final LogStream logs;
     private final EventHistory events;
     private final LastUpdate lastUpdate;
     private final UsageHistory usage;
-    private final Semaphore streams = new Semaphore(Limits.STREAMS);
-    private final ExecutorService calls = Executors.newVirtualThreadPerTaskExecutor();
+    private final Semaphore streams = new Semaphore(Limits.MAX_STREAMS);
+    private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
 
     /** Runs a stackctl command line on behalf of the user. */
-    public interface CommandLines {
+    public interface CommandRunner {
         /** The exit code and the complete output of a command. */
         record Result(int code, String text) {}
 
         Result run(List<String> line);
     }
 
-    private DashboardServer(HttpServer server, ClusterClient client, InstantSource clock, CommandLines commands) {
+    private DashboardServer(HttpServer server, ClusterClient client, InstantSource clock, CommandRunner commands) {
         this.server = server;
-        this.guard = RequestGuard.at(server.getAddress().getPort());
+        this.guard = RequestGuard.forPort(server.getAddress().getPort());
 
         this.commands = commands;
         this.watch = new ClusterWatch(client, clock);
@@ -70,12 +70,12 @@ public final class DashboardServer implements AutoCloseable {
      * @param port the port, or 0 for any free port
      * @param client the cluster connection, which the caller closes
      */
-    public static DashboardServer start(int port, ClusterClient client, InstantSource clock, CommandLines commands)
+    public static DashboardServer start(int port, ClusterClient client, InstantSource clock, CommandRunner commands)
             throws IOException {
         var loopback = InetAddress.getByAddress(new byte[] {127, 0, 0, 1});
         var http = HttpServer.create(new InetSocketAddress(loopback, port), 0);
         var dashboard = new DashboardServer(http, client, clock, commands);
-        http.setExecutor(dashboard.calls);
+        http.setExecutor(dashboard.executor);
         http.createContext("/", dashboard::handle);
         http.start();
         return dashboard;
@@ -86,60 +86,60 @@ public final class DashboardServer implements AutoCloseable {
         return guard.address();
     }
 
-    private void handle(HttpExchange call) throws IOException {
-        try (call) {
-            var headers = call.getResponseHeaders();
-            headers.set("Content-Security-Policy", POLICY);
+    private void handle(HttpExchange exchange) throws IOException {
+        try (exchange) {
+            var headers = exchange.getResponseHeaders();
+            headers.set("Content-Security-Policy", CONTENT_SECURITY_POLICY);
             headers.set("X-Content-Type-Options", "nosniff");
             headers.set("Referrer-Policy", "no-referrer");
             headers.set("Cross-Origin-Resource-Policy", "same-origin");
             headers.set("Cache-Control", "no-store");
-            var path = guard.path(call);
+            var path = guard.path(exchange);
             if (path.isEmpty()) {
-                send(call, 404, TEXT, "Open the URL that stackctl dashboard printed.\n");
+                send(exchange, 404, TEXT, "Open the URL that stackctl dashboard printed.\n");
                 return;
             }
             try {
-                route(call, path.get());
+                route(exchange, path.get());
             } catch (ClusterException failure) {
-                send(call, 502, TEXT, failure.getMessage() + "\n");
+                send(exchange, 502, TEXT, failure.getMessage() + "\n");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void route(HttpExchange call, String path) throws IOException, ClusterException, InterruptedException {
-        var file = PageFiles.at(path);
+    private void route(HttpExchange exchange, String path) throws IOException, ClusterException, InterruptedException {
+        var file = PageFiles.find(path);
         if (file.isPresent()) {
-            send(call, 200, file.get().type(), file.get().text());
+            send(exchange, 200, file.get().type(), file.get().text());
             return;
         }
-        var parameters = query(call);
+        var parameters = query(exchange);
         var stack = parameters.getOrDefault("stack", "");
         var service = parameters.getOrDefault("service", "");
         var target = parameters.getOrDefault("of", "");
         switch (path) {
-            case "cluster" -> stream(call, this::cluster);
-            case "logs" -> stream(call, stream -> logs.follow(stack, target, stream));
-            case "excerpt" -> sendJson(call, logs.excerpt(target));
-            case "history" -> sendFound(call, details.history(stack), "Stack " + stack);
-            case "service" -> sendFound(call, details.service(service), "Service " + service);
-            case "task" -> sendFound(call, details.task(service, target), "Task " + target);
-            case "placement" -> sendJson(call, details.placement(service));
-            case "update" -> sendJson(call, lastUpdate.of(service));
-            case "volumes" -> sendJson(call, details.volumes());
-            case "networks" -> sendJson(call, details.networks());
-            case "events" -> sendJson(call, events.newest(parameters));
-            case "usage" -> sendJson(call, usage.of(target));
-            case "do" -> order(call, parameters);
-            default -> send(call, 404, TEXT, "Page not found.\n");
+            case "cluster" -> stream(exchange, this::streamSnapshots);
+            case "logs" -> stream(exchange, stream -> logs.follow(stack, target, stream));
+            case "excerpt" -> sendJson(exchange, logs.excerpt(target));
+            case "history" -> sendFound(exchange, details.history(stack), "Stack " + stack);
+            case "service" -> sendFound(exchange, details.service(service), "Service " + service);
+            case "task" -> sendFound(exchange, details.task(service, target), "Task " + target);
+            case "placement" -> sendJson(exchange, details.placement(service));
+            case "update" -> sendJson(exchange, lastUpdate.describe(service));
+            case "volumes" -> sendJson(exchange, details.volumes());
+            case "networks" -> sendJson(exchange, details.networks());
+            case "events" -> sendJson(exchange, events.newest(parameters));
+            case "usage" -> sendJson(exchange, usage.query(target));
+            case "do" -> runAction(exchange, parameters);
+            default -> send(exchange, 404, TEXT, "Page not found.\n");
         }
     }
 
-    private static Map<String, String> query(HttpExchange call) {
+    private static Map<String, String> query(HttpExchange exchange) {
         var parameters = new HashMap<String, String>();
-        var raw = Optional.ofNullable(call.getRequestURI().getRawQuery()).orElse("");
+        var raw = Optional.ofNullable(exchange.getRequestURI().getRawQuery()).orElse("");
         for (var part : raw.split("&", -1)) {
             int equals = part.indexOf('=');
             if (equals > 0) {
@@ -151,22 +151,22 @@ public final class DashboardServer implements AutoCloseable {
         return parameters;
     }
 
-    private static void send(HttpExchange call, int status, String type, String text) throws IOException {
+    private static void send(HttpExchange exchange, int status, String type, String text) throws IOException {
         var body = text.getBytes(StandardCharsets.UTF_8);
-        call.getResponseHeaders().set("Content-Type", type);
-        call.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
-        call.getResponseBody().write(body);
+        exchange.getResponseHeaders().set("Content-Type", type);
+        exchange.sendResponseHeaders(status, body.length == 0 ? -1 : body.length);
+        exchange.getResponseBody().write(body);
     }
 
-    private static void sendJson(HttpExchange call, Value value) throws IOException {
-        send(call, 200, "application/json", Json.compact(value));
+    private static void sendJson(HttpExchange exchange, Value value) throws IOException {
+        send(exchange, 200, "application/json", Json.compact(value));
     }
 
-    private static void sendFound(HttpExchange call, Optional<Value> value, String subject) throws IOException {
+    private static void sendFound(HttpExchange exchange, Optional<Value> value, String subject) throws IOException {
         if (value.isPresent()) {
-            sendJson(call, value.get());
+            sendJson(exchange, value.get());
         } else {
-            send(call, 404, TEXT, subject + " was not found.\n");
+            send(exchange, 404, TEXT, subject + " was not found.\n");
         }
     }
 
@@ -175,48 +175,48 @@ public final class DashboardServer implements AutoCloseable {
         void run(EventStream stream) throws IOException, ClusterException, InterruptedException;
     }
 
-    private void stream(HttpExchange call, StreamWriter writer)
+    private void stream(HttpExchange exchange, StreamWriter writer)
             throws IOException, ClusterException, InterruptedException {
         if (!streams.tryAcquire()) {
-            send(call, 503, TEXT, "Too many dashboard pages are open. Close some and try again.\n");
+            send(exchange, 503, TEXT, "Too many dashboard pages are open. Close some and try again.\n");
             return;
         }
-        try (var stream = EventStream.open(call)) {
+        try (var stream = EventStream.open(exchange)) {
             writer.run(stream);
         } finally {
             streams.release();
         }
     }
 
-    private void cluster(EventStream stream) throws IOException, InterruptedException {
-        watch.opened();
+    private void streamSnapshots(EventStream stream) throws IOException, InterruptedException {
+        watch.subscribe();
         try {
             long seen = 0;
             while (true) {
-                var snapshot = watch.after(seen, Limits.BEAT);
+                var snapshot = watch.awaitSnapshot(seen, Limits.HEARTBEAT_INTERVAL);
                 if (snapshot.isPresent()) {
                     stream.send(snapshot.get().json());
                     seen = snapshot.get().number();
                 } else {
-                    stream.beat();
+                    stream.sendHeartbeat();
                 }
             }
         } finally {
-            watch.closed();
+            watch.unsubscribe();
         }
     }
 
-    private void order(HttpExchange call, Map<String, String> parameters) throws IOException {
+    private void runAction(HttpExchange exchange, Map<String, String> parameters) throws IOException {
         var line = DashboardAction.commandLine(parameters);
-        if (!guard.mayChange(call) || line.isEmpty()) {
-            boolean scaling = guard.mayChange(call) && "scale".equals(parameters.get("what"));
+        if (!guard.mayChange(exchange) || line.isEmpty()) {
+            boolean scaling = guard.mayChange(exchange) && "scale".equals(parameters.get("what"));
             var text = scaling ? "Enter a number of replicas.\n" : "Invalid request.\n";
-            send(call, 400, TEXT, text);
+            send(exchange, 400, TEXT, text);
             return;
         }
         var result = commands.run(line.get());
         sendJson(
-                call,
+                exchange,
                 new Fields()
                         .put("code", Value.of(result.code()))
                         .put("text", Value.of(result.text()))
@@ -228,6 +228,6 @@ public final class DashboardServer implements AutoCloseable {
         server.stop(0);
         watch.close();
         usage.close();
-        calls.shutdownNow();
+        executor.shutdownNow();
     }
 }

@@ -42,25 +42,25 @@ final class DetailQueries {
 
     /** The settings and ended tasks of a service. Commands and environment variables may hold secrets and are left out. */
     Optional<Value> service(String name) throws ClusterException, InterruptedException {
-        var found = client.tasks(Optional.empty(), List.of(name));
-        return named(found, name)
+        var response = client.tasks(Optional.empty(), List.of(name));
+        return findService(response, name)
                 .map(service -> settings(service)
                         .put(
                                 "ended",
-                                JsonValues.list(new TaskFields(found, clock.instant())
+                                JsonValues.list(new TaskFields(response, clock.instant())
                                         .ended(service)
-                                        .limit(Limits.ENDED_TASKS)))
+                                        .limit(Limits.MAX_ENDED_TASKS)))
                         .value());
     }
 
     /** A task of the service, even if it has ended; empty once it has left the task history. */
     Optional<Value> task(String serviceName, String id) throws ClusterException, InterruptedException {
-        var found = client.tasks(Optional.empty(), List.of(serviceName));
-        return named(found, serviceName)
+        var response = client.tasks(Optional.empty(), List.of(serviceName));
+        return findService(response, serviceName)
                 .flatMap(service -> service.tasks().stream()
                         .filter(task -> task.id().value().equals(id))
                         .findFirst()
-                        .map(task -> new TaskFields(found, clock.instant())
+                        .map(task -> new TaskFields(response, clock.instant())
                                 .details(service, task)
                                 .value()));
     }
@@ -74,14 +74,14 @@ final class DetailQueries {
     }
 
     Value volumes() throws ClusterException, InterruptedException {
-        var listed = client.volumes().list(List.of(), false);
+        var response = client.volumes().list(List.of(), false);
         return new Fields()
                 .put(
                         "volumes",
-                        JsonValues.list(listed.volumes().stream()
+                        JsonValues.list(response.volumes().stream()
                                 .sorted(NaturalOrder.by(VolumeState::name))
                                 .map(DetailQueries::volume)))
-                .put("warnings", Value.of(listed.warnings()))
+                .put("warnings", Value.of(response.warnings()))
                 .value();
     }
 
@@ -91,8 +91,8 @@ final class DetailQueries {
                 .map(DetailQueries::network));
     }
 
-    private static Optional<ServiceState> named(Responses.Tasks found, String name) {
-        return found.services().stream()
+    private static Optional<ServiceState> findService(Responses.Tasks response, String name) {
+        return response.services().stream()
                 .filter(service -> service.name().equals(name))
                 .findFirst();
     }
@@ -139,7 +139,7 @@ final class DetailQueries {
                                         .put("hostname", Value.of(copy.hostname()))
                                         .put("status", Value.of(copy.status()))
                                         .put("responded", Value.of(copy.responded()))
-                                        .put("exists", Value.of(copy.found().isPresent())))));
+                                        .put("exists", Value.of(copy.details().isPresent())))));
     }
 
     private static Fields network(NetworkState network) {

@@ -30,7 +30,7 @@ final class EventHistory {
             fetch();
             return JsonValues.list(events.reversed().stream()
                     .filter(event -> matches(event, filters))
-                    .limit(Limits.EVENTS_SHOWN)
+                    .limit(Limits.MAX_LISTED_EVENTS)
                     .map(EventHistory::fields));
         } finally {
             lock.unlock();
@@ -63,7 +63,7 @@ final class EventHistory {
                                 last.get().revision().value(), last.get().ordinal())) {
                     events.addLast(event);
                 }
-                if (events.size() > Limits.EVENTS_KEPT) {
+                if (events.size() > Limits.MAX_CACHED_EVENTS) {
                     events.removeFirst();
                 }
             }

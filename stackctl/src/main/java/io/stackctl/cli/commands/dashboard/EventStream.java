@@ -13,10 +13,10 @@ final class EventStream implements AutoCloseable {
         this.body = body;
     }
 
-    static EventStream open(HttpExchange call) throws IOException {
-        call.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
-        call.sendResponseHeaders(200, 0);
-        return new EventStream(call.getResponseBody());
+    static EventStream open(HttpExchange exchange) throws IOException {
+        exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
+        exchange.sendResponseHeaders(200, 0);
+        return new EventStream(exchange.getResponseBody());
     }
 
     /** Sends one event. {@code data} must not contain line breaks; compact JSON has none. */
@@ -25,7 +25,7 @@ final class EventStream implements AutoCloseable {
     }
 
     /** Sends a heartbeat, which fails if the page was closed. */
-    void beat() throws IOException {
+    void sendHeartbeat() throws IOException {
         write(":\n\n");
     }
 

@@ -30,10 +30,10 @@ final class LastUpdate {
     private record Update(SpecKey key, Optional<ServiceSpec> before, ServiceSpec after) {}
 
     /** Omits whatever the cluster no longer knows. */
-    Value of(String name) throws ClusterException, InterruptedException {
+    Value describe(String name) throws ClusterException, InterruptedException {
         var fields = new Fields();
         for (var service : client.services(Optional.empty(), List.of(name)).services()) {
-            var update = update(service);
+            var update = findUpdate(service);
             if (update.isPresent()) {
                 addAuthor(fields, service, update.get().key());
                 update.get()
@@ -47,10 +47,10 @@ final class LastUpdate {
         return fields.value();
     }
 
-    private Optional<Update> update(ServiceState service) throws ClusterException, InterruptedException {
+    private Optional<Update> findUpdate(ServiceState service) throws ClusterException, InterruptedException {
         var current = service.service().spec();
         var progress = service.service().progress();
-        if (!ServiceFields.reverting(progress) && !(progress instanceof Progress.RolledBack)) {
+        if (!ServiceFields.isRollingBack(progress) && !(progress instanceof Progress.RolledBack)) {
             return Optional.of(new Update(current, service.previous(), service.spec()));
         }
         // A rollback clears the previous spec, so only the tasks still refer to the version that was undone.
@@ -71,7 +71,7 @@ final class LastUpdate {
                 .filter(revision -> revision.services().containsValue(key))
                 .findFirst();
         if (deploy.isPresent()) {
-            fields.put("who", Value.of(RevisionRows.who(deploy.get())))
+            fields.put("who", Value.of(RevisionRows.authorAndCaller(deploy.get())))
                     .put("at", JsonValues.time(deploy.get().at()))
                     .put("revision", Value.of(deploy.get().number()))
                     .put("message", Value.of(deploy.get().message()));

@@ -7,43 +7,43 @@ final class Limits {
     private Limits() {}
 
     /** The minimum interval between fetches of the cluster's state. People cannot read faster updates. */
-    static final Duration PACE = Duration.ofMillis(500);
+    static final Duration MIN_FETCH_INTERVAL = Duration.ofMillis(500);
 
     /** The delay before retrying a manager that did not respond. */
-    static final Duration AGAIN = Duration.ofSeconds(2);
+    static final Duration RETRY_DELAY = Duration.ofSeconds(2);
 
     /** The heartbeat interval on an idle stream, which detects closed pages. */
-    static final Duration BEAT = Duration.ofSeconds(10);
+    static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(10);
 
     /** The maximum number of concurrent page and log streams. */
-    static final int STREAMS = 64;
+    static final int MAX_STREAMS = 64;
 
     /** The number of past log lines that a page starts with. */
-    static final long LOG_LINES = 200;
+    static final long LOG_TAIL_LINES = 200;
 
     /** The maximum length of a log line, in characters. */
-    static final int LOG_LINE = 8_000;
+    static final int MAX_LOG_LINE_LENGTH = 8_000;
 
     /** The number of log lines that are shown with a failure. */
     static final long EXCERPT_LINES = 8;
 
     /** The longest wait for each of those lines. */
-    static final Duration EXCERPT_WAIT = Duration.ofSeconds(10);
+    static final Duration EXCERPT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The number of ended tasks that a service's page lists. */
-    static final int ENDED_TASKS = 50;
+    static final int MAX_ENDED_TASKS = 50;
 
     /** The number of events that the dashboard caches. */
-    static final int EVENTS_KEPT = 20_000;
+    static final int MAX_CACHED_EVENTS = 20_000;
 
     /** The number of events that a view lists. */
-    static final int EVENTS_SHOWN = 200;
+    static final int MAX_LISTED_EVENTS = 200;
 
     /** How far before the last known event a query starts, because a new leader's clock may be behind. */
     static final Duration EVENT_OVERLAP = Duration.ofSeconds(30);
 
     /** The interval between usage samples, which is also the interval at which nodes report. */
-    static final Duration USAGE_EVERY = Duration.ofSeconds(2);
+    static final Duration USAGE_INTERVAL = Duration.ofSeconds(2);
 
     /** The time span of the usage charts. */
     static final Duration USAGE_WINDOW = Duration.ofMinutes(5);

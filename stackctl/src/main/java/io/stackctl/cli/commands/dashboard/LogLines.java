@@ -22,7 +22,7 @@ final class LogLines {
         this.client = client;
     }
 
-    Value of(LoggedLine line) throws ClusterException, InterruptedException {
+    Value describe(LoggedLine line) throws ClusterException, InterruptedException {
         return new Fields()
                 .put("at", JsonValues.time(line.at()))
                 .put("task", Value.of(line.taskId()))
@@ -35,7 +35,7 @@ final class LogLines {
 
     static String text(LoggedLine line) {
         var text = new String(line.text().toArray(), StandardCharsets.UTF_8).stripTrailing();
-        return text.length() > Limits.LOG_LINE ? text.substring(0, Limits.LOG_LINE) + "…" : text;
+        return text.length() > Limits.MAX_LOG_LINE_LENGTH ? text.substring(0, Limits.MAX_LOG_LINE_LENGTH) + "…" : text;
     }
 
     private String name(LoggedLine line) throws ClusterException, InterruptedException {
@@ -48,12 +48,12 @@ final class LogLines {
     }
 
     private Map<String, String> fetch(LoggedLine line) throws ClusterException, InterruptedException {
-        var found = client.tasks(Optional.empty(), List.of(line.serviceId()));
-        var tasks = new TaskFields(found, line.at());
+        var response = client.tasks(Optional.empty(), List.of(line.serviceId()));
+        var tasks = new TaskFields(response, line.at());
         var fetched = new HashMap<String, String>();
         // A task that is already gone keeps its ID, and is not looked up for every line.
         fetched.put(line.taskId(), line.taskId());
-        for (var service : found.services()) {
+        for (var service : response.services()) {
             service.tasks().forEach(task -> fetched.put(task.id().value(), tasks.name(service, task)));
         }
         return fetched;

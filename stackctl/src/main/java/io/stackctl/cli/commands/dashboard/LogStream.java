@@ -29,7 +29,7 @@ final class LogStream {
         var warnings = new ArrayList<String>();
         try (var feed = client.logs(request, warnings::add)) {
             while (lines.size() < Limits.EXCERPT_LINES) {
-                var line = feed.next(Limits.EXCERPT_WAIT);
+                var line = feed.next(Limits.EXCERPT_TIMEOUT);
                 if (line.isEmpty()) {
                     break;
                 }
@@ -46,32 +46,32 @@ final class LogStream {
     void follow(String stack, String target, EventStream stream) throws IOException, InterruptedException {
         var targets = stack.isEmpty() ? List.of(target) : List.<String>of();
         var request = new Requests.Logs(
-                stack, targets, true, Optional.empty(), Optional.empty(), Optional.of(Limits.LOG_LINES));
+                stack, targets, true, Optional.empty(), Optional.empty(), Optional.of(Limits.LOG_TAIL_LINES));
         var lines = new LogLines(client);
         try (var feed = client.logs(request, warning -> warn(stream, warning))) {
             // A log can be idle for hours, so this thread detects a closed page and closes the feed.
-            var beats = Thread.ofVirtual().name("log-beats").start(() -> beat(stream, feed));
+            var heartbeatThread = Thread.ofVirtual().name("log-beats").start(() -> sendHeartbeats(stream, feed));
             try {
                 for (var line = feed.next(); line.isPresent(); line = feed.next()) {
-                    stream.send(Json.compact(lines.of(line.get())));
+                    stream.send(Json.compact(lines.describe(line.get())));
                 }
             } catch (ClusterException failure) {
                 warn(stream, String.valueOf(failure.getMessage()));
             } finally {
-                beats.interrupt();
+                heartbeatThread.interrupt();
             }
         }
     }
 
-    private static void beat(EventStream stream, LogFeed feed) {
+    private static void sendHeartbeats(EventStream stream, LogFeed feed) {
         try {
             while (true) {
-                TimeUnit.NANOSECONDS.sleep(Limits.BEAT.toNanos());
-                stream.beat();
+                TimeUnit.NANOSECONDS.sleep(Limits.HEARTBEAT_INTERVAL.toNanos());
+                stream.sendHeartbeat();
             }
         } catch (InterruptedException _) {
             // The log has ended.
-        } catch (IOException gone) {
+        } catch (IOException disconnected) {
             feed.close();
         }
     }
@@ -79,7 +79,7 @@ final class LogStream {
     private static void warn(EventStream stream, String text) {
         try {
             stream.send(Json.compact(new Fields().put("warning", Value.of(text)).value()));
-        } catch (IOException gone) {
+        } catch (IOException disconnected) {
             // The next write fails too and ends the stream.
         }
     }

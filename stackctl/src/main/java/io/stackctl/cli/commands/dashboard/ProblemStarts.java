@@ -19,7 +19,7 @@ final class ProblemStarts {
     }
 
     /** Returns the earliest start that was reported for this state of the object. */
-    Instant of(String id, String state, Instant reported) {
+    Instant earliestStart(String id, String state, Instant reported) {
         var key = id + " " + state;
         var known = previous.getOrDefault(key, reported);
         var start = known.isBefore(reported) ? known : reported;

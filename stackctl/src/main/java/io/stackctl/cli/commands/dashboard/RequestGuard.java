@@ -14,11 +14,11 @@ import java.util.Optional;
  */
 record RequestGuard(String token, int port) {
     /** A custom header. Other sites cannot send it without a CORS preflight, which this server never approves. */
-    private static final String OWN_HEADER = "X-Stackctl";
+    private static final String CSRF_HEADER = "X-Stackctl";
 
     private static final int TOKEN_BYTES = 24;
 
-    static RequestGuard at(int port) {
+    static RequestGuard forPort(int port) {
         var random = new byte[TOKEN_BYTES];
         new SecureRandom().nextBytes(random);
         return new RequestGuard(Base64.getUrlEncoder().withoutPadding().encodeToString(random), port);
@@ -29,31 +29,31 @@ record RequestGuard(String token, int port) {
     }
 
     /** Returns the path after the token, or empty if the request is not from the dashboard's page. */
-    Optional<String> path(HttpExchange call) {
-        var path = call.getRequestURI().getPath();
+    Optional<String> path(HttpExchange exchange) {
+        var path = exchange.getRequestURI().getPath();
         int end = path.indexOf('/', 1);
-        boolean known = end > 0 && isToken(path.substring(1, end)) && isOurs(call);
-        return known ? Optional.of(path.substring(end + 1)) : Optional.empty();
+        boolean authorized = end > 0 && isToken(path.substring(1, end)) && isSameOrigin(exchange);
+        return authorized ? Optional.of(path.substring(end + 1)) : Optional.empty();
     }
 
     private boolean isToken(String text) {
         return MessageDigest.isEqual(text.getBytes(StandardCharsets.UTF_8), token.getBytes(StandardCharsets.UTF_8));
     }
 
-    private boolean isOurs(HttpExchange call) {
-        var headers = call.getRequestHeaders();
+    private boolean isSameOrigin(HttpExchange exchange) {
+        var headers = exchange.getRequestHeaders();
         var host = String.valueOf(headers.getFirst("Host"));
         var origin = Optional.ofNullable(headers.getFirst("Origin"));
         var site = Optional.ofNullable(headers.getFirst("Sec-Fetch-Site"));
         return (host.equals("127.0.0.1:" + port) || host.equals("localhost:" + port))
-                && origin.filter(from -> !from.equals("http://" + host)).isEmpty()
-                && site.filter(from -> !from.equals("same-origin") && !from.equals("none"))
+                && origin.filter(header -> !header.equals("http://" + host)).isEmpty()
+                && site.filter(header -> !header.equals("same-origin") && !header.equals("none"))
                         .isEmpty();
     }
 
     /** Returns whether the request may change the cluster. */
-    boolean mayChange(HttpExchange call) {
-        return call.getRequestMethod().equals("POST")
-                && call.getRequestHeaders().containsKey(OWN_HEADER);
+    boolean mayChange(HttpExchange exchange) {
+        return exchange.getRequestMethod().equals("POST")
+                && exchange.getRequestHeaders().containsKey(CSRF_HEADER);
     }
 }

@@ -25,7 +25,7 @@ import java.util.Optional;
 
 /** Describes services for the page: the columns of {@code service ls}, their health, and what can be done about it. */
 final class ServiceFields {
-    private static final Filters ALL = Filters.parse(List.of());
+    private static final Filters NO_FILTERS = Filters.parse(List.of());
 
     private final List<Node> nodes;
     private final TaskFields tasks;
@@ -40,12 +40,12 @@ final class ServiceFields {
     }
 
     /** {@code stack} is empty for a standalone service. */
-    Fields of(ServiceState service, Optional<Stack> stack) {
+    Fields describe(ServiceState service, Optional<Stack> stack) {
         var fields = new Fields();
-        ServiceRows.of(new Responses.Services(List.of(service), nodes, List.of()), ALL, false)
+        ServiceRows.of(new Responses.Services(List.of(service), nodes, List.of()), NO_FILTERS, false)
                 .forEach(row ->
                         row.fields().forEach((name, value) -> fields.put(name.toLowerCase(Locale.ROOT), value)));
-        var replicas = Replicas.of(service, nodes, task -> !tasks.outdated(service, task));
+        var replicas = Replicas.of(service, nodes, task -> !tasks.isOutdated(service, task));
         var rollout = rollout(service.service().progress());
         service.spec()
                 .schedule()
@@ -65,10 +65,10 @@ final class ServiceFields {
                 .put("scales", Value.of(service.spec().mode() instanceof Mode.Replicated))
                 .put("job", Value.of(service.spec().mode().job()))
                 .put("canary", Value.of(service.service().canary().isPresent()))
-                .put("reverting", Value.of(reverting(service.service().progress())))
-                .put("undo", Value.of(undo(service.service(), stack)))
+                .put("reverting", Value.of(isRollingBack(service.service().progress())))
+                .put("undo", Value.of(rollbackScope(service.service(), stack)))
                 .put("rollout", Value.of(rollout.state()))
-                .put("why", Value.of(rollout.why()))
+                .put("why", Value.of(rollout.reason()))
                 .put(
                         "published",
                         JsonValues.list(service.service().ports().stream().map(ServiceFields::port)))
@@ -84,7 +84,8 @@ final class ServiceFields {
         health.since()
                 .ifPresent(since -> fields.put(
                         "since",
-                        JsonValues.time(starts.of(service.service().id().value(), health.state(), since))));
+                        JsonValues.time(
+                                starts.earliestStart(service.service().id().value(), health.state(), since))));
         health.failed()
                 .ifPresent(task -> fields.object(
                         "task",
@@ -94,13 +95,13 @@ final class ServiceFields {
                                 .put(
                                         "hasLog",
                                         Value.of(task.status().container().isPresent()))
-                                .put("probe", Value.of(TaskDescriptions.probe(task)))));
+                                .put("probe", Value.of(TaskDescriptions.healthcheckOutput(task)))));
         return fields;
     }
 
     private List<String> oldImages(ServiceState service) {
         return service.tasks().stream()
-                .filter(task -> task.phase() == Phase.RUNNING && tasks.outdated(service, task))
+                .filter(task -> task.phase() == Phase.RUNNING && tasks.isOutdated(service, task))
                 .map(task -> tasks.image(service, task))
                 .distinct()
                 .sorted()
@@ -111,25 +112,26 @@ final class ServiceFields {
      * Returns what a rollback of the service should undo: {@code release} if an unfinished deploy changed it, because
      * the services of a release belong together; {@code service} if it has a previous spec; otherwise nothing.
      */
-    private static String undo(Service service, Optional<Stack> stack) {
-        if (service.preDeploy() || reverting(service.progress())) {
+    private static String rollbackScope(Service service, Optional<Stack> stack) {
+        if (service.preDeploy() || isRollingBack(service.progress())) {
             return "";
         }
-        var open = stack.flatMap(Stack::current).filter(ServiceFields::unfinished);
+        var unfinishedRevision = stack.flatMap(Stack::current).filter(ServiceFields::isUnfinished);
         var fallback = stack.flatMap(Stack::settledBefore);
-        if (open.isPresent()
+        if (unfinishedRevision.isPresent()
                 && fallback.isPresent()
-                && !Release.key(open.get(), service.id()).equals(Release.key(fallback.get(), service.id()))) {
+                && !Release.key(unfinishedRevision.get(), service.id())
+                        .equals(Release.key(fallback.get(), service.id()))) {
             return "release";
         }
         return service.previous().isPresent() ? "service" : "";
     }
 
-    static boolean unfinished(StackRevision revision) {
+    static boolean isUnfinished(StackRevision revision) {
         return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
     }
 
-    static boolean reverting(Progress progress) {
+    static boolean isRollingBack(Progress progress) {
         return switch (progress) {
             case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.BACK;
             case Progress.Paused paused -> paused.direction() == Progress.Direction.BACK;
@@ -146,7 +148,7 @@ final class ServiceFields {
                 .put("address", Value.of(port.hostAddress().orElse("")));
     }
 
-    private record Rollout(String state, String why) {}
+    private record Rollout(String state, String reason) {}
 
     private static Rollout rollout(Progress progress) {
         return switch (progress) {
@@ -156,8 +158,8 @@ final class ServiceFields {
                         rolling.direction() == Progress.Direction.FORWARD ? "updating" : "rolling back",
                         rolling.why().orElse(""));
             case Progress.Paused paused -> new Rollout("paused", paused.why());
-            case Progress.RolledBack back ->
-                back.failed() ? new Rollout("rolled back", back.why()) : new Rollout("", "");
+            case Progress.RolledBack rolledBack ->
+                rolledBack.failed() ? new Rollout("rolled back", rolledBack.why()) : new Rollout("", "");
         };
     }
 }

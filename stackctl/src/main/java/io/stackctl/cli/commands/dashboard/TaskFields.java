@@ -34,14 +34,14 @@ final class TaskFields {
         ENDED
     }
 
-    private final Responses.Tasks found;
+    private final Responses.Tasks response;
     private final Instant now;
     private final Map<NodeId, Node> nodes = new HashMap<>();
 
-    TaskFields(Responses.Tasks found, Instant now) {
-        this.found = found;
+    TaskFields(Responses.Tasks response, Instant now) {
+        this.response = response;
         this.now = now;
-        found.nodes().forEach(node -> nodes.put(node.id(), node));
+        response.nodes().forEach(node -> nodes.put(node.id(), node));
     }
 
     /** The running and pending tasks. A task that is not serving yet also shows why its predecessor failed. */
@@ -49,7 +49,7 @@ final class TaskFields {
         var failures = lastFailures(service);
         return service.tasks().stream()
                 .filter(Task::alive)
-                .sorted(NaturalOrder.by(this::place).thenComparing(Task::born))
+                .sorted(NaturalOrder.by(this::slotLabel).thenComparing(Task::born))
                 .map(task -> summary(service, task, failures));
     }
 
@@ -68,7 +68,7 @@ final class TaskFields {
                 .put("created", JsonValues.time(task.createdAt()))
                 .put("container", Value.of(task.status().container().orElse("")))
                 .put("restarts", Value.of(task.attempts().total()))
-                .put("probe", Value.of(TaskDescriptions.probe(task)))
+                .put("probe", Value.of(TaskDescriptions.healthcheckOutput(task)))
                 .put(
                         "addresses",
                         Value.of(task.addresses().stream()
@@ -77,16 +77,16 @@ final class TaskFields {
     }
 
     /** Versions alone do not tell, because a change such as scaling raises the version and keeps the tasks. */
-    boolean outdated(ServiceState service, Task task) {
+    boolean isOutdated(ServiceState service, Task task) {
         return !task.version().equals(service.service().version())
-                && Optional.ofNullable(found.specs().get(task.spec()))
+                && Optional.ofNullable(response.specs().get(task.spec()))
                         .filter(service.spec()::keepsTasksOf)
                         .isEmpty();
     }
 
     /** The manager sends only the earlier specs separately. */
     String image(ServiceState service, Task task) {
-        return Cells.image(found.specs()
+        return Cells.image(response.specs()
                 .getOrDefault(task.spec(), service.spec())
                 .container()
                 .image());
@@ -94,7 +94,7 @@ final class TaskFields {
 
     /** A name such as {@code shop_web.2}. */
     String name(ServiceState service, Task task) {
-        return service.name() + "." + place(task);
+        return service.name() + "." + slotLabel(task);
     }
 
     String hostname(NodeId id) {
@@ -118,14 +118,14 @@ final class TaskFields {
         return new Fields()
                 .put("id", Value.of(task.id().value()))
                 .put("name", Value.of(name(service, task)))
-                .put("short", Value.of(service.shortName() + "." + place(task)))
+                .put("short", Value.of(service.shortName() + "." + slotLabel(task)))
                 .put("service", Value.of(service.name()))
                 .put("node", Value.of(task.node().map(NodeId::value).orElse("")))
                 .put("look", JsonValues.lowerCase(displayState))
                 .put("state", Value.of(state(service, task, displayState)))
-                .put("why", Value.of(why(service, task, displayState, failures)))
+                .put("why", Value.of(reason(service, task, displayState, failures)))
                 .put("since", JsonValues.time(task.status().at()))
-                .put("outdated", Value.of(task.alive() && outdated(service, task)));
+                .put("outdated", Value.of(task.alive() && isOutdated(service, task)));
     }
 
     private static String state(ServiceState service, Task task, DisplayState displayState) {
@@ -136,24 +136,25 @@ final class TaskFields {
         };
     }
 
-    private String why(ServiceState service, Task task, DisplayState displayState, Map<Slot, Task> failures) {
+    private String reason(ServiceState service, Task task, DisplayState displayState, Map<Slot, Task> failures) {
         return switch (displayState) {
             case RUNNING -> TaskDescriptions.problem(task).orElse("");
             case FAILED -> TaskDescriptions.failure(task);
             case STOPPING, ENDED -> task.status().error().orElse("");
             case STARTING, WAITING, UNKNOWN -> {
-                var why = new ArrayList<String>();
-                why.add(TaskDescriptions.waiting(task, service, now));
+                var reasons = new ArrayList<String>();
+                reasons.add(TaskDescriptions.waitReason(task, service, now));
                 Optional.ofNullable(failures.get(task.slot()))
-                        .ifPresent(before -> why.add("previous task: " + TaskDescriptions.failure(before)));
-                why.removeIf(String::isEmpty);
-                yield String.join("; ", why);
+                        .ifPresent(
+                                predecessor -> reasons.add("previous task: " + TaskDescriptions.failure(predecessor)));
+                reasons.removeIf(String::isEmpty);
+                yield String.join("; ", reasons);
             }
         };
     }
 
     /** Returns the replica number, or the node's name for a task of a global service. */
-    private String place(Task task) {
+    private String slotLabel(Task task) {
         return switch (task.slot()) {
             case Slot.Replica(int number) -> Integer.toString(number);
             case Slot.OnNode(var id) -> hostname(id);

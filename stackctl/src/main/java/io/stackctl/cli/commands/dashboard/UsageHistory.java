@@ -31,7 +31,7 @@ final class UsageHistory implements AutoCloseable {
     private final InstantSource clock;
     private final ClusterWatch watch;
     private final Deque<Sample> history = new ArrayDeque<>();
-    private final Map<NodeId, String> silent = new HashMap<>();
+    private final Map<NodeId, String> nodeErrors = new HashMap<>();
     private Optional<Thread> sampler = Optional.empty();
     private long lastQuery;
     private boolean closed;
@@ -57,7 +57,7 @@ final class UsageHistory implements AutoCloseable {
     }
 
     /** Returns the current usage by key, the history of one key, and the nodes that report nothing, with the reason. */
-    synchronized Value of(String key) {
+    synchronized Value query(String key) {
         lastQuery = System.nanoTime();
         if (sampler.isEmpty() && !closed) {
             sampler = Optional.of(Thread.ofVirtual().name("usage").start(this::run));
@@ -71,7 +71,7 @@ final class UsageHistory implements AutoCloseable {
                     }
                 }));
         var reasons = new TreeMap<String, String>();
-        silent.forEach((node, why) -> reasons.put(node.value(), why));
+        nodeErrors.forEach((node, reason) -> reasons.put(node.value(), reason));
         return new Fields()
                 .put("at", JsonValues.time(clock.instant()))
                 .put("window", Value.of(Limits.USAGE_WINDOW.toMillis()))
@@ -89,50 +89,52 @@ final class UsageHistory implements AutoCloseable {
 
     private void run() {
         // The sums need the current tasks, also while every page is hidden.
-        watch.opened();
+        watch.subscribe();
         try (var samples = new UsageSamples(client)) {
-            for (long round = 1; wanted(); round++) {
-                var known = watch.services();
-                var nodes = UsageSamples.nodesOf(known);
+            for (long round = 1; continueSampling(); round++) {
+                var services = watch.services();
+                var nodes = UsageSamples.nodesOf(services);
                 if (round % Limits.USAGE_RETRY_ROUNDS == 0) {
-                    samples.retrySilent();
+                    samples.retryFailed();
                 }
                 samples.follow(nodes);
-                add(new Sample(clock.instant(), sums(known, samples)), nodes, samples.silent());
-                TimeUnit.NANOSECONDS.sleep(Limits.USAGE_EVERY.toNanos());
+                add(new Sample(clock.instant(), sums(services, samples)), nodes, samples.failures());
+                TimeUnit.NANOSECONDS.sleep(Limits.USAGE_INTERVAL.toNanos());
             }
         } catch (InterruptedException _) {
             // The dashboard is shutting down.
         } finally {
-            watch.closed();
+            watch.unsubscribe();
         }
     }
 
-    private synchronized boolean wanted() {
+    private synchronized boolean continueSampling() {
         if (System.nanoTime() - lastQuery < Limits.USAGE_WINDOW.toNanos()) {
             return true;
         }
         sampler = Optional.empty();
         history.clear();
-        silent.clear();
+        nodeErrors.clear();
         return false;
     }
 
     private synchronized void add(Sample sample, Set<NodeId> nodes, Map<NodeId, String> failures) {
-        // A node stays silent while it is being asked again, until it reports.
-        silent.putAll(failures);
-        silent.keySet().removeIf(node -> !nodes.contains(node) || sample.sums().containsKey("node/" + node.value()));
+        // A node keeps its error during retries, until it reports usage.
+        nodeErrors.putAll(failures);
+        nodeErrors
+                .keySet()
+                .removeIf(node -> !nodes.contains(node) || sample.sums().containsKey("node/" + node.value()));
         history.addLast(sample);
-        if (history.size() > Limits.USAGE_WINDOW.dividedBy(Limits.USAGE_EVERY)) {
+        if (history.size() > Limits.USAGE_WINDOW.dividedBy(Limits.USAGE_INTERVAL)) {
             history.removeFirst();
         }
     }
 
-    private static Map<String, Sum> sums(List<ServiceState> known, UsageSamples samples) {
+    private static Map<String, Sum> sums(List<ServiceState> services, UsageSamples samples) {
         var sums = new HashMap<String, Sum>();
-        for (var service : known) {
+        for (var service : services) {
             for (var task : service.tasks()) {
-                samples.of(task.id()).filter(_ -> task.phase().started()).ifPresent(usage -> {
+                samples.usageOf(task.id()).filter(_ -> task.phase().started()).ifPresent(usage -> {
                     var keys = new ArrayList<>(List.of(
                             "cluster",
                             "service/" + service.name(),
@@ -140,8 +142,7 @@ final class UsageHistory implements AutoCloseable {
                     service.stackName().ifPresent(stack -> keys.add("stack/" + stack));
                     task.node().ifPresent(node -> keys.add("node/" + node.value()));
                     // Interned, because every sample in the history repeats the same keys.
-                    keys.forEach(
-                            key -> sums.merge(key.intern(), new Sum(usage.processor(), usage.memory()), Sum::plus));
+                    keys.forEach(key -> sums.merge(key.intern(), new Sum(usage.cpus(), usage.memory()), Sum::plus));
                 });
             }
         }

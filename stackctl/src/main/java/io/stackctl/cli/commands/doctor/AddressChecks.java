@@ -6,7 +6,7 @@ import java.util.List;
 /** Checks that there are enough free addresses for services and enough free subnets for networks. */
 public final class AddressChecks {
     private static final String CHECK = "addresses";
-    private static final String POOLS = "pool use";
+    private static final String POOL_CHECK = "pool use";
 
     private AddressChecks() {}
 
@@ -16,7 +16,7 @@ public final class AddressChecks {
                 .map(network -> Finding.warn(
                         CHECK,
                         "network " + network.name() + " (" + network.subnet() + ") has no free address for "
-                                + OverlapChecks.names(network.withoutAddress()),
+                                + OverlapChecks.joinNames(network.withoutAddress()),
                         "the service names resolve to task addresses, so a client that caches an address loses it "
                                 + "when the task stops: give the network a larger subnet (ipam in the compose file), or detach "
                                 + "services from it"))
@@ -25,16 +25,16 @@ public final class AddressChecks {
     }
 
     /** Checks how many of the pools' subnets are in use. Older managers report 0 of 0. */
-    public static List<Finding> ofPools(List<String> pools, long used, long all) {
-        if (all == 0) {
+    public static List<Finding> ofPools(List<String> pools, long used, long total) {
+        if (total == 0) {
             return List.of();
         }
-        var text = used + " of " + all + " subnets of " + String.join(", ", pools) + " are in use";
+        var text = used + " of " + total + " subnets of " + String.join(", ", pools) + " are in use";
         return List.of(
-                used * 100 < all * Limits.POOL_WARN_PERCENT
-                        ? Finding.ok(POOLS, text)
+                used * 100 < total * Limits.POOL_WARN_PERCENT
+                        ? Finding.ok(POOL_CHECK, text)
                         : Finding.warn(
-                                POOLS,
+                                POOL_CHECK,
                                 text,
                                 "remove unused networks, or give new networks subnets outside the pool (ipam in the compose file)"));
     }

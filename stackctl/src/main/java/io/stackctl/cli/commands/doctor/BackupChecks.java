@@ -12,42 +12,42 @@ final class BackupChecks {
     private BackupChecks() {}
 
     static List<Finding> of(BackupOverview backups, Instant now) {
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         for (var status : backups.statuses()) {
-            status.problem(now).ifPresent(problem -> found.add(Finding.fail("backups", problem, remedy(status))));
+            status.problem(now).ifPresent(problem -> findings.add(Finding.fail("backups", problem, remedy(status))));
         }
-        if (found.isEmpty() && !backups.repositories().isEmpty()) {
-            found.add(Finding.ok("backups", "no backup has failed or is overdue"));
+        if (findings.isEmpty() && !backups.repositories().isEmpty()) {
+            findings.add(Finding.ok("backups", "no backup has failed or is overdue"));
         }
         backups.restores().stream()
                 .filter(BackupOverview.Restore::stalled)
-                .forEach(restore -> found.add(Finding.fail(
+                .forEach(restore -> findings.add(Finding.fail(
                         "restores",
                         restore.text(),
                         (restore.noBackup() ? "" : "correct the cause, and the restore continues; ")
                                 + "to do without the data, run stackctl backup restore --cancel " + restore.volume())));
-        return found;
+        return findings;
     }
 
     /** Any node may come to hold a volume, so each needs restic. */
     static List<Finding> ofRestic(List<NodeHosts.Host> hosts) {
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         for (var host : hosts) {
             var version = host.resticVersion().orElse("");
             if (host.resticVersion().isEmpty()) {
-                found.add(Finding.warn(
+                findings.add(Finding.warn(
                         "restic", host.name() + " did not report its restic version", "upgrade its daemon"));
             } else if (version.isEmpty() || version.matches("0\\.([0-9]|1[0-3])\\b.*")) {
-                found.add(Finding.fail(
+                findings.add(Finding.fail(
                         "restic",
                         host.name() + (version.isEmpty() ? " has no restic" : " has restic " + version)
                                 + ", so it cannot back up or restore",
                         "install restic 0.14 or later on that node"));
             }
         }
-        return found.isEmpty() && !hosts.isEmpty()
+        return findings.isEmpty() && !hosts.isEmpty()
                 ? List.of(Finding.ok("restic", "0.14 or later on every node that responded"))
-                : found;
+                : findings;
     }
 
     private static String remedy(BackupStatus status) {

@@ -21,12 +21,12 @@ public final class ClusterChecks {
     }
 
     /** Tests whether a manager's port is reachable from this host. */
-    public interface Reach {
+    public interface PortProbe {
         /** Connects to {@code address} (HOST:PORT). The exception's message is the reason for a failure. */
         void connect(String address) throws IOException;
 
         /** Opens a TCP connection and closes it immediately. */
-        static void byTcp(String address) throws IOException {
+        static void connectTcp(String address) throws IOException {
             int colon = address.lastIndexOf(':');
             if (colon < 0) {
                 throw new IOException("the address has no port");
@@ -34,30 +34,30 @@ public final class ClusterChecks {
             var host = address.substring(0, colon).replaceAll("[\\[\\]]", "");
             try (var socket = new Socket()) {
                 socket.connect(new InetSocketAddress(host, Integer.parseInt(address.substring(colon + 1))), (int)
-                        Limits.CONNECT.toMillis());
+                        Limits.CONNECT_TIMEOUT.toMillis());
             }
         }
     }
 
     public List<Finding> run() {
-        var found = new ArrayList<Finding>();
-        found.add(quorum());
-        found.addAll(down());
-        found.addAll(outOfSyncNodes());
-        found.addAll(engines());
-        found.addAll(ConditionChecks.of(nodes.nodes()));
-        found.add(formats());
-        return List.copyOf(found);
+        var findings = new ArrayList<Finding>();
+        findings.add(quorum());
+        findings.addAll(downNodes());
+        findings.addAll(outOfSyncNodes());
+        findings.addAll(engines());
+        findings.addAll(ConditionChecks.of(nodes.nodes()));
+        findings.add(formats());
+        return List.copyOf(findings);
     }
 
     /** Also connects to the other managers. */
-    public List<Finding> run(Reach reach) {
-        var found = new ArrayList<>(run());
+    public List<Finding> run(PortProbe probe) {
+        var findings = new ArrayList<>(run());
         managers().stream()
                 .filter(node -> !node.id().value().equals(nodes.self()))
                 .filter(node -> !node.status().address().isEmpty())
-                .forEach(node -> found.add(reached(node, reach)));
-        return List.copyOf(found);
+                .forEach(node -> findings.add(checkReachable(node, probe)));
+        return List.copyOf(findings);
     }
 
     private List<Node> managers() {
@@ -67,23 +67,23 @@ public final class ClusterChecks {
     }
 
     private Finding quorum() {
-        int all = managers().size();
-        long there = managers().stream().filter(nodes::isReachable).count();
-        int needed = all / 2 + 1;
-        var text = there + " of " + all + " managers are reachable, quorum is " + needed;
+        int total = managers().size();
+        long reachable = managers().stream().filter(nodes::isReachable).count();
+        int needed = total / 2 + 1;
+        var text = reachable + " of " + total + " managers are reachable, quorum is " + needed;
         if (nodes.leader().isEmpty()) {
             return Finding.fail(
                     "managers",
                     "the cluster has no leader",
                     "start the managers that are down; if they are lost for good, see stackctl cluster recover");
         }
-        if (there <= needed && all > 1) {
+        if (reachable <= needed && total > 1) {
             return Finding.warn(
                     "managers",
                     text + ": if one more manager fails, the cluster loses quorum",
-                    all % 2 == 0 ? "run three or five managers" : "start or replace the managers that are down");
+                    total % 2 == 0 ? "run three or five managers" : "start or replace the managers that are down");
         }
-        return all == 1
+        return total == 1
                 ? Finding.warn(
                         "managers",
                         "the cluster has only one manager",
@@ -91,36 +91,36 @@ public final class ClusterChecks {
                 : Finding.ok("managers", text);
     }
 
-    private List<Finding> down() {
-        var found = new ArrayList<Finding>();
+    private List<Finding> downNodes() {
+        var findings = new ArrayList<Finding>();
         for (var node : nodes.nodes()) {
             if (node.status().state() == Node.State.DOWN) {
-                found.add(Finding.fail(
+                findings.add(Finding.fail(
                         "node " + name(node),
                         "down since " + node.updatedAt()
                                 + (node.status().message().isEmpty()
                                         ? ""
                                         : ": " + node.status().message()),
-                        "start the host or its daemon, or remove the node: " + removal(node)));
+                        "start the host or its daemon, or remove the node: " + removalCommands(node)));
             }
         }
-        return found.isEmpty()
+        return findings.isEmpty()
                 ? List.of(Finding.ok("nodes", "0 of " + nodes.nodes().size() + " nodes are down"))
-                : found;
+                : findings;
     }
 
     /**
      * Returns the commands that remove the node. A manager must be demoted first, and an ambiguous hostname is replaced
      * by the ID.
      */
-    private String removal(Node node) {
+    private String removalCommands(Node node) {
         boolean unique = nodes.nodes().stream()
                         .filter(other -> name(other).equals(name(node)))
                         .count()
                 == 1;
-        var named = unique && !name(node).isEmpty() ? name(node) : node.id().value();
-        var remove = "stackctl node rm " + named;
-        return node.role() == Node.Role.MANAGER ? "stackctl node demote " + named + ", then " + remove : remove;
+        var nameOrId = unique && !name(node).isEmpty() ? name(node) : node.id().value();
+        var remove = "stackctl node rm " + nameOrId;
+        return node.role() == Node.Role.MANAGER ? "stackctl node demote " + nameOrId + ", then " + remove : remove;
     }
 
     private List<Finding> outOfSyncNodes() {
@@ -152,19 +152,19 @@ public final class ClusterChecks {
                 .mapToInt(node -> node.description().formats())
                 .max()
                 .orElse(0);
-        var lag = nodes.nodes().stream()
+        var outdatedNodes = nodes.nodes().stream()
                 .filter(node -> node.description().formats() < highest)
                 .map(ClusterChecks::name)
                 .collect(Collectors.joining(", "));
-        return lag.isEmpty()
+        return outdatedNodes.isEmpty()
                 ? Finding.ok("versions", "all daemons support the same data formats")
-                : Finding.warn("versions", "older daemons on " + lag, "upgrade them, one node at a time");
+                : Finding.warn("versions", "older daemons on " + outdatedNodes, "upgrade them, one node at a time");
     }
 
-    private static Finding reached(Node manager, Reach reach) {
+    private static Finding checkReachable(Node manager, PortProbe probe) {
         var address = manager.status().address();
         try {
-            reach.connect(address);
+            probe.connect(address);
             return Finding.ok("reach " + name(manager), address + " is reachable");
         } catch (IOException | IllegalArgumentException refused) {
             return Finding.fail(

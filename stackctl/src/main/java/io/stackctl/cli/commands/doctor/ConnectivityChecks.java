@@ -22,17 +22,17 @@ public final class ConnectivityChecks {
     private static final String CHECK = "packets between containers";
 
     /** The encapsulation overhead of a packet between nodes, in bytes. */
-    private static final int TUNNEL = 50;
+    private static final int VXLAN_OVERHEAD = 50;
 
     private final Map<String, Node> nodes;
     private final int port;
-    private final NetworkPaths found;
+    private final NetworkPaths probeResult;
 
-    public ConnectivityChecks(List<Node> nodes, NetworkPaths found) {
+    public ConnectivityChecks(List<Node> nodes, NetworkPaths probeResult) {
         this.nodes = nodes.stream()
-                .collect(Collectors.toMap(node -> node.id().value(), node -> node, (one, _) -> one, TreeMap::new));
-        this.port = found.port();
-        this.found = found;
+                .collect(Collectors.toMap(node -> node.id().value(), node -> node, (first, _) -> first, TreeMap::new));
+        this.port = probeResult.port();
+        this.probeResult = probeResult;
     }
 
     /** A group of failing network paths and the node that they have in common. */
@@ -45,42 +45,42 @@ public final class ConnectivityChecks {
             return path.from().equals(host) ? path.to() : path.from();
         }
 
-        boolean all(Predicate<NetworkPath> test) {
+        boolean allMatch(Predicate<NetworkPath> test) {
             return paths.stream().allMatch(test);
         }
     }
 
     public List<Finding> run() {
-        if (found.members().size() < 2) {
+        if (probeResult.members().size() < 2) {
             return List.of();
         }
         var findings = new ArrayList<Finding>();
-        daemons(findings);
-        found.members().stream()
+        checkDaemonPorts(findings);
+        probeResult.members().stream()
                 .filter(member -> !member.problem().isEmpty())
                 .forEach(member -> findings.add(Finding.warn(
                         CHECK,
                         name(member.node()) + " was not tested: " + member.problem(),
                         "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
-        groupFailures(path -> path.tunnel() && !path.responded()).forEach(group -> findings.add(lost(group)));
-        groupFailures(path -> path.responded() && path.passes() < path.mtu())
-                .forEach(group -> findings.add(small(group)));
+        groupFailures(path -> path.tunnel() && !path.responded()).forEach(group -> findings.add(packetLoss(group)));
+        groupFailures(path -> path.responded() && path.largestPacket() < path.mtu())
+                .forEach(group -> findings.add(mtuTooSmall(group)));
         groupFailures(path -> path.responded()
-                        && path.passes() == path.mtu()
+                        && path.largestPacket() == path.mtu()
                         && !path.streamProblem().isEmpty())
-                .forEach(group -> findings.add(hangs(group)));
-        groupFailures(NetworkPath::silent).forEach(group -> findings.add(silent(group)));
+                .forEach(group -> findings.add(tcpFailure(group)));
+        groupFailures(NetworkPath::encryptedUnreachable).forEach(group -> findings.add(wireguardFailure(group)));
         if (findings.isEmpty()) {
             findings.add(Finding.ok(
                     CHECK,
                     "packets, including large ones, pass on all "
-                            + found.paths().size() + " network paths"));
+                            + probeResult.paths().size() + " network paths"));
         }
         return findings;
     }
 
-    private void daemons(List<Finding> findings) {
-        var closed = found.paths().stream()
+    private void checkDaemonPorts(List<Finding> findings) {
+        var closed = probeResult.paths().stream()
                 .filter(path -> !path.daemonProblem().isEmpty())
                 .collect(Collectors.groupingBy(NetworkPath::to, TreeMap::new, Collectors.toList()));
         closed.forEach((to, paths) -> findings.add(Finding.fail(
@@ -94,43 +94,46 @@ public final class ConnectivityChecks {
      * Groups the failing paths greedily: the node with the most failing paths first, then the same for the remaining
      * paths.
      */
-    private List<PathFailures> groupFailures(Predicate<NetworkPath> bad) {
-        var left = new ArrayList<>(found.paths().stream().filter(bad).toList());
+    private List<PathFailures> groupFailures(Predicate<NetworkPath> isFailing) {
+        var remaining =
+                new ArrayList<>(probeResult.paths().stream().filter(isFailing).toList());
         var failures = new ArrayList<PathFailures>();
-        while (!left.isEmpty()) {
+        while (!remaining.isEmpty()) {
             var count = new TreeMap<String, Integer>();
-            left.forEach(path -> {
+            remaining.forEach(path -> {
                 count.merge(path.from(), 1, Integer::sum);
                 count.merge(path.to(), 1, Integer::sum);
             });
-            var most = count.entrySet().stream()
+            var worstNode = count.entrySet().stream()
                     .max(Map.Entry.comparingByValue())
                     .orElseThrow()
                     .getKey();
-            var its = left.stream()
-                    .filter(path -> path.from().equals(most) || path.to().equals(most))
+            var nodePaths = remaining.stream()
+                    .filter(path -> path.from().equals(worstNode) || path.to().equals(worstNode))
                     .toList();
-            left.removeAll(its);
-            failures.add(new PathFailures(most, its));
+            remaining.removeAll(nodePaths);
+            failures.add(new PathFailures(worstNode, nodePaths));
         }
         return failures;
     }
 
     /** If a packet arrived but its response did not, the return path is at fault. */
-    private Finding lost(PathFailures group) {
+    private Finding packetLoss(PathFailures group) {
         var host = name(group.host());
         var others = names(group.others());
-        boolean in = group.all(path -> path.arrives() == path.from().equals(group.host()));
-        boolean out = group.all(path -> path.arrives() == path.to().equals(group.host()));
-        var text = in
+        boolean inboundBlocked =
+                group.allMatch(path -> path.arrives() == path.from().equals(group.host()));
+        boolean outboundBlocked =
+                group.allMatch(path -> path.arrives() == path.to().equals(group.host()));
+        var text = inboundBlocked
                 ? "packets from " + others + " to UDP port " + port + " of " + host + " do not arrive"
-                : out
+                : outboundBlocked
                         ? "packets from " + host + " to UDP port " + port + " of " + others + " do not arrive"
                         : "UDP port " + port + " is closed between " + host + " and " + others;
         return Finding.fail(
                 CHECK,
                 text,
-                in
+                inboundBlocked
                         ? "open the port on " + host + " to " + addresses(group.others())
                                 + ", in both the host's and the provider's firewall"
                         : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(group.host())))
@@ -139,22 +142,23 @@ public final class ConnectivityChecks {
                                 + "port and advertise the public address: swarm update --advertise-addr");
     }
 
-    private Finding small(PathFailures group) {
-        int passes = group.paths().stream()
-                .min(Comparator.comparingInt(NetworkPath::passes))
-                .map(NetworkPath::passes)
+    private Finding mtuTooSmall(PathFailures group) {
+        int maxPacketSize = group.paths().stream()
+                .min(Comparator.comparingInt(NetworkPath::largestPacket))
+                .map(NetworkPath::largestPacket)
                 .orElseThrow();
         return Finding.fail(
                 CHECK,
-                "packets larger than " + passes + " bytes are lost between " + name(group.host()) + " and "
+                "packets larger than " + maxPacketSize + " bytes are lost between " + name(group.host()) + " and "
                         + names(group.others()) + ", so connections hang",
-                "the path MTU is only " + (passes + TUNNEL) + " bytes: set the MTU of the network interface of "
+                "the path MTU is only " + (maxPacketSize + VXLAN_OVERHEAD)
+                        + " bytes: set the MTU of the network interface of "
                         + name(group.host())
                         + " to that value and recreate the networks, or give them driver_opts com.docker.network.driver.mtu: \""
-                        + passes + "\" in the compose file");
+                        + maxPacketSize + "\" in the compose file");
     }
 
-    private Finding hangs(PathFailures group) {
+    private Finding tcpFailure(PathFailures group) {
         return Finding.fail(
                 CHECK,
                 "UDP works between " + name(group.host()) + " and " + names(group.others()) + ", but TCP does not ("
@@ -165,12 +169,12 @@ public final class ConnectivityChecks {
                         + "update --data-path-port");
     }
 
-    private Finding silent(PathFailures group) {
+    private Finding wireguardFailure(PathFailures group) {
         var host = name(group.host());
         var others = names(group.others());
         return Finding.fail(
                 "encrypted networks",
-                "no traffic passes between " + host + " and " + others + ": UDP port " + found.wireguardPort()
+                "no traffic passes between " + host + " and " + others + ": UDP port " + probeResult.wireguardPort()
                         + " is closed between them, or another program is using it",
                 "open the port on " + host + " to " + addresses(group.others()) + ", and on those nodes to "
                         + host

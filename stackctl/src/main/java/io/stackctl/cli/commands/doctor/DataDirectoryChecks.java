@@ -21,8 +21,8 @@ import java.util.List;
 /** Checks the daemon's data directory: its disk, its permissions and the node certificate. */
 public final class DataDirectoryChecks {
     private static final String CHECK = "data folder";
-    private static final String WORKER = "OU=swarm-worker";
-    private static final String DAMAGED =
+    private static final String WORKER_OU = "OU=swarm-worker";
+    private static final String DAMAGED_REMEDY =
             "restore the file from a copy; otherwise leave the swarm and join it again. Do that on a "
                     + "manager only while another manager is the leader: if the last manager leaves, all cluster "
                     + "state is lost";
@@ -40,54 +40,54 @@ public final class DataDirectoryChecks {
             return List.of(Finding.warn(
                     CHECK, directory + " is not accessible to this user", "run stackctl doctor as root to check it"));
         }
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         try {
-            found.add(space(Files.getFileStore(directory).getUsableSpace()));
-            found.add(sync());
+            findings.add(checkSpace(Files.getFileStore(directory).getUsableSpace()));
+            findings.add(checkFsyncLatency());
         } catch (IOException failure) {
-            found.add(Finding.fail(
+            findings.add(Finding.fail(
                     CHECK,
                     "cannot write to " + directory + ": " + failure.getMessage(),
                     "check the disk that holds this directory"));
         }
         var key = directory.resolve("raft/key");
         if (Files.exists(key)) {
-            found.add(secret(key));
+            findings.add(checkKeyPermissions(key));
         }
         var certificate = directory.resolve("certificates/swarm-node.pem");
         if (Files.exists(certificate)) {
-            found.add(certificate(certificate));
+            findings.add(certificate(certificate));
         }
-        return List.copyOf(found);
+        return List.copyOf(findings);
     }
 
-    private Finding space(long free) {
+    private Finding checkSpace(long free) {
         var text = (free >> 20) + " MiB free for " + directory;
-        if (free < Limits.FREE_FAIL) {
+        if (free < Limits.FREE_BYTES_FAIL) {
             return Finding.fail("disk space", text, "free up disk space: a node with a full disk gets no new tasks");
         }
-        return free < Limits.FREE_WARN
+        return free < Limits.FREE_BYTES_WARN
                 ? Finding.warn("disk space", text, "free up disk space soon: a node with a full disk gets no new tasks")
                 : Finding.ok("disk space", text);
     }
 
-    private Finding sync() throws IOException {
+    private Finding checkFsyncLatency() throws IOException {
         var file = Files.createTempFile(directory, ".doctor", "");
-        var took = new long[Limits.SYNCS];
+        var latencies = new long[Limits.FSYNC_SAMPLES];
         try (var channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            for (int write = 0; write < took.length; write++) {
-                long began = System.nanoTime();
+            for (int write = 0; write < latencies.length; write++) {
+                long start = System.nanoTime();
                 channel.write(ByteBuffer.wrap(new byte[4096]), 0);
                 channel.force(true);
-                took[write] = System.nanoTime() - began;
+                latencies[write] = System.nanoTime() - start;
             }
         } finally {
             Files.delete(file);
         }
-        Arrays.sort(took);
-        var slow = Duration.ofNanos(took[took.length - 2]);
-        var text = "a write with fsync takes " + slow.toMillis() + " ms";
-        return slow.compareTo(Limits.SYNC_WARN) > 0
+        Arrays.sort(latencies);
+        var secondSlowest = Duration.ofNanos(latencies[latencies.length - 2]);
+        var text = "a write with fsync takes " + secondSlowest.toMillis() + " ms";
+        return secondSlowest.compareTo(Limits.FSYNC_LATENCY_WARN) > 0
                 ? Finding.warn(
                         "disk speed",
                         text,
@@ -95,7 +95,7 @@ public final class DataDirectoryChecks {
                 : Finding.ok("disk speed", text);
     }
 
-    private static Finding secret(Path key) {
+    private static Finding checkKeyPermissions(Path key) {
         try {
             var allowed = Files.getPosixFilePermissions(key);
             allowed.removeAll(List.of(PosixFilePermission.OWNER_READ, PosixFilePermission.OWNER_WRITE));
@@ -114,24 +114,25 @@ public final class DataDirectoryChecks {
                     .filter(block -> block.label().equals(PemBlock.CERTIFICATE))
                     .findFirst();
             if (first.isEmpty()) {
-                return Finding.fail("certificate", file + " contains no certificate", DAMAGED);
+                return Finding.fail("certificate", file + " contains no certificate", DAMAGED_REMEDY);
             }
             var encoded = new ByteArrayInputStream(first.get().bytes());
-            var own = (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(encoded);
-            boolean worker = own.getSubjectX500Principal().getName().contains(WORKER);
-            return certificate(own.getNotAfter().toInstant(), worker);
+            var nodeCertificate =
+                    (X509Certificate) CertificateFactory.getInstance("X.509").generateCertificate(encoded);
+            boolean worker = nodeCertificate.getSubjectX500Principal().getName().contains(WORKER_OU);
+            return certificate(nodeCertificate.getNotAfter().toInstant(), worker);
         } catch (IOException | CertificateException | IllegalArgumentException damaged) {
-            return Finding.fail("certificate", "cannot read " + file + ": " + damaged.getMessage(), DAMAGED);
+            return Finding.fail("certificate", "cannot read " + file + ": " + damaged.getMessage(), DAMAGED_REMEDY);
         }
     }
 
-    Finding certificate(Instant until, boolean worker) {
-        var left = Duration.between(now, until);
-        var text = "valid until " + until;
-        if (left.isNegative()) {
-            return Finding.fail("certificate", "expired at " + until, renewal(worker));
+    Finding certificate(Instant expiry, boolean worker) {
+        var remaining = Duration.between(now, expiry);
+        var text = "valid until " + expiry;
+        if (remaining.isNegative()) {
+            return Finding.fail("certificate", "expired at " + expiry, renewalRemedy(worker));
         }
-        return left.compareTo(Limits.CERTIFICATE_WARN) < 0
+        return remaining.compareTo(Limits.CERTIFICATE_WARN) < 0
                 ? Finding.warn(
                         "certificate",
                         text,
@@ -141,7 +142,7 @@ public final class DataDirectoryChecks {
     }
 
     /** Never advises leaving the swarm: a worker would lose its containers, and the last manager all cluster state. */
-    private static String renewal(boolean worker) {
+    private static String renewalRemedy(boolean worker) {
         return worker
                 ? "get a token with `stackctl swarm join-token worker`, then run on this node: stackctl swarm "
                         + "join --token TOKEN MANAGER:2377. The node keeps its identity and its containers"

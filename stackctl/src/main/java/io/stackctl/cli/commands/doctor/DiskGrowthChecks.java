@@ -12,19 +12,19 @@ public final class DiskGrowthChecks {
 
     /** A setting is empty until all managers have it. */
     public static List<Finding> of(Optional<Boolean> logRotation, Optional<Boolean> imageCleanup) {
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         if (!logRotation.orElse(true)) {
-            found.add(Finding.warn(
+            findings.add(Finding.warn(
                     CHECK,
                     "task logs grow without limit, unless the service or the engine configures logging",
                     "rotate the logs of new tasks, which restarts nothing: stackctl swarm update --log-rotation"));
         }
         if (!imageCleanup.orElse(true)) {
-            found.add(Finding.warn(
+            findings.add(Finding.warn(
                     CHECK,
                     "nodes never remove the images that they pull",
                     "remove unused images when disk space is low: stackctl swarm update --image-cleanup"));
         }
-        return found;
+        return findings;
     }
 }

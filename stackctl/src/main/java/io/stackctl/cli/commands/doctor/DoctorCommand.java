@@ -52,30 +52,30 @@ public final class DoctorCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var listing = new Listing(FindingRows.LAYOUT, format.output(), false);
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         try (var client = context.connect()) {
-            found.addAll(runChecks(client));
+            findings.addAll(runChecks(client));
         } catch (ClusterException failure) {
-            found.add(Finding.fail("daemon", String.valueOf(failure.getMessage()), remedy(failure)));
+            findings.add(Finding.fail("daemon", String.valueOf(failure.getMessage()), remedy(failure)));
         }
-        if (context.terminal().outIsTerminal() && !format.specified()) {
-            FindingSummary.lines(found, TerminalWidth.ofOutput(context)).forEach(context::printLine);
+        if (context.terminal().outIsTerminal() && !format.isSpecified()) {
+            FindingSummary.lines(findings, TerminalWidth.ofOutput(context)).forEach(context::printLine);
         } else {
-            context.print(listing.print(found.stream().map(FindingRows::of).toList()));
+            context.print(listing.print(findings.stream().map(FindingRows::of).toList()));
         }
-        boolean failed = found.stream().anyMatch(finding -> finding.level() == Finding.Level.FAIL);
+        boolean failed = findings.stream().anyMatch(finding -> finding.level() == Finding.Level.FAIL);
         return (failed ? ExitCode.ERROR : ExitCode.SUCCESS).number();
     }
 
     private String remedy(ClusterException failure) throws CommandException {
         boolean local = context.host() instanceof HostAddress.Unix;
-        if (refused(failure)) {
+        if (isRefused(failure)) {
             return local ? "run stackctl doctor as root" : ACCESS_REMEDY;
         }
         return local ? "start the daemon: " + DaemonHint.ofThisHost().command() : "run stackctl doctor on that host";
     }
 
-    private static boolean refused(ClusterException failure) {
+    private static boolean isRefused(ClusterException failure) {
         return failure.reason() == ClusterException.Reason.REFUSED;
     }
 
@@ -97,28 +97,28 @@ public final class DoctorCommand implements Callable<Integer> {
     private List<Finding> runChecks(ClusterClient client)
             throws CommandException, ClusterException, InterruptedException {
         var status = client.status();
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         var daemon = new Build(status.version(), status.commit());
-        found.add(
-                daemon.agrees(Build.THIS)
+        findings.add(
+                daemon.matches(Build.CURRENT)
                         ? Finding.ok("daemon", "version " + daemon + ", process " + status.processId())
                         : Finding.warn(
                                 "daemon",
-                                "version " + daemon + ", but the CLI is version " + Build.THIS,
+                                "version " + daemon + ", but the CLI is version " + Build.CURRENT,
                                 "restart the daemon after an upgrade"));
-        found.add(engine(status));
+        findings.add(engine(status));
         if (status.active() && !status.problem().isEmpty()) {
-            found.add(Finding.fail("this node", status.problem(), "correct this before the findings below"));
+            findings.add(Finding.fail("this node", status.problem(), "correct this before the findings below"));
         }
         if (context.host() instanceof HostAddress.Unix) {
-            found.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
-            found.addAll(routes(client, status));
-            found.addAll(new DataDirectoryChecks(
+            findings.addAll(new KernelChecks(Path.of("/proc"), Path.of("/sys")).run(status.processId()));
+            findings.addAll(routes(client, status));
+            findings.addAll(new DataDirectoryChecks(
                             Path.of(status.dataDirectory()), context.clock().instant())
                     .run());
         }
-        found.addAll(cluster(client, status));
-        return found;
+        findings.addAll(cluster(client, status));
+        return findings;
     }
 
     private static List<Finding> routes(ClusterClient client, DaemonStatus status) throws InterruptedException {
@@ -168,58 +168,61 @@ public final class DoctorCommand implements Callable<Integer> {
             var nodes = client.nodes();
             var checks = new ClusterChecks(nodes);
             // An SSH client needs no route to the managers' addresses, which are often private.
-            var found = new ArrayList<>(
-                    context.host() instanceof HostAddress.Ssh ? checks.run() : checks.run(ClusterChecks.Reach::byTcp));
+            var findings = new ArrayList<>(
+                    context.host() instanceof HostAddress.Ssh
+                            ? checks.run()
+                            : checks.run(ClusterChecks.PortProbe::connectTcp));
             boolean admin = nodes.grant().isAdmin();
             if (admin) {
-                found.addAll(adminOnly("packets between containers", () -> connectivity(client, nodes)));
+                findings.addAll(adminOnly("packets between containers", () -> connectivity(client, nodes)));
             }
-            found.addAll(FilterChecks.of(nodes.nodes()));
+            findings.addAll(FilterChecks.of(nodes.nodes()));
             var networks = client.networks().list();
-            found.addAll(OverlapChecks.of(nodes.nodes(), networks));
+            findings.addAll(OverlapChecks.of(nodes.nodes(), networks));
             status.swarm()
-                    .ifPresent(swarm ->
-                            found.addAll(OverlapChecks.ofNeighborhoods(nodes.nodes(), networks, swarm.addressPools())));
+                    .ifPresent(swarm -> findings.addAll(
+                            OverlapChecks.ofNeighborhoods(nodes.nodes(), networks, swarm.addressPools())));
             var backups = client.backups().describeIfSupported();
-            found.addAll(BackupChecks.of(backups, context.clock().instant()));
+            findings.addAll(BackupChecks.of(backups, context.clock().instant()));
             if (admin) {
-                found.addAll(adminOnly(
+                findings.addAll(adminOnly(
                         HostChecks.CHECK,
                         () -> hosts(
                                 client, nodes, networks, !backups.repositories().isEmpty())));
             }
-            found.addAll(AddressChecks.of(networks));
+            findings.addAll(AddressChecks.of(networks));
             status.swarm()
-                    .ifPresent(swarm -> found.addAll(
+                    .ifPresent(swarm -> findings.addAll(
                             AddressChecks.ofPools(swarm.addressPools(), swarm.usedSubnets(), swarm.poolSubnets())));
-            found.addAll(Ipv6Checks.of(nodes.nodes(), networks));
+            findings.addAll(Ipv6Checks.of(nodes.nodes(), networks));
             status.swarm()
-                    .ifPresent(swarm -> found.addAll(DiskGrowthChecks.of(swarm.logRotation(), swarm.imageCleanup())));
+                    .ifPresent(
+                            swarm -> findings.addAll(DiskGrowthChecks.of(swarm.logRotation(), swarm.imageCleanup())));
             var tasks = client.tasks(Optional.empty(), List.of());
-            found.addAll(VolumeChecks.of(tasks, status.swarm().flatMap(Responses.SwarmSettings::volumeFailover)));
-            found.addAll(TaskChecks.of(TaskRows.warnings(
+            findings.addAll(VolumeChecks.of(tasks, status.swarm().flatMap(Responses.SwarmSettings::volumeFailover)));
+            findings.addAll(TaskChecks.of(TaskRows.warnings(
                     tasks,
                     TaskRows.filters(List.of()),
                     new TaskRows.Options(
                             false, false, true, false, context.clock().instant()))));
             if (admin) {
-                found.addAll(adminOnly("managers", () -> managers(client, nodes)));
-                found.addAll(adminOnly(
+                findings.addAll(adminOnly("managers", () -> managers(client, nodes)));
+                findings.addAll(adminOnly(
                         "trust rules",
                         () -> ifSupported(
                                 () -> TrustRuleChecks.of(client.trustRules().list()))));
-                found.addAll(adminOnly(
+                findings.addAll(adminOnly(
                         "webhooks",
                         () -> ifSupported(
                                 () -> WebhookChecks.of(client.webhooks().list()))));
             } else {
-                found.add(Finding.warn(
+                findings.add(Finding.warn(
                         "access",
                         "managers, connectivity, hosts and trust rules were not checked: this certificate has "
                                 + nodes.grant().text(),
                         "run stackctl doctor as an admin"));
             }
-            return found;
+            return findings;
         } catch (ClusterException failure) {
             return List.of(ofFailure(failure));
         }
@@ -234,7 +237,7 @@ public final class DoctorCommand implements Callable<Integer> {
         try {
             return check.run();
         } catch (ClusterException failure) {
-            if (!refused(failure)) {
+            if (!isRefused(failure)) {
                 throw failure;
             }
             return List.of(Finding.warn(name, "not checked: " + failure.getMessage(), ACCESS_REMEDY));
@@ -269,7 +272,7 @@ public final class DoctorCommand implements Callable<Integer> {
         try {
             return new ConnectivityChecks(nodes.nodes(), client.swarm().probe()).run();
         } catch (ClusterException failure) {
-            if (refused(failure)) {
+            if (isRefused(failure)) {
                 throw failure;
             }
             return List.of(Finding.warn(
@@ -284,15 +287,16 @@ public final class DoctorCommand implements Callable<Integer> {
             throws ClusterException, InterruptedException {
         try {
             var probed = client.swarm().probeHosts();
-            var found =
+            var findings =
                     new ArrayList<>(HostChecks.of(probed.hosts(), nodes.nodes().size()));
             if (needsRestic) {
-                found.addAll(BackupChecks.ofRestic(probed.hosts()));
+                findings.addAll(BackupChecks.ofRestic(probed.hosts()));
             }
-            probed.dataPathRange().ifPresent(range -> found.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
-            return found;
+            probed.dataPathRange()
+                    .ifPresent(range -> findings.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
+            return findings;
         } catch (ClusterException failure) {
-            if (refused(failure)) {
+            if (isRefused(failure)) {
                 throw failure;
             }
             return List.of(Finding.warn(

@@ -11,20 +11,20 @@ public final class FilterChecks {
     private FilterChecks() {}
 
     public static List<Finding> of(List<Node> nodes) {
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         for (var node : nodes) {
             var host = node.description().hostname();
             node.description().dataPath().ifPresent(path -> {
-                boolean filters = !path.filter().isEmpty();
-                if (filters && path.ports().equals("nftables")) {
-                    found.add(Finding.warn(
+                boolean hasFilter = !path.filter().isEmpty();
+                if (hasFilter && path.ports().equals("nftables")) {
+                    findings.add(Finding.warn(
                             CHECK,
                             host + " filters incoming traffic (" + path.filter()
                                     + "), but traffic to published ports bypasses the filter",
                             "to apply its firewall rules to published ports, run on that node: stackctl swarm update "
                                     + "--published-ports proxy"));
-                } else if (!filters && path.ports().equals("proxy")) {
-                    found.add(
+                } else if (!hasFilter && path.ports().equals("proxy")) {
+                    findings.add(
                             Finding.warn(
                                     CHECK,
                                     host
@@ -33,8 +33,8 @@ public final class FilterChecks {
                 }
             });
         }
-        return found.isEmpty()
+        return findings.isEmpty()
                 ? List.of(Finding.ok(CHECK, "each node routes published ports in a way that suits its firewall rules"))
-                : found;
+                : findings;
     }
 }

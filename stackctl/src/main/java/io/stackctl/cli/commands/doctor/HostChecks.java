@@ -11,42 +11,43 @@ public final class HostChecks {
 
     private HostChecks() {}
 
-    /** Checks the {@code hosts} that responded, out of {@code nodes} nodes in total. */
-    public static List<Finding> of(List<NodeHosts.Host> hosts, int nodes) {
-        var found = new ArrayList<Finding>();
+    /** Checks the {@code hosts} that responded, out of {@code nodeCount} nodes in total. */
+    public static List<Finding> of(List<NodeHosts.Host> hosts, int nodeCount) {
+        var findings = new ArrayList<Finding>();
         for (var host : hosts) {
-            host.taken()
-                    .forEach(port -> found.add(Finding.warn(
+            host.portConflicts()
+                    .forEach(port -> findings.add(Finding.warn(
                             CHECK,
                             "on " + host.name() + ", published " + port,
                             "that program keeps the port, so no task of the service starts on that node: stop the "
                                     + "program, or publish another port")));
-            host.dropping()
-                    .forEach(chain -> found.add(Finding.warn(
+            host.droppingChains()
+                    .forEach(chain -> findings.add(Finding.warn(
                             CHECK,
                             "on " + host.name() + ", " + chain,
                             "insert this as the first rule of that chain: " + host.acceptRule())));
             host.closeWait()
-                    .filter(time -> time.compareTo(Limits.CLOSE_WAIT) < 0)
-                    .ifPresent(time -> found.add(Finding.warn(
+                    .filter(time -> time.compareTo(Limits.CLOSE_WAIT_TIMEOUT) < 0)
+                    .ifPresent(time -> findings.add(Finding.warn(
                             CHECK,
                             "the kernel of " + host.name()
                                     + " does not support per-connection timeouts: a client that half-closes its connection loses "
                                     + "any response that takes longer than " + time.toSeconds() + " s",
                             "run on that node: sysctl net.netfilter.nf_conntrack_tcp_timeout_close_wait="
-                                    + Limits.CLOSE_WAIT.toSeconds())));
-            host.connectionsRefused()
-                    .ifPresent(text -> found.add(Finding.warn(
+                                    + Limits.CLOSE_WAIT_TIMEOUT.toSeconds())));
+            host.conntrackError()
+                    .ifPresent(text -> findings.add(Finding.warn(
                             CHECK,
                             "on " + host.name()
                                     + ", connections cannot be moved away from tasks that have left the load balancer: "
                                     + text,
                             "run on that node: modprobe nf_conntrack_netlink")));
         }
-        return found.isEmpty()
+        return findings.isEmpty()
                 ? List.of(Finding.ok(
                         CHECK,
-                        hosts.size() + " of " + nodes + " nodes checked; no port conflicts or blocking rules found"))
-                : found;
+                        hosts.size() + " of " + nodeCount
+                                + " nodes checked; no port conflicts or blocking rules found"))
+                : findings;
     }
 }

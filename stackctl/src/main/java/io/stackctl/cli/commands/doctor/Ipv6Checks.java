@@ -14,31 +14,31 @@ public final class Ipv6Checks {
     private Ipv6Checks() {}
 
     public static List<Finding> of(List<Node> nodes, List<NetworkState> networks) {
-        var wanting = networks.stream()
+        var ipv6Networks = networks.stream()
                 .filter(network -> network.ipv6().isPresent())
                 .map(NetworkState::name)
                 .toList();
-        if (wanting.isEmpty()) {
+        if (ipv6Networks.isEmpty()) {
             return List.of();
         }
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         for (var node : nodes) {
             if (!node.hasIpv6()) {
-                found.add(Finding.warn(
+                findings.add(Finding.warn(
                         CHECK,
                         "containers on " + node.description().hostname() + " have no IPv6 address on "
-                                + OverlapChecks.names(wanting) + ": " + why(node),
+                                + OverlapChecks.joinNames(ipv6Networks) + ": " + reason(node),
                         "their names resolve to IPv4 addresses, so they remain reachable over IPv4; fix the cause, "
                                 + "and new tasks get an IPv6 address"));
             }
         }
-        return found.isEmpty()
+        return findings.isEmpty()
                 ? List.of(Finding.ok(
                         CHECK, "all nodes give containers IPv6 addresses on networks that have IPv6 enabled"))
-                : found;
+                : findings;
     }
 
-    private static String why(Node node) {
+    private static String reason(Node node) {
         Optional<DataPath> path = node.description().dataPath();
         return path.isEmpty()
                 ? "the node does not take part in multi-node overlay networks"

@@ -17,17 +17,17 @@ public final class KernelChecks {
         this.sys = sys;
     }
 
-    /** Runs the checks. {@code daemon} is the PID of the local daemon. */
-    public List<Finding> run(long daemon) {
-        var found = new ArrayList<Finding>();
-        found.add(
+    /** Runs the checks. {@code daemonPid} is the PID of the local daemon. */
+    public List<Finding> run(long daemonPid) {
+        var findings = new ArrayList<Finding>();
+        findings.add(
                 Files.isDirectory(sys.resolve("fs/cgroup")) && !isEmpty(sys.resolve("fs/cgroup"))
                         ? Finding.ok("cgroups", "mounted at /sys/fs/cgroup")
                         : Finding.fail(
                                 "cgroups",
                                 "nothing is mounted at /sys/fs/cgroup",
                                 "mount cgroup2 there; containers cannot start without it"));
-        found.add(
+        findings.add(
                 read(proc.resolve("filesystems")).contains("\toverlay")
                         ? Finding.ok(
                                 "overlay",
@@ -36,8 +36,8 @@ public final class KernelChecks {
                                 "overlay",
                                 "the kernel does not list the overlay file system",
                                 "run modprobe overlay; without it, Docker Engine copies whole images"));
-        found.add(module("bridge", "container networks"));
-        found.add(
+        findings.add(module("bridge", "container networks"));
+        findings.add(
                 Files.isDirectory(proc.resolve("sys/net/netfilter"))
                                 || module("nf_tables").level() == Finding.Level.OK
                                 || module("ip_tables").level() == Finding.Level.OK
@@ -46,20 +46,20 @@ public final class KernelChecks {
                                 "packet filter",
                                 "neither nf_tables nor ip_tables is loaded",
                                 "run modprobe nf_tables; containers need it for outbound traffic"));
-        found.add(forwarding());
-        found.add(supervisor(daemon));
-        return List.copyOf(found);
+        findings.add(forwarding());
+        findings.add(supervisor(daemonPid));
+        return List.copyOf(findings);
     }
 
     private Finding module(String name) {
         return module(name, "");
     }
 
-    private Finding module(String name, String use) {
+    private Finding module(String name, String neededBy) {
         return Files.isDirectory(sys.resolve("module").resolve(name))
                 ? Finding.ok(name, "loaded")
                 : Finding.warn(
-                        name, "the kernel module is not loaded", "run modprobe " + name + "; " + use + " need it");
+                        name, "the kernel module is not loaded", "run modprobe " + name + "; " + neededBy + " need it");
     }
 
     private Finding forwarding() {
@@ -75,15 +75,15 @@ public final class KernelChecks {
     /**
      * Recognizes systemd supervision by the invocation ID in the daemon's environment and the unit name in its cgroup.
      */
-    private Finding supervisor(long daemon) {
-        var environment = read(proc.resolve(Long.toString(daemon)).resolve("environ"));
-        var group = read(proc.resolve(Long.toString(daemon)).resolve("cgroup"));
-        boolean supervised = environment.contains("INVOCATION_ID=") && group.contains("stackd.service");
+    private Finding supervisor(long daemonPid) {
+        var environment = read(proc.resolve(Long.toString(daemonPid)).resolve("environ"));
+        var cgroup = read(proc.resolve(Long.toString(daemonPid)).resolve("cgroup"));
+        boolean supervised = environment.contains("INVOCATION_ID=") && cgroup.contains("stackd.service");
         return supervised
                 ? Finding.ok("supervisor", "systemd restarts the daemon (stackd.service)")
                 : Finding.warn(
                         "supervisor",
-                        "process " + daemon + " is not managed by the stackd.service unit",
+                        "process " + daemonPid + " is not managed by the stackd.service unit",
                         read(proc.resolve("1/comm")).strip().equals("systemd")
                                 ? "install packaging/systemd/stackd.service; otherwise the daemon is not restarted after a "
                                         + "crash or reboot"

@@ -28,25 +28,25 @@ public final class ManagerChecks {
     }
 
     public List<Finding> run() {
-        var found = new ArrayList<Finding>();
-        found.addAll(connectivity());
-        found.addAll(clocks());
-        found.addAll(lag());
-        found.addAll(containment());
-        found.addAll(DeployRoleChecks.of(second));
-        return List.copyOf(found);
+        var findings = new ArrayList<Finding>();
+        findings.addAll(connectivity());
+        findings.addAll(clocks());
+        findings.addAll(lag());
+        findings.addAll(quarantinesAndSafeMode());
+        findings.addAll(DeployRoleChecks.of(second));
+        return List.copyOf(findings);
     }
 
     /** Asks every manager, because only the leader knows the quarantines until the log format can store them. */
-    private List<Finding> containment() {
+    private List<Finding> quarantinesAndSafeMode() {
         var managers = new ArrayList<>(List.of(second));
-        second.others().forEach(other -> other.reply().ifPresent(managers::add));
+        second.peers().forEach(other -> other.reply().ifPresent(managers::add));
         var quarantines = new TreeMap<Workload, Quarantine>();
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         for (var manager : managers) {
             manager.quarantines().forEach(quarantine -> quarantines.putIfAbsent(quarantine.workload(), quarantine));
             if (manager.safeMode()) {
-                found.add(Finding.fail(
+                findings.add(Finding.fail(
                         "safe mode of " + name(manager.node()),
                         "nothing is reconciled while this manager is the leader",
                         "restart its stackd without --safe-mode"));
@@ -54,27 +54,27 @@ public final class ManagerChecks {
         }
         quarantines
                 .values()
-                .forEach(quarantine -> found.add(Finding.fail(
+                .forEach(quarantine -> findings.add(Finding.fail(
                         quarantine.subject(), "quarantined: " + quarantine.reason(), quarantine.remedy())));
-        return found;
+        return findings;
     }
 
     private List<Finding> connectivity() {
-        var closed = new ArrayList<Finding>();
-        closed(second, closed);
-        second.others().forEach(other -> other.reply().ifPresent(reply -> closed(reply, closed)));
-        if (!closed.isEmpty()) {
-            return closed;
+        var failures = new ArrayList<Finding>();
+        addConnectionFailures(second, failures);
+        second.peers().forEach(other -> other.reply().ifPresent(reply -> addConnectionFailures(reply, failures)));
+        if (!failures.isEmpty()) {
+            return failures;
         }
-        return second.others().isEmpty()
+        return second.peers().isEmpty()
                 ? List.of()
-                : List.of(Finding.ok("ways", "all " + (second.others().size() + 1) + " managers can reach each other"));
+                : List.of(Finding.ok("ways", "all " + (second.peers().size() + 1) + " managers can reach each other"));
     }
 
-    private void closed(Diagnosis from, List<Finding> found) {
-        for (var other : from.others()) {
+    private void addConnectionFailures(Diagnosis from, List<Finding> findings) {
+        for (var other : from.peers()) {
             if (!other.problem().isEmpty()) {
-                found.add(Finding.fail(
+                findings.add(Finding.fail(
                         "way " + name(from.node()) + " to " + name(other.node()),
                         other.problem(),
                         other.problem().startsWith("Permission denied")
@@ -87,39 +87,46 @@ public final class ManagerChecks {
     }
 
     private List<Finding> clocks() {
-        var found = new ArrayList<Finding>();
-        for (var other : second.others()) {
+        var findings = new ArrayList<Finding>();
+        for (var other : second.peers()) {
             if (other.reply().isPresent()) {
-                var trip = Duration.between(other.requestedAt(), other.respondedAt());
-                var here = other.requestedAt().plus(trip.dividedBy(2));
-                compare(second.node(), here, other.node(), other.reply().get().now(), found);
+                var roundTrip = Duration.between(other.requestedAt(), other.respondedAt());
+                var localTime = other.requestedAt().plus(roundTrip.dividedBy(2));
+                compareClocks(
+                        second.node(),
+                        localTime,
+                        other.node(),
+                        other.reply().get().now(),
+                        findings);
             }
         }
-        sessions(second, found);
-        second.others().forEach(other -> other.reply().ifPresent(reply -> sessions(reply, found)));
-        return found.isEmpty() && nodes.nodes().stream().noneMatch(node -> node.has(NodeCondition.Kind.CLOCK))
-                ? List.of(Finding.ok("clocks", "clocks differ by less than " + Limits.CLOCKS.toSeconds() + " s"))
-                : found;
+        checkSessionClocks(second, findings);
+        second.peers().forEach(other -> other.reply().ifPresent(reply -> checkSessionClocks(reply, findings)));
+        return findings.isEmpty() && nodes.nodes().stream().noneMatch(node -> node.has(NodeCondition.Kind.CLOCK))
+                ? List.of(
+                        Finding.ok("clocks", "clocks differ by less than " + Limits.MAX_CLOCK_SKEW.toSeconds() + " s"))
+                : findings;
     }
 
     /** These readings date from the start of each session, so a node's own, current check supersedes them. */
-    private void sessions(Diagnosis manager, List<Finding> found) {
+    private void checkSessionClocks(Diagnosis manager, List<Finding> findings) {
         if (nodes.nodes().stream().allMatch(node -> node.description().formats() >= NodeCondition.FORMAT)) {
             return;
         }
         for (var clock : manager.clocks()) {
-            compare(manager.node(), clock.manager(), clock.node(), clock.there(), found);
+            compareClocks(manager.node(), clock.managerTime(), clock.node(), clock.nodeTime(), findings);
         }
     }
 
-    private void compare(String node, Instant at, String otherNode, Instant there, List<Finding> found) {
+    private void compareClocks(
+            String node, Instant localTime, String otherNode, Instant remoteTime, List<Finding> findings) {
         var check = "clock of " + name(otherNode);
-        boolean reported = found.stream().anyMatch(finding -> finding.check().equals(check));
-        if (!reported && Duration.between(at, there).abs().compareTo(Limits.CLOCKS) > 0) {
-            found.add(Finding.warn(
+        boolean reported = findings.stream().anyMatch(finding -> finding.check().equals(check));
+        if (!reported && Duration.between(localTime, remoteTime).abs().compareTo(Limits.MAX_CLOCK_SKEW) > 0) {
+            findings.add(Finding.warn(
                     check,
-                    "its clock read " + there.truncatedTo(ChronoUnit.SECONDS) + " when the clock of " + name(node)
-                            + " read " + at.truncatedTo(ChronoUnit.SECONDS),
+                    "its clock read " + remoteTime.truncatedTo(ChronoUnit.SECONDS) + " when the clock of " + name(node)
+                            + " read " + localTime.truncatedTo(ChronoUnit.SECONDS),
                     "synchronize the clocks of both hosts with a time service: certificate checks fail when "
                             + "clocks are 30 minutes apart"));
         }
@@ -128,27 +135,28 @@ public final class ManagerChecks {
     /** Finds managers that, in the second diagnosis, have not reached the revision that the leader had in the first. */
     private List<Finding> lag() {
         var before = revisions(first);
-        long withLeader = before.getOrDefault(nodes.leader(), 0L);
+        long leaderRevision = before.getOrDefault(nodes.leader(), 0L);
         var lagging = new ArrayList<Finding>();
         revisions(second).forEach((node, revision) -> {
-            if (revision < withLeader) {
+            if (revision < leaderRevision) {
                 lagging.add(Finding.warn(
                         "log of " + name(node),
-                        "at revision " + revision + ", but the leader was already at " + withLeader + " a moment ago",
+                        "at revision " + revision + ", but the leader was already at " + leaderRevision
+                                + " a moment ago",
                         "check its disk and network: it responds slowly and does not help to reach a quorum"));
             }
         });
         if (!lagging.isEmpty()) {
             return lagging;
         }
-        return second.others().isEmpty() ? List.of() : List.of(Finding.ok("logs", "no manager lags behind the leader"));
+        return second.peers().isEmpty() ? List.of() : List.of(Finding.ok("logs", "no manager lags behind the leader"));
     }
 
     private static Map<String, Long> revisions(Diagnosis diagnosis) {
         var revisions = new TreeMap<String, Long>();
         revisions.put(diagnosis.node(), diagnosis.revision());
         diagnosis
-                .others()
+                .peers()
                 .forEach(other -> other.reply().ifPresent(reply -> revisions.put(other.node(), reply.revision())));
         return revisions;
     }

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 /** Checks for container networks that overlap the nodes' own addresses or routes. */
 public final class OverlapChecks {
     private static final String CHECK = "subnets";
-    private static final String RANGE = "addresses between nodes";
-    private static final int NAMED = 5;
+    private static final String RANGE_CHECK = "addresses between nodes";
+    private static final int MAX_LISTED_NAMES = 5;
 
     /** The usual prefix length of a cloud network. */
-    private static final int NEIGHBORHOOD = 16;
+    private static final int NEIGHBORHOOD_PREFIX = 16;
 
     private OverlapChecks() {}
 
@@ -29,27 +29,27 @@ public final class OverlapChecks {
     }
 
     public static List<Finding> of(List<Node> nodes, List<NetworkState> networks) {
-        var found = new ArrayList<Finding>();
+        var findings = new ArrayList<Finding>();
         var routes = new TreeMap<Subnet, Users>();
         for (var network : networks) {
             Subnet.parse(network.subnet())
-                    .ifPresent(subnet -> nodes.forEach(node -> check(network.name(), subnet, node, found, routes)));
+                    .ifPresent(subnet -> nodes.forEach(node -> check(network.name(), subnet, node, findings, routes)));
         }
-        routes.forEach((route, users) -> found.add(Finding.warn(
+        routes.forEach((route, users) -> findings.add(Finding.warn(
                 CHECK,
                 "%s %s %s, to which %s %s"
                         .formatted(
-                                names(users.networks),
+                                joinNames(users.networks),
                                 users.networks.size() == 1 ? "overlaps" : "overlap",
                                 route,
-                                names(users.nodes),
+                                joinNames(users.nodes),
                                 users.nodes.size() == 1 ? "has a route" : "have a route"),
                 "nodes that have the network cannot reach the hosts in that range: remove the stack and "
                         + "deploy it again, so that the cluster picks a free subnet if there is one, or set a subnet "
                         + "(ipam in the compose file)")));
-        return found.isEmpty()
+        return findings.isEmpty()
                 ? List.of(Finding.ok(CHECK, "no network overlaps a node's own addresses or routes"))
-                : found;
+                : findings;
     }
 
     /**
@@ -57,18 +57,18 @@ public final class OverlapChecks {
      * version. A pool within that range was chosen by the operator.
      */
     public static List<Finding> ofNeighborhoods(List<Node> nodes, List<NetworkState> networks, List<String> pools) {
-        var wide = pools.stream()
+        var widePools = pools.stream()
                 .flatMap(pool -> Subnet.parse(pool).stream())
-                .filter(pool -> pool.prefix() < NEIGHBORHOOD)
+                .filter(pool -> pool.prefix() < NEIGHBORHOOD_PREFIX)
                 .toList();
         var subnets = new TreeMap<String, Subnet>();
         networks.forEach(network -> Subnet.parse(network.subnet())
-                .filter(subnet -> wide.stream().anyMatch(subnet::overlaps))
+                .filter(subnet -> widePools.stream().anyMatch(subnet::overlaps))
                 .ifPresent(subnet -> subnets.put(network.name(), subnet)));
         var ranges = new TreeMap<Subnet, Users>();
         for (var node : nodes) {
             Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""))
-                    .map(address -> new Subnet(address, NEIGHBORHOOD))
+                    .map(address -> new Subnet(address, NEIGHBORHOOD_PREFIX))
                     .ifPresent(range -> subnets.forEach((name, subnet) -> {
                         // An overlap with a route has its own finding.
                         if (range.overlaps(subnet)
@@ -89,8 +89,8 @@ public final class OverlapChecks {
                                 "%s, the range around the address of %s, contains %s"
                                         .formatted(
                                                 entry.getKey(),
-                                                names(entry.getValue().nodes),
-                                                names(entry.getValue().networks)),
+                                                joinNames(entry.getValue().nodes),
+                                                joinNames(entry.getValue().networks)),
                                 "if your cloud network or LAN has other hosts in those subnets, the nodes cannot reach them: remove "
                                         + "the stack and deploy it again, so that the cluster picks a subnet outside that range"))
                 .toList();
@@ -103,7 +103,7 @@ public final class OverlapChecks {
             var hostNetworks = node.description().networks();
             hostNetworks
                     .addressIn(range)
-                    .map(own -> " has " + own)
+                    .map(hostAddress -> " has " + hostAddress)
                     .or(() -> hostNetworks.routeInto(range).map(route -> " has a route to " + route))
                     .ifPresent(use -> users.add(node.description().hostname() + use));
         }
@@ -113,23 +113,23 @@ public final class OverlapChecks {
                     .ifPresent(subnet -> users.add("network " + network.name() + " has " + subnet));
         }
         return users.isEmpty()
-                ? Finding.ok(RANGE, "nothing else uses " + range)
+                ? Finding.ok(RANGE_CHECK, "nothing else uses " + range)
                 : Finding.warn(
-                        RANGE,
-                        range + " is in use: " + names(users),
+                        RANGE_CHECK,
+                        range + " is in use: " + joinNames(users),
                         "choose an unused range: stackctl swarm update --data-path-range RANGE");
     }
 
     private static void check(
-            String network, Subnet subnet, Node node, List<Finding> found, Map<Subnet, Users> routes) {
+            String network, Subnet subnet, Node node, List<Finding> findings, Map<Subnet, Users> routes) {
         var host = node.description().hostname();
-        var own = node.description().networks().addressIn(subnet);
-        if (own.isPresent()) {
-            found.add(
+        var hostAddress = node.description().networks().addressIn(subnet);
+        if (hostAddress.isPresent()) {
+            findings.add(
                     Finding.fail(
                             CHECK,
-                            "network " + network + " (" + subnet + ") contains the address " + own.get() + " of "
-                                    + host,
+                            "network " + network + " (" + subnet + ") contains the address " + hostAddress.get()
+                                    + " of " + host,
                             "nodes that have the network cannot reach " + host
                                     + " at that address: remove the stack and deploy it again with another subnet (ipam in the compose file)"));
             return;
@@ -141,8 +141,9 @@ public final class OverlapChecks {
         });
     }
 
-    static String names(Collection<String> all) {
-        var first = all.stream().limit(NAMED).toList();
-        return String.join(", ", first) + (all.size() > NAMED ? " and " + (all.size() - NAMED) + " more" : "");
+    static String joinNames(Collection<String> names) {
+        var first = names.stream().limit(MAX_LISTED_NAMES).toList();
+        return String.join(", ", first)
+                + (names.size() > MAX_LISTED_NAMES ? " and " + (names.size() - MAX_LISTED_NAMES) + " more" : "");
     }
 }

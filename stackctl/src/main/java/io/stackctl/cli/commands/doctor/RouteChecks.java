@@ -12,9 +12,9 @@ import java.util.Optional;
 
 /** Checks whether this host has routes that overlap the address pools for container networks. */
 public final class RouteChecks {
-    private static final int INTERFACE = 0;
-    private static final int TARGET = 1;
-    private static final int MASK = 7;
+    private static final int INTERFACE_COLUMN = 0;
+    private static final int DESTINATION_COLUMN = 1;
+    private static final int MASK_COLUMN = 7;
     private static final int HEX = 16;
 
     private final Path proc;
@@ -30,26 +30,28 @@ public final class RouteChecks {
 
     /** Checks {@code pools}, given in CIDR notation such as 10.0.0.0/8. */
     public Finding run(List<String> pools) {
-        var found = new ArrayList<String>();
+        var overlaps = new ArrayList<String>();
         for (var route : routes()) {
             for (var pool : pools) {
-                if (Subnet.parse(pool).filter(own -> overlap(own, route.target)).isPresent()) {
-                    found.add(route.target + " on " + route.device + " overlaps " + pool);
+                if (Subnet.parse(pool)
+                        .filter(subnet -> overlap(subnet, route.target))
+                        .isPresent()) {
+                    overlaps.add(route.target + " on " + route.device + " overlaps " + pool);
                 }
             }
         }
-        return found.isEmpty()
+        return overlaps.isEmpty()
                 ? Finding.ok("address pool", "no route on this host overlaps " + String.join(", ", pools))
                 : Finding.warn(
                         "address pool",
-                        String.join("; ", found),
+                        String.join("; ", overlaps),
                         "a container network may be allocated these addresses: give networks unused subnets (ipam in "
                                 + "the compose file); for a new swarm, choose another pool with swarm init --default-addr-pool");
     }
 
-    private static boolean overlap(Subnet one, Subnet other) {
-        int prefix = Math.min(one.prefix(), other.prefix());
-        return new Subnet(one.base(), prefix).equals(new Subnet(other.base(), prefix));
+    private static boolean overlap(Subnet first, Subnet second) {
+        int prefix = Math.min(first.prefix(), second.prefix());
+        return new Subnet(first.base(), prefix).equals(new Subnet(second.base(), prefix));
     }
 
     /**
@@ -66,13 +68,14 @@ public final class RouteChecks {
 
     private Optional<Route> route(String line) {
         var fields = line.strip().split("\\s+", -1);
-        if (fields.length <= MASK || Files.isDirectory(sys.resolve("class/net/" + fields[INTERFACE] + "/bridge"))) {
+        if (fields.length <= MASK_COLUMN
+                || Files.isDirectory(sys.resolve("class/net/" + fields[INTERFACE_COLUMN] + "/bridge"))) {
             return Optional.empty();
         }
-        int prefix = Integer.bitCount(Integer.parseUnsignedInt(fields[MASK], HEX));
-        int base = Integer.reverseBytes(Integer.parseUnsignedInt(fields[TARGET], HEX));
+        int prefix = Integer.bitCount(Integer.parseUnsignedInt(fields[MASK_COLUMN], HEX));
+        int base = Integer.reverseBytes(Integer.parseUnsignedInt(fields[DESTINATION_COLUMN], HEX));
         return prefix == 0
                 ? Optional.empty()
-                : Optional.of(new Route(fields[INTERFACE], new Subnet(new Ipv4Address(base), prefix)));
+                : Optional.of(new Route(fields[INTERFACE_COLUMN], new Subnet(new Ipv4Address(base), prefix)));
     }
 }

@@ -20,26 +20,28 @@ public final class VolumeChecks {
         for (var service : tasks.services()) {
             service.tasks()
                     .forEach(task -> task.volumeWait()
-                            .ifPresent(why -> waiting.computeIfAbsent(why, _ -> new TreeSet<>())
+                            .ifPresent(reason -> waiting.computeIfAbsent(reason, _ -> new TreeSet<>())
                                     .add(service.name())));
         }
-        var found = new ArrayList<Finding>();
-        waiting.forEach((why, services) -> found.add(waits(String.join(", ", services), why)));
+        var findings = new ArrayList<Finding>();
+        waiting.forEach((reason, services) -> findings.add(waitFinding(String.join(", ", services), reason)));
         if (failover.orElse(false)) {
-            found.add(Finding.warn(
+            findings.add(Finding.warn(
                     CHECK,
                     "when a node is lost or drained, its tasks start on another node with empty volumes",
                     "make them wait for their data: stackctl swarm update --volume-failover=false"));
         }
-        return found;
+        return findings;
     }
 
     /** A reason ends with its remedy, after a semicolon. A transfer has none: it only takes time. */
-    private static Finding waits(String services, String why) {
-        int remedy = why.lastIndexOf("; ");
+    private static Finding waitFinding(String services, String reason) {
+        int remedy = reason.lastIndexOf("; ");
         return remedy < 0
-                ? Finding.warn(CHECK, services + " cannot start: " + why, "wait until the transfer has finished")
+                ? Finding.warn(CHECK, services + " cannot start: " + reason, "wait until the transfer has finished")
                 : Finding.fail(
-                        CHECK, services + " cannot be placed: " + why.substring(0, remedy), why.substring(remedy + 2));
+                        CHECK,
+                        services + " cannot be placed: " + reason.substring(0, remedy),
+                        reason.substring(remedy + 2));
     }
 }

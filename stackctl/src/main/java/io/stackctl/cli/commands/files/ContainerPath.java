@@ -10,7 +10,7 @@ import java.util.Optional;
  *     itself
  */
 record ContainerPath(String target, String path, boolean contents) {
-    private static final String CONTENTS = "/.";
+    private static final String CONTENTS_SUFFIX = "/.";
 
     /** Parses {@code SERVICE:PATH}. Returns empty for a local path, which may contain a colon after a slash. */
     static Optional<ContainerPath> parse(String text) {
@@ -20,18 +20,18 @@ record ContainerPath(String target, String path, boolean contents) {
         }
         var path = text.substring(colon + 1);
         // As in Docker, a relative path starts at the container's root.
-        var whole = path.startsWith("/") ? path : "/" + path;
-        boolean contents = whole.endsWith(CONTENTS);
+        var absolute = path.startsWith("/") ? path : "/" + path;
+        boolean contents = absolute.endsWith(CONTENTS_SUFFIX);
         return Optional.of(new ContainerPath(
                 text.substring(0, colon),
-                contents ? whole.substring(0, Math.max(1, whole.length() - CONTENTS.length())) : whole,
+                contents ? absolute.substring(0, Math.max(1, absolute.length() - CONTENTS_SUFFIX.length())) : absolute,
                 contents));
     }
 
     /** Returns the path without trailing slashes. */
     String directory() {
-        var end = path.replaceAll("/+$", "");
-        return end.isEmpty() ? "/" : end;
+        var trimmed = path.replaceAll("/+$", "");
+        return trimmed.isEmpty() ? "/" : trimmed;
     }
 
     boolean endsWithSlash() {
@@ -43,12 +43,12 @@ record ContainerPath(String target, String path, boolean contents) {
     }
 
     String parent() {
-        var before = directory().substring(0, directory().lastIndexOf('/') + 1);
-        return before.isEmpty() ? "/" : before;
+        var prefix = directory().substring(0, directory().lastIndexOf('/') + 1);
+        return prefix.isEmpty() ? "/" : prefix;
     }
 
     @Override
     public String toString() {
-        return target + ":" + path + (contents ? CONTENTS : "");
+        return target + ":" + path + (contents ? CONTENTS_SUFFIX : "");
     }
 }

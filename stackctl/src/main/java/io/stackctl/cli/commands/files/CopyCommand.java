@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class CopyCommand implements Callable<Integer> {
     private static final String PIPE = "-";
-    private static final int PIECE = 32 << 10;
+    private static final int BUFFER_SIZE = 32 << 10;
 
     private final CommandContext context;
 
@@ -58,9 +58,9 @@ public final class CopyCommand implements Callable<Integer> {
         }
         try (var client = context.connect()) {
             if (from.isPresent()) {
-                take(client, from.get());
+                download(client, from.get());
             } else {
-                put(client, to.orElseThrow());
+                upload(client, to.orElseThrow());
             }
         } catch (RemoteStreams.RemoteFailure failure) {
             throw failure.reason();
@@ -70,23 +70,23 @@ public final class CopyCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private void take(ClusterClient client, ContainerPath from) throws Exception {
+    private void download(ClusterClient client, ContainerPath from) throws Exception {
         var task = RunningTask.find(client, LocalProject.service(context, client, from.target()))
                 .id()
                 .value();
-        try (var remote = client.containers().take(task, from.directory())) {
+        try (var remote = client.containers().download(task, from.directory())) {
             var archive = RemoteStreams.output(remote);
             if (target.equals(PIPE)) {
                 archive.transferTo(context.terminal().out());
                 context.terminal().out().flush();
                 return;
             }
-            Unpacker.unpack(archive, directory -> place(from, directory));
+            Unpacker.unpack(archive, directory -> destination(from, directory));
         }
     }
 
     /** Resolves the local destination by the rules of cp. */
-    private Path place(ContainerPath from, boolean directory) throws IOException {
+    private Path destination(ContainerPath from, boolean directory) throws IOException {
         var path = Path.of(target);
         if (Files.isDirectory(path)) {
             return from.contents() && directory
@@ -103,59 +103,61 @@ public final class CopyCommand implements Callable<Integer> {
         return parent.toRealPath().resolve(path.getFileName());
     }
 
-    private void put(ClusterClient client, ContainerPath to) throws Exception {
+    private void upload(ClusterClient client, ContainerPath to) throws Exception {
         var task = RunningTask.find(client, LocalProject.service(context, client, to.target()))
                 .id()
                 .value();
         var containers = client.containers();
-        var there = containers.fileKind(task, to.directory());
+        var targetKind = containers.fileKind(task, to.directory());
         if (source.equals(PIPE)) {
-            if (there != ContainerClient.Kind.DIRECTORY) {
+            if (targetKind != ContainerClient.FileKind.DIRECTORY) {
                 throw new IOException(to + " is not a directory; a tar archive can only be extracted into a directory");
             }
             send(
-                    containers.put(task, to.directory()),
+                    containers.upload(task, to.directory()),
                     out -> context.terminal().in().transferTo(out));
             return;
         }
         boolean contents = source.endsWith("/.") || source.equals(".");
         var path = Path.of(source).toRealPath();
         boolean directory = Files.isDirectory(path);
-        if (there == ContainerClient.Kind.FILE && directory) {
+        if (targetKind == ContainerClient.FileKind.FILE && directory) {
             throw new IOException(to + " is a file, but " + source + " is a directory");
         }
-        if (there == ContainerClient.Kind.NOTHING && to.endsWithSlash() && !directory) {
+        if (targetKind == ContainerClient.FileKind.NOTHING && to.endsWithSlash() && !directory) {
             throw new IOException("no such directory: " + to);
         }
-        boolean into = there == ContainerClient.Kind.DIRECTORY;
-        var name = into ? (contents && directory ? "." : nameOf(path)) : to.name();
-        send(containers.put(task, into ? to.directory() : to.parent()), out -> Packer.pack(path, name, out));
+        boolean intoDirectory = targetKind == ContainerClient.FileKind.DIRECTORY;
+        var name = intoDirectory ? (contents && directory ? "." : nameOf(path)) : to.name();
+        send(
+                containers.upload(task, intoDirectory ? to.directory() : to.parent()),
+                out -> Packer.pack(path, name, out));
     }
 
     /** Returns the name that the user specified, which may differ from the name of a symbolic link's target. */
     private String nameOf(Path real) {
-        var written = Path.of(source).normalize().getFileName();
-        return written == null
-                        || written.toString().isEmpty()
-                        || written.toString().equals("..")
+        var fileName = Path.of(source).normalize().getFileName();
+        return fileName == null
+                        || fileName.toString().isEmpty()
+                        || fileName.toString().equals("..")
                 ? String.valueOf(real.getFileName())
-                : written.toString();
+                : fileName.toString();
     }
 
-    private interface Writing {
-        void to(BufferedOutputStream out) throws IOException;
+    private interface ArchiveWriter {
+        void writeTo(BufferedOutputStream out) throws IOException;
     }
 
     /** Sends the archive and waits for the remote result. */
-    private static void send(RemoteCommand remote, Writing writing)
+    private static void send(RemoteCommand remote, ArchiveWriter writer)
             throws IOException, ClusterException, InterruptedException {
         try (remote) {
             try {
-                var out = new BufferedOutputStream(RemoteStreams.input(remote), PIECE);
-                writing.to(out);
+                var out = new BufferedOutputStream(RemoteStreams.input(remote), BUFFER_SIZE);
+                writer.writeTo(out);
                 out.flush();
                 remote.endInput();
-            } catch (RemoteStreams.Unwanted refused) {
+            } catch (RemoteStreams.InputClosed refused) {
                 // The read below reports the reason.
             }
             while (remote.next() instanceof RemoteCommand.Output.Text) {

@@ -38,7 +38,7 @@ final class Packer {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes)
                     throws IOException {
-                add(directory, named(directory) + "/");
+                add(directory, entryName(directory) + "/");
                 return FileVisitResult.CONTINUE;
             }
 
@@ -47,13 +47,13 @@ final class Packer {
                 if (attributes.isOther()) {
                     throw new IOException(file + " is not a regular file, directory or symbolic link");
                 }
-                add(file, named(file));
+                add(file, entryName(file));
                 return FileVisitResult.CONTINUE;
             }
 
-            private String named(Path file) {
-                var below = source.relativize(file).toString();
-                return below.isEmpty() ? name : name + "/" + below;
+            private String entryName(Path file) {
+                var relative = source.relativize(file).toString();
+                return relative.isEmpty() ? name : name + "/" + relative;
             }
         });
     }

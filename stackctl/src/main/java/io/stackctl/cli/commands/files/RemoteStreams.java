@@ -29,7 +29,7 @@ final class RemoteStreams {
     }
 
     /** Thrown when the remote side stops accepting input. Its output has the reason. */
-    static final class Unwanted extends IOException {
+    static final class InputClosed extends IOException {
         private static final long serialVersionUID = 1;
     }
 
@@ -41,15 +41,15 @@ final class RemoteStreams {
     static OutputStream input(RemoteCommand remote) {
         return new OutputStream() {
             @Override
-            public void write(int one) throws IOException {
-                write(new byte[] {(byte) one}, 0, 1);
+            public void write(int value) throws IOException {
+                write(new byte[] {(byte) value}, 0, 1);
             }
 
             @Override
-            public void write(byte[] bytes, int begin, int length) throws IOException {
+            public void write(byte[] bytes, int offset, int length) throws IOException {
                 try {
-                    if (!remote.write(bytes, begin, length)) {
-                        throw new Unwanted();
+                    if (!remote.write(bytes, offset, length)) {
+                        throw new InputClosed();
                     }
                 } catch (ClusterException failure) {
                     throw new RemoteFailure(failure);
@@ -62,41 +62,41 @@ final class RemoteStreams {
 
     static InputStream output(RemoteCommand remote) {
         return new InputStream() {
-            private byte[] piece = new byte[0];
-            private int used;
-            private boolean over;
+            private byte[] chunk = new byte[0];
+            private int position;
+            private boolean ended;
 
             @Override
             public int read() throws IOException {
-                return more() ? Byte.toUnsignedInt(piece[used++]) : -1;
+                return fill() ? Byte.toUnsignedInt(chunk[position++]) : -1;
             }
 
             @Override
-            public int read(byte[] into, int begin, int length) throws IOException {
+            public int read(byte[] buffer, int offset, int length) throws IOException {
                 if (length == 0) {
                     return 0;
                 }
-                if (!more()) {
+                if (!fill()) {
                     return -1;
                 }
-                int part = Math.min(length, piece.length - used);
-                System.arraycopy(piece, used, into, begin, part);
-                used += part;
-                return part;
+                int count = Math.min(length, chunk.length - position);
+                System.arraycopy(chunk, position, buffer, offset, count);
+                position += count;
+                return count;
             }
 
-            private boolean more() throws IOException {
+            private boolean fill() throws IOException {
                 try {
-                    while (used == piece.length && !over) {
+                    while (position == chunk.length && !ended) {
                         switch (remote.next()) {
                             case Output.Text(var _, var bytes) -> {
-                                piece = bytes.toArray();
-                                used = 0;
+                                chunk = bytes.toArray();
+                                position = 0;
                             }
-                            case Output.Ended(var _) -> over = true;
+                            case Output.Exited(var _) -> ended = true;
                         }
                     }
-                    return used < piece.length;
+                    return position < chunk.length;
                 } catch (ClusterException failure) {
                     throw new RemoteFailure(failure);
                 } catch (InterruptedException _) {

@@ -32,18 +32,18 @@ final class Unpacker {
     }
 
     /** Chooses the destination of the first entry, depending on whether it is a directory. */
-    interface Place {
-        Path of(boolean directory) throws IOException;
+    interface Destination {
+        Path resolve(boolean directory) throws IOException;
     }
 
     /** Extracts the archive. All entries must be under the first entry. */
-    static void unpack(InputStream in, Place place) throws IOException {
+    static void unpack(InputStream in, Destination destination) throws IOException {
         try (var archive = new TarArchiveInputStream(in, StandardCharsets.UTF_8.name())) {
             var first = archive.getNextEntry();
             if (first == null) {
                 throw new IOException("the container sent an empty archive");
             }
-            var unpacker = new Unpacker(place.of(first.isDirectory()), withoutSlashes(first.getName()));
+            var unpacker = new Unpacker(destination.resolve(first.isDirectory()), withoutSlashes(first.getName()));
             for (var entry = first; entry != null; entry = archive.getNextEntry()) {
                 unpacker.add(archive, entry, unpacker.path(entry.getName()));
             }

@@ -37,7 +37,7 @@ public final class ImageRows {
             "PushedAt",
             "PUSHED AT");
 
-    private static final int SHORT_ID = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     private ImageRows() {}
 
@@ -48,9 +48,9 @@ public final class ImageRows {
     /** Sorted by name, and then newest first. */
     public static List<Value.Struct> of(List<ImageState> images, Filters filters) {
         return images.stream()
-                .filter(image -> filters.any("name", image.name()::contains)
-                        && filters.any("service", image.services()::contains)
-                        && filters.any("stack", image.stack()::equals))
+                .filter(image -> filters.anyMatch("name", image.name()::contains)
+                        && filters.anyMatch("service", image.services()::contains)
+                        && filters.anyMatch("stack", image.stack()::equals))
                 .sorted(NaturalOrder.by(ImageState::name)
                         .thenComparing(ImageState::pushedAt, Comparator.reverseOrder()))
                 .map(ImageRows::row)
@@ -61,7 +61,7 @@ public final class ImageRows {
         var id = image.reference().substring(image.reference().lastIndexOf(':') + 1);
         return new RowBuilder()
                 .put("Name", image.name())
-                .put("ID", id.substring(0, Math.min(SHORT_ID, id.length())))
+                .put("ID", id.substring(0, Math.min(SHORT_ID_LENGTH, id.length())))
                 .put("Stack", image.stack())
                 .put("Tagged", image.tagged() ? "yes" : "no")
                 .put("Platforms", String.join(",", image.platforms()))

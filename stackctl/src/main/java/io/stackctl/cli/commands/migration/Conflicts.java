@@ -17,19 +17,20 @@ final class Conflicts {
     private Conflicts() {}
 
     static List<String> of(List<ServiceSpec> services) {
-        var found = new ArrayList<String>();
+        var conflicts = new ArrayList<String>();
         for (var service : services) {
-            service.ports().forEach(port -> port.published().ifPresent(published -> found.add("port " + published)));
+            service.ports()
+                    .forEach(port -> port.published().ifPresent(published -> conflicts.add("port " + published)));
             for (var mount : service.container().mounts()) {
                 if (mount instanceof MountSpec.Volume volume && volume.name().isPresent() && !volume.readOnly()) {
-                    found.add("volume " + volume.name().get());
+                    conflicts.add("volume " + volume.name().get());
                 } else if (mount instanceof MountSpec.Bind bind
                         && !bind.readOnly()
                         && !SOCKETS.contains(bind.source())) {
-                    found.add("directory " + bind.source());
+                    conflicts.add("directory " + bind.source());
                 }
             }
         }
-        return found.stream().distinct().toList();
+        return conflicts.stream().distinct().toList();
     }
 }

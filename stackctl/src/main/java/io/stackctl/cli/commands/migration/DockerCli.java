@@ -18,12 +18,12 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Runs the docker CLI, which supports every way to reach a swarm: sockets, ssh, TLS and contexts. */
 final class DockerCli {
-    private final List<String> where;
+    private final List<String> connectionFlags;
     private final Map<String, String> environment;
 
     /** {@code swarm} is an address such as {@code unix:///var/run/docker.sock}, or the name of a Docker context. */
     DockerCli(String swarm, Map<String, String> environment) {
-        this.where = List.of(swarm.contains("://") ? "--host" : "--context", swarm);
+        this.connectionFlags = List.of(swarm.contains("://") ? "--host" : "--context", swarm);
         this.environment = environment;
     }
 
@@ -45,22 +45,22 @@ final class DockerCli {
     }
 
     /** Inspects all objects of a kind. {@code filters} are extra arguments for {@code ls}. */
-    List<JsonNode> all(String kind, String... filters) throws CommandException, InterruptedException {
+    List<JsonNode> inspectAll(String kind, String... filters) throws CommandException, InterruptedException {
         var ids = lines(Stream.concat(Stream.of(kind, "ls", "--quiet"), Stream.of(filters))
                 .toArray(String[]::new));
-        var found = new ArrayList<JsonNode>();
-        for (int from = 0; from < ids.size(); from += Limits.INSPECTED) {
-            var some = ids.subList(from, Math.min(from + Limits.INSPECTED, ids.size()));
-            json(Stream.concat(Stream.of(kind, "inspect"), some.stream()).toArray(String[]::new))
-                    .forEach(found::add);
+        var objects = new ArrayList<JsonNode>();
+        for (int from = 0; from < ids.size(); from += Limits.INSPECT_BATCH_SIZE) {
+            var batch = ids.subList(from, Math.min(from + Limits.INSPECT_BATCH_SIZE, ids.size()));
+            json(Stream.concat(Stream.of(kind, "inspect"), batch.stream()).toArray(String[]::new))
+                    .forEach(objects::add);
         }
-        return List.copyOf(found);
+        return List.copyOf(objects);
     }
 
     /** Runs docker and returns its standard output, which is kept only in memory. */
     byte[] bytes(List<String> arguments) throws CommandException, InterruptedException {
         var command = new ArrayList<>(List.of("docker"));
-        command.addAll(where);
+        command.addAll(connectionFlags);
         command.addAll(arguments);
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
@@ -71,22 +71,22 @@ final class DockerCli {
             var process = builder.start();
             try {
                 process.getOutputStream().close();
-                var output = reader(process.getInputStream(), Limits.OUTPUT_BYTES);
-                var errors = reader(process.getErrorStream(), Limits.ERROR_BYTES);
-                var read = output.get(Limits.CALL.toSeconds(), TimeUnit.SECONDS);
-                var bytes = errors.get(Limits.CALL.toSeconds(), TimeUnit.SECONDS);
+                var output = reader(process.getInputStream(), Limits.MAX_OUTPUT_BYTES);
+                var errors = reader(process.getErrorStream(), Limits.MAX_ERROR_BYTES);
+                var stdout = output.get(Limits.COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+                var stderr = errors.get(Limits.COMMAND_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
                 if (process.waitFor() != 0) {
-                    throw CommandException.error(name + ": " + new String(bytes, StandardCharsets.UTF_8).strip());
+                    throw CommandException.error(name + ": " + new String(stderr, StandardCharsets.UTF_8).strip());
                 }
-                return read;
+                return stdout;
             } finally {
                 process.destroyForcibly();
             }
         } catch (IOException missing) {
             throw CommandException.error(
                     "cannot run docker, which is needed to reach the old swarm: install the Docker CLI on this host");
-        } catch (TimeoutException late) {
-            throw CommandException.error(name + ": no response within " + Limits.CALL.toSeconds() + " s");
+        } catch (TimeoutException timeout) {
+            throw CommandException.error(name + ": no response within " + Limits.COMMAND_TIMEOUT.toSeconds() + " s");
         } catch (ExecutionException failure) {
             var cause = failure.getCause() == null ? failure : failure.getCause();
             throw CommandException.error(name + ": " + cause.getMessage());
@@ -95,11 +95,11 @@ final class DockerCli {
 
     private static FutureTask<byte[]> reader(InputStream stream, int limit) {
         var task = new FutureTask<>(() -> {
-            var read = stream.readNBytes(limit);
+            var content = stream.readNBytes(limit);
             if (stream.read() >= 0) {
                 throw new IOException("output exceeds " + limit + " bytes");
             }
-            return read;
+            return content;
         });
         Thread.ofVirtual().name("docker-output").start(task);
         return task;

@@ -51,7 +51,7 @@ public final class ImportCommand implements Callable<Integer> {
     private final CommandContext context;
 
     @Parameters(arity = "0..*", paramLabel = "STACK", description = "Stacks to import (default: all)")
-    private List<String> named = new ArrayList<>();
+    private List<String> stackNames = new ArrayList<>();
 
     @Option(
             names = "--from-swarm",
@@ -107,38 +107,39 @@ public final class ImportCommand implements Callable<Integer> {
             }
             var code = ExitCode.SUCCESS;
             for (var stack : stacks(old)) {
-                var next = back ? back(client, old, stack) : one(client, old, stack);
-                if (next != ExitCode.SUCCESS && (deploy || back)) {
-                    return next.number();
+                var stackCode = back ? rollBack(client, old, stack) : importStack(client, old, stack);
+                if (stackCode != ExitCode.SUCCESS && (deploy || back)) {
+                    return stackCode.number();
                 }
-                code = next == ExitCode.SUCCESS ? code : next;
+                code = stackCode == ExitCode.SUCCESS ? code : stackCode;
             }
-            if (!old.alone().isEmpty() && named.isEmpty()) {
-                context.printNotice("standalone services are not imported: " + String.join(", ", old.alone())
-                        + ". Add them to a compose file, or create them with: stackctl service create");
+            if (!old.standaloneServices().isEmpty() && stackNames.isEmpty()) {
+                context.printNotice(
+                        "standalone services are not imported: " + String.join(", ", old.standaloneServices())
+                                + ". Add them to a compose file, or create them with: stackctl service create");
             }
             return code.number();
         }
     }
 
     private List<String> stacks(OldSwarm old) throws CommandException {
-        for (var name : named) {
+        for (var name : stackNames) {
             if (!old.stacks().contains(name)) {
                 throw CommandException.error("the old swarm has no stack " + name + "; available stacks: "
                         + (old.stacks().isEmpty() ? "none" : String.join(", ", old.stacks())));
             }
         }
-        return named.isEmpty() ? old.stacks() : named;
+        return stackNames.isEmpty() ? old.stacks() : stackNames;
     }
 
     /**
      * Imports one stack. A failure is printed and returned as an exit code, so that the other stacks can still be
      * previewed.
      */
-    private ExitCode one(ClusterClient client, OldSwarm old, String stack)
+    private ExitCode importStack(ClusterClient client, OldSwarm old, String stack)
             throws ClusterException, InterruptedException {
         try {
-            if (new OldServices(old, stack).haveMoved()) {
+            if (new OldServices(old, stack).isAnyMigrated()) {
                 context.printNotice(
                         stack + ": already migrated; remove its stopped copy from the old swarm with: docker stack rm "
                                 + stack);
@@ -153,13 +154,15 @@ public final class ImportCommand implements Callable<Integer> {
                         SocketNotes.of(imported.spec().services())));
                 return ExitCode.SUCCESS;
             }
-            if (client.stacks().stream().anyMatch(there -> there.stack().name().equals(stack))) {
+            if (client.stacks().stream()
+                    .anyMatch(existing -> existing.stack().name().equals(stack))) {
                 throw CommandException.error("stack " + stack
                         + " already exists in this cluster and would be replaced: remove it first (stackctl rm " + stack
                         + "), or list only the stacks to import");
             }
             var specs = imported.spec().services();
-            return new StackMigration(context, client, old, stack, wait).run(imported, logins(specs), images(specs));
+            return new StackMigration(context, client, old, stack, wait)
+                    .run(imported, registryCredentials(specs), helperImages(specs));
         } catch (CommandException refused) {
             context.printNotice(String.valueOf(refused.getMessage()));
             return refused.code();
@@ -172,14 +175,15 @@ public final class ImportCommand implements Callable<Integer> {
         }
     }
 
-    private ExitCode back(ClusterClient client, OldSwarm old, String stack)
+    private ExitCode rollBack(ClusterClient client, OldSwarm old, String stack)
             throws CommandException, ClusterException, InterruptedException {
-        new StackMigration(context, client, old, stack, wait).back();
+        new StackMigration(context, client, old, stack, wait).rollBack();
         context.printLine(stack + " is running in the old swarm again");
         return ExitCode.SUCCESS;
     }
 
-    private SortedMap<String, String> logins(List<ServiceSpec> specs) throws CommandException, InterruptedException {
+    private SortedMap<String, String> registryCredentials(List<ServiceSpec> specs)
+            throws CommandException, InterruptedException {
         return registryAuth
                 ? RegistryCredentials.of(
                         context,
@@ -191,7 +195,7 @@ public final class ImportCommand implements Callable<Integer> {
      * Returns the candidate helper images. Images of services with secrets come first, because they already run where
      * the secrets are.
      */
-    private List<String> images(List<ServiceSpec> specs) {
+    private List<String> helperImages(List<ServiceSpec> specs) {
         return helperImage.isEmpty()
                 ? Stream.concat(
                                 specs.stream()
@@ -214,13 +218,13 @@ public final class ImportCommand implements Callable<Integer> {
                 return;
             }
             Files.createDirectories(file.toAbsolutePath().getParent());
-            try (var fresh = AtomicNewFile.at(file)) {
-                fresh.output().write(text);
-                fresh.keep();
+            try (var newFile = AtomicNewFile.create(file)) {
+                newFile.output().write(text);
+                newFile.commit();
             }
             exported.warnings().forEach(context::printNotice);
             context.printNotice(stack.name() + ": written to " + file.normalize());
-        } catch (FileAlreadyExistsException other) {
+        } catch (FileAlreadyExistsException exists) {
             throw CommandException.error(file.normalize()
                     + " already exists with different content: choose another directory with --output");
         } catch (IOException failure) {

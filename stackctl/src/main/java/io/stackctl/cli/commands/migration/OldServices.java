@@ -12,10 +12,10 @@ import tools.jackson.databind.JsonNode;
 /** Stops a stack's services in the old swarm in such a way that one command restarts them. */
 final class OldServices {
     /** The label that marks a stopped service as migrated. */
-    private static final String MOVED = "io.stackctl.moved";
+    private static final String MIGRATED_LABEL = "io.stackctl.moved";
 
     /** Task states in which a container may still be running or about to start. */
-    private static final List<String> ALIVE =
+    private static final List<String> ACTIVE_STATES =
             List.of("New", "Allocated", "Pending", "Assigned", "Accepted", "Preparing", "Ready", "Starting", "Running");
 
     private final DockerCli docker;
@@ -27,63 +27,65 @@ final class OldServices {
     }
 
     /** Returns whether an import has already stopped any of the services. */
-    boolean haveMoved() {
-        return services.stream().anyMatch(OldServices::hasMoved);
+    boolean isAnyMigrated() {
+        return services.stream().anyMatch(OldServices::isMigrated);
     }
 
-    private static boolean hasMoved(JsonNode service) {
-        return OldSwarm.labels(service).containsKey(MOVED);
+    private static boolean isMigrated(JsonNode service) {
+        return OldSwarm.labels(service).containsKey(MIGRATED_LABEL);
     }
 
     /** Stops the services and waits until none of their containers is running. */
-    void stop(Optional<Duration> limit) throws CommandException, InterruptedException {
+    void stop(Optional<Duration> timeout) throws CommandException, InterruptedException {
         for (var service : services) {
-            if (!hasMoved(service)) {
-                var command = new ArrayList<>(List.of("service", "update", "--detach", "--label-add", MOVED + "=true"));
-                command.addAll(nowhere(service));
+            if (!isMigrated(service)) {
+                var command = new ArrayList<>(
+                        List.of("service", "update", "--detach", "--label-add", MIGRATED_LABEL + "=true"));
+                command.addAll(stopFlags(service));
                 command.add(OldSwarm.name(service));
                 var _ = docker.bytes(command);
             }
         }
         long started = System.nanoTime();
         while (true) {
-            var running = running();
+            var running = runningTasks();
             if (running.isEmpty()) {
                 return;
             }
-            if (limit.isPresent() && System.nanoTime() - started > limit.get().toNanos()) {
+            if (timeout.isPresent()
+                    && System.nanoTime() - started > timeout.get().toNanos()) {
                 throw CommandException.error("the old swarm is still running " + String.join(", ", running) + " after "
-                        + limit.get().toSeconds() + " s");
+                        + timeout.get().toSeconds() + " s");
             }
             TimeUnit.NANOSECONDS.sleep(Limits.POLL_INTERVAL.toNanos());
         }
     }
 
     /** Returns the update flags that remove all of a service's tasks. A job has already run and needs none. */
-    private static List<String> nowhere(JsonNode service) {
+    private static List<String> stopFlags(JsonNode service) {
         var mode = service.path("Spec").path("Mode");
         if (mode.has("Replicated")) {
             return List.of("--replicas", "0");
         }
-        return mode.has("Global") ? List.of("--constraint-add", "node.labels." + MOVED + "==true") : List.of();
+        return mode.has("Global") ? List.of("--constraint-add", "node.labels." + MIGRATED_LABEL + "==true") : List.of();
     }
 
-    private List<String> running() throws CommandException, InterruptedException {
+    private List<String> runningTasks() throws CommandException, InterruptedException {
         var names = services.stream().map(OldSwarm::name);
         var command = Stream.concat(
                 Stream.of("service", "ps", "--format", "{{.CurrentState}} {{.Name}} on {{.Node}}"), names);
         return docker.lines(command.toArray(String[]::new)).stream()
-                .filter(line -> ALIVE.stream().anyMatch(state -> line.startsWith(state + " ")))
+                .filter(line -> ACTIVE_STATES.stream().anyMatch(state -> line.startsWith(state + " ")))
                 .map(line -> line.substring(line.indexOf(" ago ") < 0 ? 0 : line.indexOf(" ago ") + " ago ".length()))
                 .toList();
     }
 
     /** Restores the services to their state before {@link #stop}. */
-    void startAgain() throws CommandException, InterruptedException {
+    void restart() throws CommandException, InterruptedException {
         for (var service : services) {
             var name = OldSwarm.name(service);
-            var now = docker.json("service", "inspect", name).path(0);
-            if (hasMoved(now)) {
+            var current = docker.json("service", "inspect", name).path(0);
+            if (isMigrated(current)) {
                 var _ = docker.text("service", "rollback", "--detach", name);
             }
         }

@@ -39,11 +39,11 @@ record OldSwarm(
                             + swarm.path("LocalNodeState").asString("inactive") + ")");
         }
         var hostnames = new TreeMap<String, String>();
-        for (var node : docker.all("node")) {
+        for (var node : docker.inspectAll("node")) {
             hostnames.put(id(node), node.path("Description").path("Hostname").asString(""));
         }
-        var services = docker.all("service");
-        var networks = byId(docker.all("network", "--no-trunc", "--filter", "scope=swarm"));
+        var services = docker.inspectAll("service");
+        var networks = byId(docker.inspectAll("network", "--no-trunc", "--filter", "scope=swarm"));
         addPredefined(docker, services, networks);
         return new OldSwarm(
                 docker,
@@ -52,8 +52,8 @@ record OldSwarm(
                 hostnames,
                 services,
                 networks,
-                byId(docker.all("secret")),
-                byId(docker.all("config")));
+                byId(docker.inspectAll("secret")),
+                byId(docker.inspectAll("config")));
     }
 
     /** Adds the engines' predefined networks, which services reference by ID but which are not listed. */
@@ -96,8 +96,8 @@ record OldSwarm(
 
     /** Returns the stack that an object belongs to. */
     static Optional<String> stack(JsonNode object) {
-        var own = object.has("Spec") ? object.path("Spec").path("Labels") : object.path("Labels");
-        return Optional.of(own.path(Namespace.LABEL).asString("")).filter(name -> !name.isEmpty());
+        var labels = object.has("Spec") ? object.path("Spec").path("Labels") : object.path("Labels");
+        return Optional.of(labels.path(Namespace.LABEL).asString("")).filter(name -> !name.isEmpty());
     }
 
     /** Returns the names of the stacks that have services. */
@@ -115,7 +115,7 @@ record OldSwarm(
     }
 
     /** Returns the names of the standalone services. */
-    List<String> alone() {
+    List<String> standaloneServices() {
         return services.stream()
                 .filter(service -> stack(service).isEmpty())
                 .map(OldSwarm::name)
@@ -124,12 +124,12 @@ record OldSwarm(
     }
 
     /** Returns the hostnames of the nodes on which the service's tasks should currently be running. */
-    Collection<String> places(String service) throws CommandException, InterruptedException {
+    Collection<String> taskHostnames(String service) throws CommandException, InterruptedException {
         return new TreeSet<>(new ArrayList<>(
                 docker.lines("service", "ps", "--filter", "desired-state=running", "--format", "{{.Node}}", service)));
     }
 
-    static Optional<JsonNode> named(Map<String, JsonNode> objects, String name) {
+    static Optional<JsonNode> findByName(Map<String, JsonNode> objects, String name) {
         return objects.values().stream()
                 .filter(object -> name(object).equals(name))
                 .findFirst();

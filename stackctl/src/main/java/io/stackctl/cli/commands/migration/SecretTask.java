@@ -17,7 +17,7 @@ import tools.jackson.databind.JsonNode;
  * line.
  */
 final class SecretTask {
-    private static final List<String> ENDED =
+    private static final List<String> TERMINAL_STATES =
             List.of("Complete", "Failed", "Rejected", "Shutdown", "Orphaned", "Remove");
 
     private final OldSwarm swarm;
@@ -66,11 +66,12 @@ final class SecretTask {
         command.add(image);
         try {
             var _ = swarm.docker().bytes(command);
-            var container = container();
+            var container = awaitContainer();
             var contents = new TreeMap<String, Bytes>();
             for (Map.Entry<String, String> secret : ids.entrySet()) {
-                var read = swarm.docker().bytes(List.of("exec", container, "cat", "/run/secrets/" + secret.getValue()));
-                contents.put(secret.getKey(), Bytes.of(read));
+                var content =
+                        swarm.docker().bytes(List.of("exec", container, "cat", "/run/secrets/" + secret.getValue()));
+                contents.put(secret.getKey(), Bytes.of(content));
             }
             return contents;
         } finally {
@@ -86,9 +87,9 @@ final class SecretTask {
         }
     }
 
-    private String container() throws CommandException, InterruptedException {
-        long end = System.nanoTime() + Limits.SECRET_TASK.toNanos();
-        while (System.nanoTime() < end) {
+    private String awaitContainer() throws CommandException, InterruptedException {
+        long deadline = System.nanoTime() + Limits.SECRET_TASK_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline) {
             for (var id : swarm.docker().lines("service", "ps", "--quiet", "--no-trunc", name)) {
                 var task = swarm.docker().json("inspect", "--type", "task", id).path(0);
                 var status = task.path("Status");
@@ -102,11 +103,11 @@ final class SecretTask {
             }
             TimeUnit.NANOSECONDS.sleep(Limits.POLL_INTERVAL.toNanos());
         }
-        throw CommandException.error("no task started within " + Limits.SECRET_TASK.toSeconds() + " s");
+        throw CommandException.error("no task started within " + Limits.SECRET_TASK_TIMEOUT.toSeconds() + " s");
     }
 
     private static boolean hasEnded(JsonNode status) {
-        return ENDED.stream()
+        return TERMINAL_STATES.stream()
                 .anyMatch(state -> state.equalsIgnoreCase(status.path("State").asString("")));
     }
 }

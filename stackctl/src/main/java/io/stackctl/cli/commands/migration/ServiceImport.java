@@ -46,14 +46,14 @@ final class ServiceImport {
                 placement.remove("Platforms");
             }
             var request = new RequestObject("ServiceSpec", json);
-            var spec = new SpecReader(NewService.of(name, "none"), known()).read(request);
+            var spec = new SpecReader(NewService.of(name, "none"), knownNames()).read(request);
             request.warnings().forEach(warning -> notes.add("service " + name + ": " + warning));
             if (spec.mode() instanceof Mode.ReplicatedJob || spec.mode() instanceof Mode.GlobalJob) {
                 notes.add("service " + name + " is a job and will run again in this cluster");
             }
             var constraints = new ArrayList<Constraint>();
-            spec.placement().constraints().forEach(constraint -> constraints.add(translated(constraint)));
-            place(spec, constraints).ifPresent(constraints::add);
+            spec.placement().constraints().forEach(constraint -> constraints.add(translate(constraint)));
+            volumeConstraint(spec, constraints).ifPresent(constraints::add);
             return spec.withPlacement(new Placement(
                     constraints,
                     spec.placement().preferences(),
@@ -64,7 +64,7 @@ final class ServiceImport {
         }
     }
 
-    private KnownNames known() {
+    private KnownNames knownNames() {
         return new KnownNames() {
             @Override
             public String network(String nameOrId) {
@@ -85,7 +85,7 @@ final class ServiceImport {
         };
     }
 
-    private Constraint translated(Constraint constraint) {
+    private Constraint translate(Constraint constraint) {
         var hostname = Optional.ofNullable(swarm.hostnames().get(constraint.value()));
         return constraint.key().equalsIgnoreCase("node.id") && hostname.isPresent()
                 ? new Constraint(HOSTNAME, constraint.operator(), hostname.get())
@@ -96,7 +96,7 @@ final class ServiceImport {
      * Returns a constraint that pins the service to the node with its volume data, unless it already has that
      * constraint.
      */
-    private Optional<Constraint> place(ServiceSpec spec, List<Constraint> constraints)
+    private Optional<Constraint> volumeConstraint(ServiceSpec spec, List<Constraint> constraints)
             throws CommandException, InterruptedException {
         var volumes = spec.container().mounts().stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume && volume.onNodeDisk() && !volume.readOnly())
@@ -105,18 +105,18 @@ final class ServiceImport {
         if (volumes.isEmpty() || global || swarm.hostnames().size() < 2) {
             return Optional.empty();
         }
-        var places = swarm.places(name);
-        if (places.size() == 1) {
-            var only = new Constraint(
-                    HOSTNAME, Constraint.Operator.EQUAL, places.iterator().next());
-            if (constraints.contains(only)) {
+        var hostnames = swarm.taskHostnames(name);
+        if (hostnames.size() == 1) {
+            var pin = new Constraint(
+                    HOSTNAME, Constraint.Operator.EQUAL, hostnames.iterator().next());
+            if (constraints.contains(pin)) {
                 return Optional.empty();
             }
-            notes.add("service " + name + " is pinned to " + only.value() + ", which holds its volume data");
-            return Optional.of(only);
+            notes.add("service " + name + " is pinned to " + pin.value() + ", which holds its volume data");
+            return Optional.of(pin);
         }
         notes.add("service " + name + " has volumes with data on "
-                + (places.isEmpty() ? "unknown nodes (it has no running tasks)" : String.join(", ", places))
+                + (hostnames.isEmpty() ? "unknown nodes (it has no running tasks)" : String.join(", ", hostnames))
                 + ": make sure that its constraints place each task on the node with its data");
         return Optional.empty();
     }

@@ -30,7 +30,7 @@ final class StackMigration {
     private final ClusterClient client;
     private final OldSwarm swarm;
     private final String stack;
-    private final OldServices old;
+    private final OldServices oldServices;
     private final WaitOptions wait;
 
     StackMigration(CommandContext context, ClusterClient client, OldSwarm swarm, String stack, WaitOptions wait) {
@@ -38,25 +38,25 @@ final class StackMigration {
         this.client = client;
         this.swarm = swarm;
         this.stack = stack;
-        this.old = new OldServices(swarm, stack);
+        this.oldServices = new OldServices(swarm, stack);
         this.wait = wait;
     }
 
-    /** {@code logins} holds registry credentials; {@code images} holds candidates for the task that reads secrets. */
-    ExitCode run(ImportedStack imported, SortedMap<String, String> logins, List<String> images)
+    /** {@code credentials} holds registry credentials; {@code images} holds candidates for the task that reads secrets. */
+    ExitCode run(ImportedStack imported, SortedMap<String, String> credentials, List<String> images)
             throws CommandException, ClusterException, InterruptedException {
         if (!imported.secrets().isEmpty()) {
             context.printNotice(stack + ": reading " + imported.secrets().size() + " secrets from the old swarm");
         }
         var secrets = SecretTask.read(swarm, imported.secrets(), images);
-        share(imported, secrets);
-        var whole = StackReader.read(swarm, stack, ExistingObjects.in(client));
-        secrets.keySet().retainAll(whole.secrets().keySet());
-        var request = StackRequest.of(context, whole, secrets, logins);
+        createSharedObjects(imported, secrets);
+        var refreshed = StackReader.read(swarm, stack, ExistingObjects.in(client));
+        secrets.keySet().retainAll(refreshed.secrets().keySet());
+        var request = StackRequest.of(context, refreshed, secrets, credentials);
         // Fails if the stack cannot be scheduled, before any running service is affected.
         var _ = client.plan(request);
         try (var lock = lock()) {
-            return takeOver(request, lock, whole.conflicts());
+            return takeOver(request, lock, refreshed.conflicts());
         }
     }
 
@@ -65,12 +65,12 @@ final class StackMigration {
                 List.of(stack),
                 StackInput.author(context),
                 "import",
-                io.stackctl.cli.framework.Limits.LOCK_WAIT,
+                io.stackctl.cli.framework.Limits.LOCK_TIMEOUT,
                 holder -> context.printNotice("waiting: " + holder));
     }
 
     /** Creates the objects that several stacks share. As in the old swarm, no stack owns them. */
-    private void share(ImportedStack imported, SortedMap<String, Bytes> secrets)
+    private void createSharedObjects(ImportedStack imported, SortedMap<String, Bytes> secrets)
             throws ClusterException, InterruptedException {
         for (var network : imported.sharedNetworks()) {
             client.networks().create(network).warnings().forEach(context::printNotice);
@@ -83,7 +83,7 @@ final class StackMigration {
         for (var secret : secrets.entrySet()) {
             var name = secret.getKey();
             if (imported.shared().contains(name)) {
-                var labels = OldSwarm.named(swarm.secrets(), name)
+                var labels = OldSwarm.findByName(swarm.secrets(), name)
                         .map(OldSwarm::labels)
                         .orElseGet(TreeMap::new);
                 var _ = client.create(ContentKind.SECRET, new Requests.Content(name, labels, secret.getValue(), ""));
@@ -94,33 +94,38 @@ final class StackMigration {
     private ExitCode takeOver(Requests.Deploy request, StackLock lock, List<String> conflicts)
             throws CommandException, ClusterException, InterruptedException {
         boolean stopFirst = !conflicts.isEmpty();
-        boolean moved = false;
-        try (var _ = new Interruption(this::interrupted)) {
+        boolean migrated = false;
+        try (var _ = new Interruption(this::onInterrupt)) {
             if (stopFirst) {
                 context.printNotice(stack + ": stopping the old stack first, because both stacks need "
                         + String.join(", ", conflicts));
-                old.stop(wait.limit());
+                oldServices.stop(wait.timeLimit());
             }
             var deployed = client.deploy(request, lock);
             deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
             var printer = wait.printer(context, stack);
             var code = new DeployWait(
-                            context, client, new AwaitedStack(stack), Expectation.of(deployed), printer, wait.limit())
+                            context,
+                            client,
+                            new AwaitedStack(stack),
+                            Expectation.of(deployed),
+                            printer,
+                            wait.timeLimit())
                     .run();
-            moved = code == ExitCode.SUCCESS;
-            if (moved && !stopFirst) {
-                old.stop(wait.limit());
+            migrated = code == ExitCode.SUCCESS;
+            if (migrated && !stopFirst) {
+                oldServices.stop(wait.timeLimit());
             }
             return code;
         } finally {
-            if (!moved) {
+            if (!migrated) {
                 context.printNotice(stack + ": rolling back to the old stack");
-                back(lock);
+                rollBack(lock);
             }
         }
     }
 
-    private void interrupted() {
+    private void onInterrupt() {
         context.terminal()
                 .err()
                 .println("\ninterrupted: " + stack
@@ -129,13 +134,13 @@ final class StackMigration {
     }
 
     /** Undoes the migration: removes the stack from this cluster and restarts the old stack. */
-    void back() throws CommandException, ClusterException, InterruptedException {
+    void rollBack() throws CommandException, ClusterException, InterruptedException {
         try (var lock = lock()) {
-            back(lock);
+            rollBack(lock);
         }
     }
 
-    private void back(StackLock lock) throws CommandException, ClusterException, InterruptedException {
+    private void rollBack(StackLock lock) throws CommandException, ClusterException, InterruptedException {
         var removed = client.removeStacks(List.of(stack), lock);
         if (removed.notFound().isEmpty()) {
             var code = new RemovalWait(context, client, wait).run(List.of(stack), removed.revision());
@@ -144,6 +149,6 @@ final class StackMigration {
                         "stack " + stack + " is still running in this cluster, so the old stack was not restarted");
             }
         }
-        old.startAgain();
+        oldServices.restart();
     }
 }

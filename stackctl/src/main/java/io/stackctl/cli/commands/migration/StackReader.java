@@ -36,22 +36,22 @@ final class StackReader {
 
     private final OldSwarm swarm;
     private final String stack;
-    private final ExistingObjects present;
+    private final ExistingObjects existing;
     private final SortedMap<String, Requests.Content> configs = new TreeMap<>();
     private final SortedMap<String, String> secrets = new TreeMap<>();
     private final TreeSet<String> shared = new TreeSet<>();
     private final List<NetworkSpec> sharedNetworks = new ArrayList<>();
 
-    private StackReader(OldSwarm swarm, String stack, ExistingObjects present) {
+    private StackReader(OldSwarm swarm, String stack, ExistingObjects existing) {
         this.swarm = swarm;
         this.stack = stack;
-        this.present = present;
+        this.existing = existing;
     }
 
-    /** Reads a stack. {@code present} lists the objects that the cluster already has. */
-    static ImportedStack read(OldSwarm swarm, String stack, ExistingObjects present)
+    /** Reads a stack. {@code existing} lists the objects that the cluster already has. */
+    static ImportedStack read(OldSwarm swarm, String stack, ExistingObjects existing)
             throws CommandException, InterruptedException {
-        return new StackReader(swarm, stack, present).read();
+        return new StackReader(swarm, stack, existing).read();
     }
 
     private ImportedStack read() throws CommandException, InterruptedException {
@@ -61,15 +61,15 @@ final class StackReader {
             services.add(new ServiceImport(swarm, service, notes).read());
         }
         services.sort(Comparator.comparing(ServiceSpec::name));
-        var networks = used(services, spec -> spec.networks().stream().map(NetworkAttachment::network));
-        var secretNames = used(services, spec -> names(spec.container().secrets()));
-        var configNames = used(services, spec -> names(spec.container().configs()));
+        var networks = usedNames(services, spec -> spec.networks().stream().map(NetworkAttachment::network));
+        var secretNames = usedNames(services, spec -> names(spec.container().secrets()));
+        var configNames = usedNames(services, spec -> names(spec.container().configs()));
         var ownNetworks = networks(networks);
-        for (var name : missing(secretNames, present.secrets())) {
-            secret(name);
+        for (var name : missing(secretNames, existing.secrets())) {
+            addSecret(name);
         }
-        for (var name : missing(configNames, present.configs())) {
-            config(name);
+        for (var name : missing(configNames, existing.configs())) {
+            addConfig(name);
         }
         var spec = new StackSpec(
                 stack,
@@ -91,25 +91,25 @@ final class StackReader {
         return files.stream().map(FileReference::name);
     }
 
-    private static List<String> used(List<ServiceSpec> services, Function<ServiceSpec, Stream<String>> names) {
+    private static List<String> usedNames(List<ServiceSpec> services, Function<ServiceSpec, Stream<String>> names) {
         return services.stream().flatMap(names).distinct().sorted().toList();
     }
 
-    private static List<String> missing(Collection<String> names, Set<String> present) {
-        return names.stream().filter(name -> !present.contains(name)).toList();
+    private static List<String> missing(Collection<String> names, Set<String> existing) {
+        return names.stream().filter(name -> !existing.contains(name)).toList();
     }
 
     /** Returns the stack's own networks. Networks shared with other stacks are collected separately. */
     private List<NetworkSpec> networks(List<String> names) throws CommandException {
         var own = new ArrayList<NetworkSpec>();
         for (var name : names) {
-            var network = OldSwarm.named(swarm.networks(), name);
+            var network = OldSwarm.findByName(swarm.networks(), name);
             if (PREDEFINED.contains(name) || network.isEmpty() || OldSwarm.isIngress(network.get())) {
                 continue;
             }
             if (OldSwarm.stack(network.get()).equals(Optional.of(stack))) {
                 own.add(network(network.get()));
-            } else if (!present.networks().contains(name)) {
+            } else if (!existing.networks().contains(name)) {
                 sharedNetworks.add(network(network.get()));
             }
         }
@@ -128,19 +128,19 @@ final class StackReader {
         }
     }
 
-    private void secret(String name) throws CommandException {
-        var secret = found(swarm.secrets(), name, "secret");
+    private void addSecret(String name) throws CommandException {
+        var secret = require(swarm.secrets(), name, "secret");
         if (!templating(secret).isEmpty() || secret.path("Spec").hasNonNull("Driver")) {
             throw CommandException.error("stack " + stack + ": secret " + name
                     + " is a template or comes from a secret driver, so the old swarm exposes only its per-task "
                     + "value: create it in this cluster with `stackctl secret create`, then import the stack again");
         }
         secrets.put(name, secret.path("ID").asString(""));
-        note(secret, name);
+        markIfShared(secret, name);
     }
 
-    private void config(String name) throws CommandException {
-        var config = found(swarm.configs(), name, "config");
+    private void addConfig(String name) throws CommandException {
+        var config = require(swarm.configs(), name, "config");
         configs.put(
                 name,
                 new Requests.Content(
@@ -149,17 +149,17 @@ final class StackReader {
                         Bytes.of(Base64.getDecoder()
                                 .decode(config.path("Spec").path("Data").asString(""))),
                         templating(config)));
-        note(config, name);
+        markIfShared(config, name);
     }
 
-    private void note(JsonNode content, String name) {
+    private void markIfShared(JsonNode content, String name) {
         if (!OldSwarm.stack(content).equals(Optional.of(stack))) {
             shared.add(name);
         }
     }
 
-    private JsonNode found(Map<String, JsonNode> objects, String name, String kind) throws CommandException {
-        return OldSwarm.named(objects, name)
+    private JsonNode require(Map<String, JsonNode> objects, String name, String kind) throws CommandException {
+        return OldSwarm.findByName(objects, name)
                 .orElseThrow(() -> CommandException.error(
                         "stack " + stack + ": " + kind + " " + name + " no longer exists in the old swarm"));
     }
@@ -169,7 +169,8 @@ final class StackReader {
     }
 
     private SecretSpec secretSpec(String name) {
-        var labels = OldSwarm.named(swarm.secrets(), name).map(OldSwarm::labels).orElseGet(TreeMap::new);
+        var labels =
+                OldSwarm.findByName(swarm.secrets(), name).map(OldSwarm::labels).orElseGet(TreeMap::new);
         return new SecretSpec(name, labels, Optional.empty(), Optional.empty());
     }
 

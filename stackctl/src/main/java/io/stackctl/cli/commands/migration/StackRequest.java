@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 /** Builds the deploy request for an imported stack. */
 final class StackRequest {
-    private static final Bytes UNKNOWN = Bytes.of(new byte[] {' '});
+    private static final Bytes PLACEHOLDER = Bytes.of(new byte[] {' '});
 
     private StackRequest() {}
 
@@ -23,15 +23,15 @@ final class StackRequest {
             CommandContext context,
             ImportedStack imported,
             SortedMap<String, Bytes> secrets,
-            SortedMap<String, String> logins) {
-        return of(context, imported, secrets, logins, false);
+            SortedMap<String, String> credentials) {
+        return of(context, imported, secrets, credentials, false);
     }
 
     private static Requests.Deploy of(
             CommandContext context,
             ImportedStack imported,
             SortedMap<String, Bytes> secrets,
-            SortedMap<String, String> logins,
+            SortedMap<String, String> credentials,
             boolean allowPending) {
         var configs = new TreeMap<String, Bytes>();
         imported.configs().forEach((name, config) -> configs.put(name, config.content()));
@@ -46,7 +46,7 @@ final class StackRequest {
                 StackInput.author(context),
                 "imported from a Docker swarm",
                 Optional.empty(),
-                logins,
+                credentials,
                 // The old swarm may release its ports some time after it reports its tasks as stopped.
                 new Requests.DeploySettings("", Optional.empty(), 0, Optional.empty(), true));
     }
@@ -57,7 +57,7 @@ final class StackRequest {
      */
     static Requests.Deploy preview(CommandContext context, ImportedStack imported) {
         var secrets = new TreeMap<String, Bytes>();
-        imported.secrets().keySet().forEach(name -> secrets.put(name, UNKNOWN));
+        imported.secrets().keySet().forEach(name -> secrets.put(name, PLACEHOLDER));
         return of(context, withSharedNetworks(imported), secrets, new TreeMap<>(), true);
     }
 
@@ -67,7 +67,7 @@ final class StackRequest {
     private static ImportedStack withSharedNetworks(ImportedStack imported) {
         var spec = imported.spec();
         var shared = imported.sharedNetworks();
-        var whole = new StackSpec(
+        var merged = new StackSpec(
                 spec.name(),
                 spec.services(),
                 Stream.concat(spec.networks().stream(), shared.stream())
@@ -82,7 +82,7 @@ final class StackRequest {
                 spec.externalSecrets(),
                 spec.externalConfigs());
         return new ImportedStack(
-                whole,
+                merged,
                 imported.configs(),
                 imported.secrets(),
                 imported.shared(),

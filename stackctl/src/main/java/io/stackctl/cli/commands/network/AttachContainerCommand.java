@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl service update --network-rm traefik-public shop_web"
         })
 public final class AttachContainerCommand implements Callable<Integer>, SpecCustomizer {
-    private static final String[] WITH_VALUE = {
+    private static final String[] VALUE_FLAGS = {
         "--alias", "--driver-opt", "--gw-priority", "--ip", "--ip6", "--link", "--link-local-ip"
     };
 
@@ -31,11 +31,11 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
         IN("connect", "--network-add"),
         OUT("disconnect", "--network-rm");
 
-        private final String word;
+        private final String verb;
         private final String flag;
 
-        ConnectAction(String word, String flag) {
-            this.word = word;
+        ConnectAction(String verb, String flag) {
+            this.verb = verb;
             this.flag = flag;
         }
     }
@@ -54,16 +54,16 @@ public final class AttachContainerCommand implements Callable<Integer>, SpecCust
 
     /** Accepts and ignores Docker's flags, so that their values are not mistaken for arguments. */
     @Override
-    public void complete(CommandSpec spec) {
+    public void customize(CommandSpec spec) {
         spec.addOption(
-                OptionSpec.builder(WITH_VALUE).type(List.class).hidden(true).build());
+                OptionSpec.builder(VALUE_FLAGS).type(List.class).hidden(true).build());
         spec.addOption(
                 OptionSpec.builder("-f", "--force").arity("0").hidden(true).build());
     }
 
     @Override
     public Integer call() throws CommandException {
-        throw CommandException.error("network " + action.word + " applies to individual containers such as " + container
+        throw CommandException.error("network " + action.verb + " applies to individual containers such as " + container
                 + ", but cluster networks are attached to services; use: stackctl service update " + action.flag + " "
                 + network + " SERVICE");
     }

@@ -84,7 +84,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
     private List<String> options = new ArrayList<>();
 
     @Mixin
-    private final UnsupportedNetworkOptions refusals = new UnsupportedNetworkOptions();
+    private final UnsupportedNetworkOptions unsupported = new UnsupportedNetworkOptions();
 
     public CreateNetworkCommand(CommandContext context) {
         this.context = context;
@@ -92,7 +92,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        refusals.check();
+        unsupported.check();
         if (!driver.equals("overlay") || !scope.equals("swarm")) {
             throw CommandException.error(
                     "cluster networks support only --driver overlay and --scope swarm, which are the defaults; "
@@ -116,7 +116,7 @@ public final class CreateNetworkCommand implements Callable<Integer> {
                     internal,
                     attachable,
                     NetworkDraft.pairs(labels),
-                    NetworkDraft.pools(NetworkDraft.ofIpv4(subnets), gateways, ranges),
+                    NetworkDraft.pools(NetworkDraft.ipv4Subnets(subnets), gateways, ranges),
                     NetworkDraft.ipv6(ipv6, subnets));
         } catch (FlagException invalid) {
             throw CommandException.error(String.valueOf(invalid.getMessage()));

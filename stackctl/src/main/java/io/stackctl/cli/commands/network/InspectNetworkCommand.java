@@ -48,27 +48,27 @@ public final class InspectNetworkCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         options.check();
         try (var client = context.connect()) {
-            var found = client.networks().inspect(names);
+            var response = client.networks().inspect(names);
             context.print(options.print(
-                    found.networks(),
+                    response.networks(),
                     network -> NetworkDetails.of(network, verbose),
                     network -> NetworkDetails.pretty(network)));
-            if (!found.notFound().isEmpty()) {
+            if (!response.notFound().isEmpty()) {
                 context.terminal().flush();
                 var known = client.networks().list().stream()
                         .map(NetworkState::name)
                         .toList();
                 throw CommandException.error(String.join(
                         "\n",
-                        found.notFound().stream()
-                                .map(name -> missing(name, known))
+                        response.notFound().stream()
+                                .map(name -> notFoundMessage(name, known))
                                 .toList()));
             }
         }
         return ExitCode.SUCCESS.number();
     }
 
-    private static String missing(String name, List<String> known) {
+    private static String notFoundMessage(String name, List<String> known) {
         if (ENGINE_NETWORKS.contains(name)) {
             return "network " + name + " is not a cluster network: each host has its own; run 'docker network inspect "
                     + name + "' on that host";
@@ -79,7 +79,7 @@ public final class InspectNetworkCommand implements Callable<Integer> {
         }
         return "network " + name + " not found"
                 + Suggestion.nearest(name, known)
-                        .map(near -> " (did you mean " + near + "?)")
+                        .map(suggestion -> " (did you mean " + suggestion + "?)")
                         .orElse("");
     }
 }

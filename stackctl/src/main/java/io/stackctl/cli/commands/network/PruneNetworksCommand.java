@@ -58,8 +58,8 @@ public final class PruneNetworksCommand implements Callable<Integer> {
                     networks.list().stream()
                             .filter(network ->
                                     !network.used() && network.stackName().isEmpty() && !network.ingress())
-                            .filter(network -> filters.labels("label", network.labels())
-                                    && filters.noLabel("label!", network.labels())
+                            .filter(network -> filters.allLabelsMatch("label", network.labels())
+                                    && filters.noLabelMatches("label!", network.labels())
                                     && network.createdAt().isBefore(until))
                             .toList());
         }
@@ -70,7 +70,7 @@ public final class PruneNetworksCommand implements Callable<Integer> {
         var until = Instant.MAX;
         for (var flag : flags) {
             if (flag.startsWith("until=")) {
-                until = LogsCommand.time(
+                until = LogsCommand.parseTime(
                                 flag.substring("until=".length()),
                                 context.clock().instant())
                         .orElse(until);

@@ -33,12 +33,12 @@ public final class RemoveNetworksCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            var there = new ArrayList<>(names);
+            var targets = new ArrayList<>(names);
             if (force) {
-                there.removeAll(client.networks().inspect(names).notFound());
+                targets.removeAll(client.networks().inspect(names).notFound());
             }
-            if (!there.isEmpty()) {
-                RemovalOutput.printResult(context, client.networks().remove(there));
+            if (!targets.isEmpty()) {
+                RemovalOutput.printResult(context, client.networks().remove(targets));
             }
         }
         return ExitCode.SUCCESS.number();

@@ -30,16 +30,16 @@ final class UnsupportedNetworkOptions {
             names = "--aux-address",
             paramLabel = "KEY=ADDRESS",
             description = "Auxiliary addresses to reserve (not supported: use --ip-range)")
-    private List<String> reserved = new ArrayList<>();
+    private List<String> auxAddresses = new ArrayList<>();
 
     @Option(
             names = "--ipam-driver",
             paramLabel = "DRIVER",
             description = "IP address management (IPAM) driver; only default is supported")
-    private String manager = "default";
+    private String ipamDriver = "default";
 
     @Option(names = "--ipam-opt", paramLabel = "KEY=VALUE", description = "Set IPAM driver options (not supported)")
-    private List<String> managerOptions = new ArrayList<>();
+    private List<String> ipamOptions = new ArrayList<>();
 
     void check() throws CommandException {
         refuse(!ipv4, "cluster networks always have IPv4 addresses: omit --ipv4");
@@ -52,16 +52,16 @@ final class UnsupportedNetworkOptions {
                 "--config-only and --config-from apply to host-local networks; create those with 'docker "
                         + "network create'");
         refuse(
-                !reserved.isEmpty(),
+                !auxAddresses.isEmpty(),
                 "--aux-address is not supported: use --ip-range to restrict containers to part of the subnet");
         refuse(
-                !manager.equals("default") || !managerOptions.isEmpty(),
+                !ipamDriver.equals("default") || !ipamOptions.isEmpty(),
                 "the cluster assigns addresses itself: omit --ipam-driver and --ipam-opt");
     }
 
-    private static void refuse(boolean requested, String why) throws CommandException {
+    private static void refuse(boolean requested, String reason) throws CommandException {
         if (requested) {
-            throw CommandException.error(why);
+            throw CommandException.error(reason);
         }
     }
 }

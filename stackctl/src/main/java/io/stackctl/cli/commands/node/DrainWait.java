@@ -23,49 +23,50 @@ import java.util.stream.Collectors;
 final class DrainWait {
     private final CommandContext context;
     private final ClusterClient client;
-    private final Optional<Duration> limit;
+    private final Optional<Duration> timeout;
     private final long started = System.nanoTime();
 
-    /** An empty {@code limit} waits indefinitely. */
-    DrainWait(CommandContext context, ClusterClient client, Optional<Duration> limit) {
+    /** An empty {@code timeout} waits indefinitely. */
+    DrainWait(CommandContext context, ClusterClient client, Optional<Duration> timeout) {
         this.context = context;
         this.client = client;
-        this.limit = limit;
+        this.timeout = timeout;
     }
 
     /** {@code name} is the node as the user specified it. */
     ExitCode run(NodeId node, String name) throws ClusterException, InterruptedException {
         var message = "";
         while (true) {
-            var listed = client.tasksOn(List.of(node.value()));
-            var left = left(listed, node);
-            if (left.isEmpty()) {
+            var response = client.tasksOn(List.of(node.value()));
+            var remaining = remainingTasks(response, node);
+            if (remaining.isEmpty()) {
                 return ExitCode.SUCCESS;
             }
-            if (isDown(listed, node)) {
+            if (isDown(response, node)) {
                 context.printNotice(name
                         + " is down, so stackctl is not waiting for it; the cluster reschedules its tasks on other nodes: "
-                        + left);
+                        + remaining);
                 return ExitCode.SUCCESS;
             }
-            var pinned = pinned(node);
+            var pinned = pinnedTasks(node);
             if (!pinned.isEmpty()) {
                 context.printNotice(name + " keeps running tasks that cannot leave without their data:");
                 pinned.forEach(line -> context.printNotice("  " + line));
                 return ExitCode.CANNOT_BE_PLACED;
             }
-            if (!left.equals(message)) {
-                context.printNotice(name + " is still running " + left);
-                message = left;
+            if (!remaining.equals(message)) {
+                context.printNotice(name + " is still running " + remaining);
+                message = remaining;
             }
-            if (limit.isPresent() && System.nanoTime() - started >= limit.get().toNanos()) {
-                context.printNotice(
-                        "timeout after " + Durations.brief(limit.get()) + ": " + name + " is still running " + left
-                                + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
-                                + name + "` to see the tasks that remain");
+            if (timeout.isPresent()
+                    && System.nanoTime() - started >= timeout.get().toNanos()) {
+                context.printNotice("timeout after " + Durations.brief(timeout.get()) + ": " + name
+                        + " is still running " + remaining
+                        + "; the cluster continues to move the tasks that fit on other nodes. Run `stackctl node ps "
+                        + name + "` to see the tasks that remain");
                 return ExitCode.TIMEOUT;
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_POLL.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.DRAIN_POLL_INTERVAL.toNanos());
         }
     }
 
@@ -73,9 +74,9 @@ final class DrainWait {
      * Lists the services with tasks on the node and their task counts, such as {@code demo_web (2)}; empty if there are
      * none.
      */
-    private static String left(Responses.Tasks listed, NodeId node) {
+    private static String remainingTasks(Responses.Tasks response, NodeId node) {
         var counts = new TreeMap<String, Long>();
-        for (var service : listed.services()) {
+        for (var service : response.services()) {
             long alive = service.tasks().stream()
                     .filter(Task::alive)
                     .filter(task -> task.node().equals(Optional.of(node)))
@@ -90,13 +91,14 @@ final class DrainWait {
     }
 
     /** The tasks of a down node are in an unknown state and cannot be stopped. */
-    private static boolean isDown(Responses.Tasks listed, NodeId node) {
-        return listed.nodes().stream()
-                .anyMatch(found -> found.id().equals(node) && found.status().state() == Node.State.DOWN);
+    private static boolean isDown(Responses.Tasks response, NodeId node) {
+        return response.nodes().stream()
+                .anyMatch(candidate ->
+                        candidate.id().equals(node) && candidate.status().state() == Node.State.DOWN);
     }
 
     /** Describes the node's remaining tasks if a volume holds back every one of them; empty while any can still move. */
-    private List<String> pinned(NodeId node) throws ClusterException, InterruptedException {
+    private List<String> pinnedTasks(NodeId node) throws ClusterException, InterruptedException {
         var lines = new ArrayList<String>();
         for (var service : client.tasks(Optional.empty(), List.of()).services()) {
             for (var place : Place.all(service.tasks())) {

@@ -38,11 +38,11 @@ public final class InspectNodeCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         options.check();
         try (var client = context.connect()) {
-            var all = client.nodes();
-            var named = NodeNames.of(all, names);
+            var nodes = client.nodes();
+            var lookup = NodeNames.of(nodes, names);
             context.print(options.print(
-                    named.found(), node -> NodeDetails.of(node, all), node -> NodeDetails.pretty(node, all)));
-            named.failOnErrors(context);
+                    lookup.found(), node -> NodeDetails.of(node, nodes), node -> NodeDetails.pretty(node, nodes)));
+            lookup.failOnErrors(context);
         }
         return ExitCode.SUCCESS.number();
     }

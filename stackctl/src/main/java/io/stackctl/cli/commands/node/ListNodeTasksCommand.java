@@ -33,12 +33,12 @@ public final class ListNodeTasksCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         var printer = options.printer(context);
         try (var client = context.connect()) {
-            var named = NodeNames.of(client.nodes(), names.isEmpty() ? List.of("self") : names);
-            if (!named.found().isEmpty()) {
-                var ids = named.found().stream().map(node -> node.id().value()).toList();
+            var lookup = NodeNames.of(client.nodes(), names.isEmpty() ? List.of("self") : names);
+            if (!lookup.found().isEmpty()) {
+                var ids = lookup.found().stream().map(node -> node.id().value()).toList();
                 context.print(printer.print(client, client.tasksOn(ids)));
             }
-            named.failOnErrors(context);
+            lookup.failOnErrors(context);
         }
         return ExitCode.SUCCESS.number();
     }

@@ -87,7 +87,7 @@ public final class UpdateNodeCommand implements Callable<Integer> {
     }
 
     private ExitCode awaitDrained(ClusterClient client) throws ClusterException, InterruptedException {
-        var limit = Optional.of(timeout.orElse(Limits.WAIT)).filter(Duration::isPositive);
+        var limit = Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive);
         var found = NodeNames.find(client.nodes(), node).only();
         // A node that has been removed in the meantime has no cluster tasks to wait for.
         return found.isEmpty()

@@ -70,14 +70,14 @@ public final class AddWebhookCommand implements Callable<Integer> {
     private String url() throws CommandException {
         if (file.isEmpty()) {
             return context.terminal()
-                    .hidden("Webhook URL: ")
+                    .readPassword("Webhook URL: ")
                     .orElseThrow(() -> CommandException.error(
                             "no URL given: after the name, give a file that contains it, or - for stdin"));
         }
         try (InputStream in =
                 file.get().equals("-") ? context.terminal().in() : Files.newInputStream(Path.of(file.get()))) {
             // Twice the limit leaves room for white space, and still shows that a URL is too long.
-            return new String(in.readNBytes(2 * WebhookUrl.LENGTH), StandardCharsets.UTF_8);
+            return new String(in.readNBytes(2 * WebhookUrl.MAX_LENGTH), StandardCharsets.UTF_8);
         } catch (IOException failure) {
             // The argument may be a URL without its scheme.
             throw CommandException.error("cannot read the file with the URL: " + FileErrors.reason(failure));

@@ -57,29 +57,30 @@ public final class AttachCommand implements Callable<Integer> {
                     .findFirst()
                     .map(service -> service.spec().container().command())
                     .orElseThrow();
-            boolean input = process.openStdin() && !noInput;
-            boolean typed = input && process.tty() && context.terminal().inIsTerminal();
+            boolean forwardStdin = process.openStdin() && !noInput;
+            boolean rawMode =
+                    forwardStdin && process.tty() && context.terminal().inIsTerminal();
             var size = process.tty() ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
             var detached = new AtomicBoolean();
-            var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
-            try (var remote = client.containers().attach(task.id().value(), input, size)) {
+            var raw = rawMode ? RawTerminal.enter() : Optional.<RawTerminal>empty();
+            try (var remote = client.containers().attach(task.id().value(), forwardStdin, size)) {
                 var session = new TerminalSession(context.terminal(), remote);
                 var in = context.terminal().in();
-                if (typed) {
+                if (rawMode) {
                     session.trackWindowSize();
-                    session.feed(keys.watch(in, () -> {
+                    session.forwardInput(keys.filter(in, () -> {
                         detached.set(true);
                         remote.cancel();
                     }));
-                } else if (input) {
-                    session.feed(in);
+                } else if (forwardStdin) {
+                    session.forwardInput(in);
                 }
-                return session.show();
-            } catch (ClusterException ended) {
+                return session.streamOutput();
+            } catch (ClusterException failure) {
                 if (detached.get()) {
                     return ExitCode.SUCCESS.number();
                 }
-                throw ended;
+                throw failure;
             } finally {
                 raw.ifPresent(RawTerminal::close);
             }

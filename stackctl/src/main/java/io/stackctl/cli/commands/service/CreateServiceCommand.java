@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class CreateServiceCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
-    private final FlagValues flags = new FlagValues(ServiceFlags.ofCreate());
+    private final FlagValues flags = new FlagValues(ServiceFlags.createFlags());
 
     @Parameters(index = "0", paramLabel = "IMAGE", description = "Image to run")
     private String image = "";
@@ -50,14 +50,14 @@ public final class CreateServiceCommand implements Callable<Integer>, SpecCustom
 
     /** Stops option parsing at the image, because the remaining arguments belong to the container. */
     @Override
-    public void complete(CommandSpec spec) {
+    public void customize(CommandSpec spec) {
         flags.addTo(spec);
         spec.parser().stopAtPositional(true);
     }
 
     @Override
     public Integer call() throws Exception {
-        var spec = flags.edited(blank(), context.environment());
+        var spec = flags.applyTo(baseSpec(), context.environment());
         var request = options.request(context, spec, true);
         try (var client = context.connect()) {
             var created = client.createService(request);
@@ -68,7 +68,7 @@ public final class CreateServiceCommand implements Callable<Integer>, SpecCustom
         }
     }
 
-    private ServiceSpec blank() throws CommandException {
+    private ServiceSpec baseSpec() throws CommandException {
         var reference = ImageReference.parse(image)
                 .orElseThrow(() -> CommandException.error(
                         "invalid image reference: \"" + image + "\" is not a valid repository/tag"))

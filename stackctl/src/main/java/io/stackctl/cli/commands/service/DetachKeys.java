@@ -13,7 +13,7 @@ final class DetachKeys {
     private static final Pattern KEY = Pattern.compile("(?i)ctrl-([a-z@\\[\\\\\\]^_])|(\\p{ASCII})");
 
     /** A terminal sends Ctrl plus a letter as the letter's low five bits. */
-    private static final int CONTROL = 0x1f;
+    private static final int CONTROL_MASK = 0x1f;
 
     private final byte[] keys;
 
@@ -33,56 +33,56 @@ final class DetachKeys {
             keys[i] = (byte)
                     (key.group(1) == null
                             ? key.group(2).charAt(0)
-                            : key.group(1).toUpperCase(Locale.ROOT).charAt(0) & CONTROL);
+                            : key.group(1).toUpperCase(Locale.ROOT).charAt(0) & CONTROL_MASK);
         }
         return new DetachKeys(keys);
     }
 
     /**
-     * Filters the detach sequence out of the input and runs {@code detached} when it occurs. A partial match is
+     * Filters the detach sequence out of the input and runs {@code onDetach} when it occurs. A partial match is
      * buffered until the next key arrives.
      */
-    InputStream watch(InputStream typed, Runnable detached) {
-        return new FilterInputStream(typed) {
-            private int held;
+    InputStream filter(InputStream input, Runnable onDetach) {
+        return new FilterInputStream(input) {
+            private int matched;
 
             @Override
-            public int read(byte[] into, int begin, int length) throws IOException {
+            public int read(byte[] buffer, int offset, int length) throws IOException {
                 if (length <= keys.length) {
                     throw new IllegalArgumentException("the read buffer is too small for the buffered detach keys");
                 }
-                int end = begin;
-                while (end == begin) {
+                int end = offset;
+                while (end == offset) {
                     int next = super.read();
                     if (next < 0) {
                         return -1;
                     }
-                    end = take((byte) next, into, end);
-                    while (end < begin + length - keys.length && in.available() > 0) {
-                        end = take((byte) super.read(), into, end);
+                    end = consume((byte) next, buffer, end);
+                    while (end < offset + length - keys.length && in.available() > 0) {
+                        end = consume((byte) super.read(), buffer, end);
                     }
                 }
-                return end - begin;
+                return end - offset;
             }
 
             // Returns the new end of the data in the array.
-            private int take(byte key, byte[] into, int begin) {
-                int end = begin;
-                while (held > 0 && key != keys[held]) {
+            private int consume(byte key, byte[] buffer, int offset) {
+                int end = offset;
+                while (matched > 0 && key != keys[matched]) {
                     // The match failed, but a suffix of the buffered keys may start a new match.
-                    int left = repeated(held);
-                    System.arraycopy(keys, 0, into, end, held - left);
-                    end += held - left;
-                    held = left;
+                    int overlap = overlapLength(matched);
+                    System.arraycopy(keys, 0, buffer, end, matched - overlap);
+                    end += matched - overlap;
+                    matched = overlap;
                 }
-                if (key != keys[held]) {
-                    into[end] = key;
+                if (key != keys[matched]) {
+                    buffer[end] = key;
                     return end + 1;
                 }
-                held++;
-                if (held == keys.length) {
-                    held = 0;
-                    detached.run();
+                matched++;
+                if (matched == keys.length) {
+                    matched = 0;
+                    onDetach.run();
                 }
                 return end;
             }
@@ -90,7 +90,7 @@ final class DetachKeys {
     }
 
     /** Returns the length of the longest proper prefix of the first {@code count} keys that is also their suffix. */
-    private int repeated(int count) {
+    private int overlapLength(int count) {
         int length = count - 1;
         while (!Arrays.equals(keys, 0, length, keys, count - length, count)) {
             length--;

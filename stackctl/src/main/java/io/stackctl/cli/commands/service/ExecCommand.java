@@ -47,12 +47,12 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
     @Option(
             names = {"-t", "--tty"},
             description = "Allocate a pseudo-TTY")
-    private boolean terminal;
+    private boolean tty;
 
     @Option(
             names = {"-T", "--no-tty"},
             description = "Do not allocate a pseudo-TTY (overrides -t)")
-    private boolean noTerminal;
+    private boolean noTty;
 
     @Mixin
     private final ProcessOptions process = new ProcessOptions();
@@ -66,43 +66,43 @@ public final class ExecCommand implements Callable<Integer>, SpecCustomizer {
 
     /** Stops option parsing at the task, because the remaining arguments belong to the command. */
     @Override
-    public void complete(CommandSpec spec) {
+    public void customize(CommandSpec spec) {
         spec.parser().stopAtPositional(true);
     }
 
     @Override
     public Integer call() throws Exception {
         var program = ContainerArguments.program(target, command);
-        boolean typed = terminal && !noTerminal && interactive;
-        if (typed && !context.terminal().inIsTerminal()) {
+        boolean rawMode = tty && !noTty && interactive;
+        if (rawMode && !context.terminal().inIsTerminal()) {
             throw CommandException.error("the input device is not a TTY: omit -t, or pass -T");
         }
         try (var client = context.connect()) {
-            var order = order(
+            var request = execRequest(
                     RunningTask.find(client, LocalProject.service(context, client, target))
                             .id()
                             .value(),
                     program);
-            var raw = typed ? RawTerminal.enter() : Optional.<RawTerminal>empty();
-            try (var remote = client.containers().exec(order)) {
+            var raw = rawMode ? RawTerminal.enter() : Optional.<RawTerminal>empty();
+            try (var remote = client.containers().exec(request)) {
                 var session = new TerminalSession(context.terminal(), remote);
                 if (interactive) {
-                    session.feed(context.terminal().in());
+                    session.forwardInput(context.terminal().in());
                 }
                 if (raw.isPresent()) {
                     session.trackWindowSize();
                 }
-                return session.show();
+                return session.streamOutput();
             } finally {
                 raw.ifPresent(RawTerminal::close);
             }
         }
     }
 
-    private RemoteCommand.Order order(String task, List<String> program) {
-        var variables = LocalVariables.of(process.environment, context.environment());
-        var size = terminal && !noTerminal ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
-        return new RemoteCommand.Order(
+    private RemoteCommand.Request execRequest(String task, List<String> program) {
+        var variables = LocalVariables.resolve(process.environment, context.environment());
+        var size = tty && !noTty ? Optional.of(TerminalSession.size()) : Optional.<Size>empty();
+        return new RemoteCommand.Request(
                 task, program, variables, process.user, process.directory, size, interactive, privileged);
     }
 }

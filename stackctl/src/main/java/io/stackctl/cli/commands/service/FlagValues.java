@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.OptionSpec;
 /** Registers the service flags with picocli and collects their values. */
 final class FlagValues {
     private final List<Flag> flags;
-    private final Map<Flag, Kept> given = new HashMap<>();
+    private final Map<Flag, ValueHolder> holders = new HashMap<>();
 
     FlagValues(List<Flag> flags) {
         this.flags = flags;
@@ -29,13 +29,13 @@ final class FlagValues {
     void addTo(CommandSpec command) {
         for (var flag : flags) {
             for (var name : flag.names()) {
-                Optional.ofNullable(command.findOption(name)).ifPresent(other -> giveUp(command, other, name));
+                Optional.ofNullable(command.findOption(name)).ifPresent(other -> removeName(command, other, name));
             }
             command.addOption(option(flag));
         }
     }
 
-    private static void giveUp(CommandSpec command, OptionSpec option, String name) {
+    private static void removeName(CommandSpec command, OptionSpec option, String name) {
         var others = Arrays.stream(option.names())
                 .filter(other -> !other.equals(name))
                 .toArray(String[]::new);
@@ -47,9 +47,9 @@ final class FlagValues {
         var option = OptionSpec.builder(flag.names().toArray(String[]::new))
                 .description(flag.description().replace("%", "%%"))
                 .paramLabel(flag.label());
-        var kept = new Kept();
-        given.put(flag, kept);
-        option.getter(kept).setter(kept);
+        var holder = new ValueHolder();
+        holders.put(flag, holder);
+        option.getter(holder).setter(holder);
         return flag.kind() == Flag.Kind.SWITCH
                 ? option.type(boolean.class).arity("0..1").fallbackValue("true").build()
                 : option.type(List.class)
@@ -59,7 +59,7 @@ final class FlagValues {
     }
 
     /** Holds one flag's value. picocli reads it back to append the next occurrence. */
-    private static final class Kept implements IGetter, ISetter {
+    private static final class ValueHolder implements IGetter, ISetter {
         private @Nullable Object value;
 
         @Override
@@ -79,14 +79,14 @@ final class FlagValues {
         List<String> values() {
             return switch (value) {
                 case null -> List.of();
-                case List<?> several -> several.stream().map(String::valueOf).toList();
-                case Object one -> List.of(one.toString());
+                case List<?> list -> list.stream().map(String::valueOf).toList();
+                case Object single -> List.of(single.toString());
             };
         }
     }
 
     private List<String> values(Flag flag) {
-        return Optional.ofNullable(given.get(flag)).map(Kept::values).orElse(List.of());
+        return Optional.ofNullable(holders.get(flag)).map(ValueHolder::values).orElse(List.of());
     }
 
     boolean has(String name) {
@@ -98,9 +98,9 @@ final class FlagValues {
         return flags.stream().allMatch(flag -> values(flag).isEmpty());
     }
 
-    ServiceSpec edited(ServiceSpec spec, Map<String, String> ofUser) throws CommandException {
+    ServiceSpec applyTo(ServiceSpec spec, Map<String, String> environment) throws CommandException {
         try {
-            return ServiceFlags.edited(spec, flags, this::values, ofUser);
+            return ServiceFlags.applyAll(spec, flags, this::values, environment);
         } catch (FlagException invalid) {
             throw CommandException.error(String.valueOf(invalid.getMessage()));
         }

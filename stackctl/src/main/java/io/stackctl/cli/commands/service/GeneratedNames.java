@@ -13,13 +13,13 @@ final class GeneratedNames {
             "anchor", "badger", "beacon", "cedar", "comet", "falcon", "fjord", "harbor", "heron", "juniper", "lantern",
             "maple", "meadow", "otter", "pebble", "pelican", "quartz", "raven", "river", "sparrow", "summit", "thistle",
             "tiger", "walnut", "willow", "wren");
-    private static final int NUMBERS = 1000;
+    private static final int SUFFIX_BOUND = 1000;
 
     private GeneratedNames() {}
 
     static String next() {
         var random = new SecureRandom();
         return ADJECTIVES.get(random.nextInt(ADJECTIVES.size())) + "_" + NOUNS.get(random.nextInt(NOUNS.size()))
-                + random.nextInt(NUMBERS);
+                + random.nextInt(SUFFIX_BOUND);
     }
 }

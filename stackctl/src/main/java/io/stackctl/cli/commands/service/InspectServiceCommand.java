@@ -42,7 +42,7 @@ public final class InspectServiceCommand implements Callable<Integer> {
             var response = client.services(Optional.empty(), services);
             context.print(
                     options.print(response.services(), ServiceDetails::of, service -> ServiceSummary.of(service, now)));
-            ServiceNames.refuse(context, client, response.notFound());
+            ServiceNames.failIfMissing(context, client, response.notFound());
         }
         return ExitCode.SUCCESS.number();
     }

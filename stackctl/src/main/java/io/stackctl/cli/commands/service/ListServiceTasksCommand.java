@@ -35,7 +35,7 @@ public final class ListServiceTasksCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var tasks = client.tasks(Optional.empty(), services);
             context.print(printer.print(client, tasks));
-            ServiceNames.refuse(context, client, tasks.notFound());
+            ServiceNames.failIfMissing(context, client, tasks.notFound());
         }
         return ExitCode.SUCCESS.number();
     }

@@ -11,13 +11,13 @@ import java.util.Map;
 final class LocalVariables {
     private LocalVariables() {}
 
-    static List<String> of(List<String> given, Map<String, String> own) {
+    static List<String> resolve(List<String> arguments, Map<String, String> environment) {
         var variables = new ArrayList<String>();
-        for (var variable : given) {
+        for (var variable : arguments) {
             if (variable.contains("=")) {
                 variables.add(variable);
-            } else if (own.containsKey(variable)) {
-                variables.add(variable + "=" + own.get(variable));
+            } else if (environment.containsKey(variable)) {
+                variables.add(variable + "=" + environment.get(variable));
             }
         }
         return variables;

@@ -15,16 +15,16 @@ import java.util.Set;
 
 /** Builds the prefix of a log line: {@code demo_web.1.x1y2z3a4b5c6@node-1 | }. */
 final class LogPrefixes {
-    private static final int SHORT_ID = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     private final ClusterClient client;
     private final Options options;
     private final Map<String, String> byTask = new HashMap<>();
     private final Set<String> unknown = new HashSet<>();
-    private int widest;
+    private int maxWidth;
 
     /** The prefix format. */
-    record Options(boolean resolve, boolean cutIds, boolean taskIds, boolean timestamps) {}
+    record Options(boolean resolve, boolean truncateIds, boolean taskIds, boolean timestamps) {}
 
     LogPrefixes(ClusterClient client, Options options) {
         this.client = client;
@@ -32,17 +32,17 @@ final class LogPrefixes {
     }
 
     /** Fetches the task list again for a new task. A task that cannot be found is shown by its IDs. */
-    String of(LoggedLine line) throws ClusterException, InterruptedException {
+    String prefixFor(LoggedLine line) throws ClusterException, InterruptedException {
         if (!byTask.containsKey(line.taskId()) && unknown.add(line.taskId())) {
-            learn(client.tasks(Optional.empty(), List.of()));
+            cacheNames(client.tasks(Optional.empty(), List.of()));
         }
         String name = Optional.ofNullable(byTask.get(line.taskId()))
                 .orElseGet(() -> line.serviceId() + "." + line.taskId() + "@" + line.nodeId());
-        widest = Math.max(widest, name.length());
-        return (options.timestamps() ? line.at() + " " : "") + name + " ".repeat(widest - name.length() + 4) + "| ";
+        maxWidth = Math.max(maxWidth, name.length());
+        return (options.timestamps() ? line.at() + " " : "") + name + " ".repeat(maxWidth - name.length() + 4) + "| ";
     }
 
-    private void learn(Tasks response) {
+    private void cacheNames(Tasks response) {
         Map<String, String> hostnames = new HashMap<>();
         response.nodes()
                 .forEach(node ->
@@ -59,17 +59,18 @@ final class LogPrefixes {
     private String name(String service, Task task, Map<String, String> hostnames) {
         String slot = switch (task.slot()) {
             case Slot.Replica(int number) -> Integer.toString(number);
-            case Slot.OnNode(var node) -> cut(node.value());
+            case Slot.OnNode(var node) -> truncate(node.value());
         };
-        String id = options.taskIds() ? "." + cut(task.id().value()) : "";
+        String id = options.taskIds() ? "." + truncate(task.id().value()) : "";
         String node = task.node()
-                .map(known ->
-                        options.resolve() ? hostnames.getOrDefault(known.value(), known.value()) : cut(known.value()))
+                .map(nodeId -> options.resolve()
+                        ? hostnames.getOrDefault(nodeId.value(), nodeId.value())
+                        : truncate(nodeId.value()))
                 .orElse("");
         return service + "." + slot + id + "@" + node;
     }
 
-    private String cut(String id) {
-        return options.cutIds() && id.length() > SHORT_ID ? id.substring(0, SHORT_ID) : id;
+    private String truncate(String id) {
+        return options.truncateIds() && id.length() > SHORT_ID_LENGTH ? id.substring(0, SHORT_ID_LENGTH) : id;
     }
 }

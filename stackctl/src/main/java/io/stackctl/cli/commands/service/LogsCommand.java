@@ -97,7 +97,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     /** The services or tasks to request when the target is not a stack. */
     private List<String> targets = List.of();
 
-    private boolean implied;
+    private boolean fromProject;
 
     public LogsCommand(CommandContext context) {
         this.context = context;
@@ -107,22 +107,22 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     public boolean useProject() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> target = name);
-        implied = true;
+        fromProject = true;
         return project.isPresent();
     }
 
     @Override
     public Integer call() throws Exception {
         Instant now = context.clock().instant();
-        var sinceTime = time(since, now);
-        var untilTime = time(until, now);
-        var lines = lines();
+        var sinceTime = parseTime(since, now);
+        var untilTime = parseTime(until, now);
+        var lines = parseTail();
         try (var client = context.connect()) {
-            if (!implied) {
+            if (!fromProject) {
                 target = LocalProject.stackOrService(context, client, target);
             }
-            boolean stack = implied || isStack(client);
-            if (implied) {
+            boolean stack = fromProject || isStack(client);
+            if (fromProject) {
                 LocalProject.requireDeployed(client, target);
             }
             var request = new Requests.Logs(
@@ -142,9 +142,9 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     }
 
     /** Warns and continues, so that the available logs are still shown. */
-    private void warn(String why) {
+    private void warn(String reason) {
         incomplete = true;
-        context.terminal().err().println("warning: incomplete log stream: " + why);
+        context.terminal().err().println("warning: incomplete log stream: " + reason);
     }
 
     /** A service takes precedence over a stack of the same name. An unknown name fails with a suggestion. */
@@ -163,18 +163,18 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
             if (service.tasks().stream().anyMatch(task -> task.id().value().startsWith(target))) {
                 return false;
             }
-            var named = service.tasks().stream()
-                    .filter(task -> TaskNames.fits(target, service.name(), task))
+            var taskIds = service.tasks().stream()
+                    .filter(task -> TaskNames.matches(target, service.name(), task))
                     .map(task -> task.id().value())
                     .toList();
-            if (!named.isEmpty()) {
-                targets = named;
+            if (!taskIds.isEmpty()) {
+                targets = taskIds;
                 return false;
             }
         }
         throw CommandException.error("no such task or service: " + target
                 + Suggestion.nearest(target, known)
-                        .map(near -> " (did you mean " + near + "?)")
+                        .map(suggestion -> " (did you mean " + suggestion + "?)")
                         .orElse(""));
     }
 
@@ -182,7 +182,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
         var stream =
                 line.stderr() ? context.terminal().err() : context.terminal().out();
         if (!raw) {
-            stream.print(prefixes.of(line));
+            stream.print(prefixes.prefixFor(line));
         } else if (timestamps) {
             stream.print(line.at() + " ");
         }
@@ -198,7 +198,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
 
     /** A line that needs no escape keeps its bytes, whatever their encoding. */
     private byte[] escaped(byte[] bytes) {
-        if (raw && !WorkflowCommands.wanted(context.environment())) {
+        if (raw && !WorkflowCommands.isGitHubActions(context.environment())) {
             return bytes;
         }
         var text = new String(bytes, StandardCharsets.UTF_8);
@@ -208,7 +208,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
         return safe.equals(line) ? bytes : safe.getBytes(StandardCharsets.UTF_8);
     }
 
-    private Optional<Long> lines() throws CommandException {
+    private Optional<Long> parseTail() throws CommandException {
         if (tail.equals("all")) {
             return Optional.empty();
         }
@@ -218,7 +218,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
         return Optional.of(Long.valueOf(tail));
     }
 
-    public static Optional<Instant> time(String text, Instant now) throws CommandException {
+    public static Optional<Instant> parseTime(String text, Instant now) throws CommandException {
         if (text.isEmpty()) {
             return Optional.empty();
         }

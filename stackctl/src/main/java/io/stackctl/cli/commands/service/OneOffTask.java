@@ -17,14 +17,15 @@ final class OneOffTask {
     private OneOffTask() {}
 
     /** Overrides for the source service or image; an empty value overrides nothing. */
-    record Changes(List<String> command, List<String> environment, String user, String directory) {}
+    record Overrides(List<String> command, List<String> environment, String user, String directory) {}
 
-    static ServiceSpec like(ServiceSpec service, String name, Changes changes) {
-        return RunOnce.like(service, name, changed(service.container().command(), changes), new Mode.Replicated(1));
+    static ServiceSpec fromService(ServiceSpec service, String name, Overrides overrides) {
+        return RunOnce.like(
+                service, name, applyOverrides(service.container().command(), overrides), new Mode.Replicated(1));
     }
 
-    static ServiceSpec of(String image, String name, Changes changes) {
-        return like(NewService.of(name, image), name, changes);
+    static ServiceSpec fromImage(String image, String name, Overrides overrides) {
+        return fromService(NewService.of(name, image), name, overrides);
     }
 
     /** Returns the newest task. A task that was lost before it was allowed to start has a replacement. */
@@ -33,28 +34,29 @@ final class OneOffTask {
     }
 
     /** Whether the task has finished for good. */
-    static boolean isOver(Task task) {
+    static boolean isFinished(Task task) {
         return !task.alive() && !(task.phase() == Phase.ORPHANED && task.wanted());
     }
 
-    private static Command changed(Command command, Changes changes) {
+    private static Command applyOverrides(Command command, Overrides overrides) {
         var environment = new ArrayList<>(command.environment());
-        for (var variable : changes.environment()) {
+        for (var variable : overrides.environment()) {
             environment.removeIf(old -> name(old).equals(name(variable)));
             environment.add(variable);
         }
         environment.sort(String::compareTo);
-        var once = RunOnce.arguments(command, changes.command().isEmpty() ? command.arguments() : changes.command());
+        var base =
+                RunOnce.arguments(command, overrides.command().isEmpty() ? command.arguments() : overrides.command());
         return new Command(
-                once.entrypoint(),
-                once.arguments(),
+                base.entrypoint(),
+                base.arguments(),
                 environment,
-                changes.directory().isEmpty() ? command.workingDirectory() : Optional.of(changes.directory()),
-                changes.user().isEmpty() ? command.user() : Optional.of(changes.user()),
-                once.groups(),
-                once.tty(),
-                once.openStdin(),
-                once.init());
+                overrides.directory().isEmpty() ? command.workingDirectory() : Optional.of(overrides.directory()),
+                overrides.user().isEmpty() ? command.user() : Optional.of(overrides.user()),
+                base.groups(),
+                base.tty(),
+                base.openStdin(),
+                base.init());
     }
 
     private static String name(String variable) {

@@ -29,13 +29,13 @@ import picocli.CommandLine.Parameters;
         })
 public final class PortForwardCommand implements Callable<Integer> {
     private static final String LOOPBACK = "127.0.0.1";
-    private static final int LAST_PORT = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     /** The first log format whose managers forward ports. Older ones would take the request for an empty command. */
-    private static final int FORMAT = 8;
+    private static final int MIN_FORMAT = 8;
 
     /** Half of a node's limit on commands, so that exec still works. Further connections wait. */
-    private static final int CONNECTIONS = 32;
+    private static final int MAX_CONNECTIONS = 32;
 
     private final CommandContext context;
 
@@ -55,19 +55,19 @@ public final class PortForwardCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         int colon = ports.indexOf(':');
-        int port = port(ports.substring(colon + 1), 1);
-        int local = colon < 0 ? port : port(ports.substring(0, colon), 0);
+        int port = parsePort(ports.substring(colon + 1), 1);
+        int localPort = colon < 0 ? port : parsePort(ports.substring(0, colon), 0);
         try (var client = context.connect()) {
             requireSupport(client);
             var name = LocalProject.service(context, client, target);
             // This needs the same rights, so a missing role is reported now and not at the first connection.
             var _ = client.containers()
                     .fileKind(RunningTask.find(client, name).id().value(), "/");
-            try (var listener = listen(local, port)) {
+            try (var listener = listen(localPort, port)) {
                 context.printLine(
                         "Forwarding " + LOOPBACK + ":" + listener.getLocalPort() + " to " + name + ":" + port);
                 context.terminal().flush();
-                var permits = new Semaphore(CONNECTIONS);
+                var permits = new Semaphore(MAX_CONNECTIONS);
                 while (true) {
                     permits.acquire();
                     var socket = listener.accept();
@@ -83,11 +83,11 @@ public final class PortForwardCommand implements Callable<Integer> {
         }
     }
 
-    private int port(String text, int least) throws CommandException {
+    private int parsePort(String text, int min) throws CommandException {
         int number = text.matches("[0-9]{1,5}") ? Integer.parseInt(text) : -1;
-        if (number < least || number > LAST_PORT) {
+        if (number < min || number > MAX_PORT) {
             throw CommandException.error(
-                    "invalid port " + ports + ": expected PORT or LOCAL:PORT, with TCP ports from 1 to " + LAST_PORT);
+                    "invalid port " + ports + ": expected PORT or LOCAL:PORT, with TCP ports from 1 to " + MAX_PORT);
         }
         return number;
     }
@@ -96,18 +96,18 @@ public final class PortForwardCommand implements Callable<Integer> {
             throws CommandException, ClusterException, InterruptedException {
         for (var node : client.nodes().nodes()) {
             int format = node.description().formats();
-            if (node.role() == Node.Role.MANAGER && format > 0 && format < FORMAT) {
+            if (node.role() == Node.Role.MANAGER && format > 0 && format < MIN_FORMAT) {
                 throw CommandException.error("manager " + node.description().hostname()
                         + " is too old to forward ports; run stackctl cluster upgrade");
             }
         }
     }
 
-    private static ServerSocket listen(int local, int port) throws CommandException {
+    private static ServerSocket listen(int localPort, int port) throws CommandException {
         try {
-            return new ServerSocket(local, 0, InetAddress.ofLiteral(LOOPBACK));
+            return new ServerSocket(localPort, 0, InetAddress.ofLiteral(LOOPBACK));
         } catch (IOException failure) {
-            throw CommandException.error("cannot listen on " + LOOPBACK + ":" + local + ": " + failure.getMessage()
+            throw CommandException.error("cannot listen on " + LOOPBACK + ":" + localPort + ": " + failure.getMessage()
                     + "; choose another local port, or use 0:" + port + " for a free one");
         }
     }
@@ -132,7 +132,7 @@ public final class PortForwardCommand implements Callable<Integer> {
     }
 
     private static void send(Socket socket, RemoteCommand remote) {
-        var buffer = new byte[Limits.COPY_BYTES];
+        var buffer = new byte[Limits.COPY_BUFFER_SIZE];
         try {
             var input = socket.getInputStream();
             for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {

@@ -31,11 +31,11 @@ public final class RollbackServiceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            return back(context, client, wait, service).number();
+            return rollBack(context, client, wait, service).number();
         }
     }
 
-    static ExitCode back(CommandContext context, ClusterClient client, WaitOptions wait, String service)
+    static ExitCode rollBack(CommandContext context, ClusterClient client, WaitOptions wait, String service)
             throws Exception {
         var started = client.rollbackService(service);
         context.printLine(service);

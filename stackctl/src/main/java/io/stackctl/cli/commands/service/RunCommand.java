@@ -56,7 +56,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
 
     @Parameters(index = "0", paramLabel = "SERVICE|IMAGE", description = "Service or image to base the container on")
-    private String model = "";
+    private String source = "";
 
     @Parameters(
             index = "1..*",
@@ -94,68 +94,70 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
 
     /** Stops option parsing at the service, because the remaining arguments belong to the command. */
     @Override
-    public void complete(CommandSpec spec) {
+    public void customize(CommandSpec spec) {
         spec.parser().stopAtPositional(true);
     }
 
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            if (BARE_NAME.matcher(model).matches()) {
-                model = LocalProject.service(context, client, model);
+            if (BARE_NAME.matcher(source).matches()) {
+                source = LocalProject.service(context, client, source);
             }
-            var service = client.services(Optional.empty(), List.of(model)).services().stream()
-                    .filter(found -> found.name().equals(model)
-                            || found.service().id().value().equals(model))
+            var service = client.services(Optional.empty(), List.of(source)).services().stream()
+                    .filter(candidate -> candidate.name().equals(source)
+                            || candidate.service().id().value().equals(source))
                     .findFirst();
-            var changes = new OneOffTask.Changes(
+            var overrides = new OneOffTask.Overrides(
                     ContainerArguments.withoutSeparator(command),
-                    LocalVariables.of(process.environment, context.environment()),
+                    LocalVariables.resolve(process.environment, context.environment()),
                     process.user,
                     process.directory);
             if (service.isEmpty()) {
                 checkImage(client);
             }
             var spec = service.isPresent()
-                    ? OneOffTask.like(service.get().spec(), name(service.get().name()), changes)
-                    : OneOffTask.of(image(), name("run"), changes);
+                    ? OneOffTask.fromService(
+                            service.get().spec(), name(service.get().name()), overrides)
+                    : OneOffTask.fromImage(image(), name("run"), overrides);
             var created = client.createService(request(spec, service.isEmpty()));
             if (detach) {
                 context.printLine(created.name());
                 return ExitCode.SUCCESS.number();
             }
             try (var _ = new Interruption(() -> end(client, created.id()))) {
-                return followToEnd(client, created.id());
+                return followAndCleanUp(client, created.id());
             }
         }
     }
 
     /** Treats a bare name that resembles a service's name as a typo, rather than run an unrelated public image. */
     private void checkImage(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
-        if (!BARE_NAME.matcher(model).matches()) {
+        if (!BARE_NAME.matcher(source).matches()) {
             return;
         }
         var known = client.services(Optional.empty(), List.of()).services().stream()
                 .map(ServiceState::name)
                 .toList();
-        var meant = Suggestion.nearest(model, known);
-        if (meant.isPresent()) {
-            throw CommandException.error("no such service: " + model + " (did you mean " + meant.get()
-                    + "?); to run an image with that name, specify " + model + ":latest");
+        var suggestion = Suggestion.nearest(source, known);
+        if (suggestion.isPresent()) {
+            throw CommandException.error("no such service: " + source + " (did you mean " + suggestion.get()
+                    + "?); to run an image with that name, specify " + source + ":latest");
         }
     }
 
-    private String name(String start) {
+    private String name(String prefix) {
         if (!name.isEmpty()) {
             return name;
         }
-        var end = "-run-%06x".formatted(ThreadLocalRandom.current().nextInt(1 << 24));
-        return start.substring(0, Math.min(start.length(), DnsName.LONGEST - end.length())) + end;
+        var suffix = "-run-%06x".formatted(ThreadLocalRandom.current().nextInt(1 << 24));
+        return prefix.substring(0, Math.min(prefix.length(), DnsName.LONGEST - suffix.length())) + suffix;
     }
 
     private String image() throws CommandException {
-        return ImageReference.parse(model)
-                .orElseThrow(() -> CommandException.error("no such service, and not a valid image reference: " + model))
+        return ImageReference.parse(source)
+                .orElseThrow(
+                        () -> CommandException.error("no such service, and not a valid image reference: " + source))
                 .withTag();
     }
 
@@ -168,7 +170,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     /** Cleans up the service even if following it fails. */
-    private int followToEnd(ClusterClient client, String id)
+    private int followAndCleanUp(ClusterClient client, String id)
             throws CommandException, ClusterException, InterruptedException {
         try {
             return follow(client, id);
@@ -183,17 +185,18 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         try (var feed = client.logs(request, this::warn)) {
             var message = "";
             while (true) {
-                var line = feed.next(Limits.TASK_POLL);
+                var line = feed.next(Limits.TASK_POLL_INTERVAL);
                 if (line.isPresent()) {
                     print(line.get());
                     continue;
                 }
                 var tasks = tasks(client, id);
                 var task = OneOffTask.current(tasks.services().getFirst().tasks());
-                if (task.filter(OneOffTask::isOver).isPresent()) {
+                if (task.filter(OneOffTask::isFinished).isPresent()) {
                     return end(feed, task.get());
                 }
-                var problem = task.flatMap(it -> problem(it, tasks.nodes())).orElse("");
+                var problem =
+                        task.flatMap(current -> problem(current, tasks.nodes())).orElse("");
                 if (!problem.isEmpty() && !problem.equals(message)) {
                     message = problem;
                     warn(problem);
@@ -251,8 +254,8 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         stream.flush();
     }
 
-    private void warn(String why) {
-        context.terminal().err().println("warning: " + why);
+    private void warn(String message) {
+        context.terminal().err().println("warning: " + message);
     }
 
     /** Removes the service. Also called when the user interrupts the command. */
@@ -262,9 +265,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         }
         try {
             client.removeServices(List.of(id));
-        } catch (ClusterException left) {
-            warn("could not remove the one-off service (run stackctl service rm " + id + "): " + left.getMessage());
-        } catch (InterruptedException stopping) {
+        } catch (ClusterException failure) {
+            warn("could not remove the one-off service (run stackctl service rm " + id + "): " + failure.getMessage());
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -16,7 +16,7 @@ import java.util.function.BiPredicate;
 /** Resolves a service or task name to the task whose container a command should use. */
 public final class RunningTask {
     /** The minimum length of an ID prefix; anything shorter is probably a typo. */
-    private static final int ID_LEAST = 4;
+    private static final int MIN_ID_PREFIX_LENGTH = 4;
 
     private RunningTask() {}
 
@@ -31,14 +31,14 @@ public final class RunningTask {
 
     static Task find(List<ServiceState> services, String name) throws CommandException {
         var service = services.stream()
-                .filter(known -> known.name().equals(name)
-                        || known.service().id().value().equals(name))
+                .filter(candidate -> candidate.name().equals(name)
+                        || candidate.service().id().value().equals(name))
                 .findFirst();
-        var meant = service.isPresent() ? service.get().tasks() : tasks(services, name);
-        if (service.isEmpty() && meant.isEmpty()) {
-            throw unknown(name, services);
+        var candidates = service.isPresent() ? service.get().tasks() : tasks(services, name);
+        if (service.isEmpty() && candidates.isEmpty()) {
+            throw notFound(name, services);
         }
-        return meant.stream()
+        return candidates.stream()
                 .filter(task -> task.phase().started())
                 .min(Comparator.comparing((Task task) -> task.phase() != Phase.RUNNING)
                         .thenComparing(Task::slot)
@@ -49,30 +49,30 @@ public final class RunningTask {
 
     /** A name takes precedence over an ID prefix, which must be unique. */
     private static List<Task> tasks(List<ServiceState> services, String name) throws CommandException {
-        var named = tasks(services, (service, task) -> TaskNames.fits(name, service, task));
-        if (!named.isEmpty() || name.length() < ID_LEAST) {
-            return named;
+        var byName = tasks(services, (service, task) -> TaskNames.matches(name, service, task));
+        if (!byName.isEmpty() || name.length() < MIN_ID_PREFIX_LENGTH) {
+            return byName;
         }
-        var started = tasks(services, (_, task) -> task.id().value().startsWith(name));
-        if (started.size() > 1) {
+        var byIdPrefix = tasks(services, (_, task) -> task.id().value().startsWith(name));
+        if (byIdPrefix.size() > 1) {
             throw CommandException.error("several task IDs start with " + name + ": use a longer prefix");
         }
-        return started;
+        return byIdPrefix;
     }
 
-    /** {@code wanted} receives the service's name and the task. */
-    private static List<Task> tasks(List<ServiceState> services, BiPredicate<String, Task> wanted) {
+    /** {@code filter} receives the service's name and the task. */
+    private static List<Task> tasks(List<ServiceState> services, BiPredicate<String, Task> filter) {
         return services.stream()
-                .flatMap(service -> service.tasks().stream().filter(task -> wanted.test(service.name(), task)))
+                .flatMap(service -> service.tasks().stream().filter(task -> filter.test(service.name(), task)))
                 .toList();
     }
 
-    private static CommandException unknown(String name, List<ServiceState> services) {
+    private static CommandException notFound(String name, List<ServiceState> services) {
         var known = new ArrayList<String>();
         services.forEach(service -> known.add(service.name()));
         return CommandException.error("no such task or service: " + name
                 + Suggestion.nearest(name, known)
-                        .map(near -> " (did you mean " + near + "?)")
+                        .map(suggestion -> " (did you mean " + suggestion + "?)")
                         .orElse(""));
     }
 }

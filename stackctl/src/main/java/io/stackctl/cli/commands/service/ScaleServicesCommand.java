@@ -43,16 +43,16 @@ public final class ScaleServicesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var wanted = wanted();
+        var replicaCounts = parseTargets();
         var scaled = new ArrayList<ServiceChanged>();
         try (var client = context.connect()) {
-            for (var target : wanted.entrySet()) {
+            for (var target : replicaCounts.entrySet()) {
                 scaled.add(scale(client, target.getKey(), target.getValue()));
                 context.printLine(target.getKey() + " scaled to " + target.getValue());
             }
-            var waiting = new ServiceWait(context, client, wait);
+            var serviceWait = new ServiceWait(context, client, wait);
             for (var changed : scaled) {
-                var code = waiting.run(AwaitedService.SCALING, changed);
+                var code = serviceWait.run(AwaitedService.SCALING, changed);
                 if (code != ExitCode.SUCCESS) {
                     return code.number();
                 }
@@ -61,8 +61,8 @@ public final class ScaleServicesCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private SequencedMap<String, Integer> wanted() throws CommandException {
-        var wanted = new LinkedHashMap<String, Integer>();
+    private SequencedMap<String, Integer> parseTargets() throws CommandException {
+        var replicaCounts = new LinkedHashMap<String, Integer>();
         for (var target : targets) {
             int equals = target.indexOf('=');
             if (equals < 1) {
@@ -74,9 +74,9 @@ public final class ScaleServicesCommand implements Callable<Integer> {
                 throw CommandException.error(target.substring(0, equals) + ": invalid replicas value " + number
                         + ": expected a whole number, 0 or more");
             }
-            wanted.put(target.substring(0, equals), Integer.valueOf(number));
+            replicaCounts.put(target.substring(0, equals), Integer.valueOf(number));
         }
-        return wanted;
+        return replicaCounts;
     }
 
     private static ServiceChanged scale(ClusterClient client, String name, int replicas) throws Exception {

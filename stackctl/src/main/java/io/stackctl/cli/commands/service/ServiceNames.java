@@ -18,21 +18,21 @@ final class ServiceNames {
             throws CommandException, ClusterException, InterruptedException {
         var found = client.services(Optional.empty(), List.of(nameOrId)).services();
         if (found.isEmpty()) {
-            throw CommandException.error(missing(client, List.of(nameOrId)));
+            throw CommandException.error(notFoundMessage(client, List.of(nameOrId)));
         }
         return found.getFirst();
     }
 
     /** Fails if any service was not found. Call it after handling the services that were found. */
-    static void refuse(CommandContext context, ClusterClient client, List<String> missing)
+    static void failIfMissing(CommandContext context, ClusterClient client, List<String> missing)
             throws CommandException, ClusterException, InterruptedException {
         if (!missing.isEmpty()) {
             context.terminal().flush();
-            throw CommandException.error(missing(client, missing));
+            throw CommandException.error(notFoundMessage(client, missing));
         }
     }
 
-    private static String missing(ClusterClient client, List<String> names)
+    private static String notFoundMessage(ClusterClient client, List<String> names)
             throws ClusterException, InterruptedException {
         var known = client.services(Optional.empty(), List.of()).services().stream()
                 .map(ServiceState::name)
@@ -42,7 +42,7 @@ final class ServiceNames {
                 names.stream()
                         .map(name -> "no such service: " + name
                                 + Suggestion.nearest(name, known)
-                                        .map(near -> " (did you mean " + near + "?)")
+                                        .map(suggestion -> " (did you mean " + suggestion + "?)")
                                         .orElse(""))
                         .toList());
     }

@@ -29,12 +29,12 @@ final class ServiceOptions {
             description = "Proceed even if no known node can run some tasks; those tasks stay pending")
     private boolean allowPending;
 
-    /** {@code imageChosen} is true if the image is new, so that its digest needs resolving. */
-    Requests.Service request(CommandContext context, ServiceSpec spec, boolean imageChosen)
+    /** {@code newImage} is true if the image is new, so that its digest needs resolving. */
+    Requests.Service request(CommandContext context, ServiceSpec spec, boolean newImage)
             throws CommandException, InterruptedException {
         var credentials = registryAuth
                 ? RegistryCredentials.of(context, List.of(spec.container().image()))
                 : new TreeMap<String, String>();
-        return new Requests.Service(spec, imageChosen && !noResolve, allowPending || wait.detach, credentials);
+        return new Requests.Service(spec, newImage && !noResolve, allowPending || wait.detach, credentials);
     }
 }

@@ -10,15 +10,15 @@ final class TaskNames {
     private TaskNames() {}
 
     /** Whether the name refers to the task. IDs may be truncated, as they are in most output. */
-    static boolean fits(String name, String service, Task task) {
+    static boolean matches(String name, String service, Task task) {
         if (!name.startsWith(service + ".")) {
             return false;
         }
-        var rest = name.substring(service.length() + 1).split("\\.", 2);
-        boolean place = switch (task.slot()) {
-            case Slot.Replica(int number) -> rest[0].equals(Integer.toString(number));
-            case Slot.OnNode(var node) -> !rest[0].isEmpty() && node.value().startsWith(rest[0]);
+        var parts = name.substring(service.length() + 1).split("\\.", 2);
+        boolean slotMatches = switch (task.slot()) {
+            case Slot.Replica(int number) -> parts[0].equals(Integer.toString(number));
+            case Slot.OnNode(var node) -> !parts[0].isEmpty() && node.value().startsWith(parts[0]);
         };
-        return place && (rest.length == 1 || task.id().value().startsWith(rest[1]));
+        return slotMatches && (parts.length == 1 || task.id().value().startsWith(parts[1]));
     }
 }

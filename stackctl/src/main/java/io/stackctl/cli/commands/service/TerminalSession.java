@@ -12,8 +12,8 @@ import java.io.InputStream;
 
 /** Connects the user's terminal or pipes to a process in a container. */
 final class TerminalSession {
-    private static final int PIECE = 32 << 10;
-    private static final Size USUAL = new Size(24, 80);
+    private static final int BUFFER_SIZE = 32 << 10;
+    private static final Size DEFAULT_SIZE = new Size(24, 80);
 
     private final Terminal terminal;
     private final RemoteCommand remote;
@@ -25,12 +25,12 @@ final class TerminalSession {
 
     /** Returns the size of the user's terminal. */
     static Size size() {
-        return RawTerminal.size().orElse(USUAL);
+        return RawTerminal.size().orElse(DEFAULT_SIZE);
     }
 
     /** Starts forwarding {@code input}, which is stdin or a filtered view of it, to the process. */
-    void feed(InputStream input) {
-        Thread.ofPlatform().daemon().name("stdin").start(() -> pass(input));
+    void forwardInput(InputStream input) {
+        Thread.ofPlatform().daemon().name("stdin").start(() -> copyInput(input));
     }
 
     void trackWindowSize() {
@@ -38,10 +38,10 @@ final class TerminalSession {
     }
 
     /** Prints the process's output until it exits, and returns its exit code. */
-    int show() throws ClusterException, InterruptedException {
+    int streamOutput() throws ClusterException, InterruptedException {
         while (true) {
             switch (remote.next()) {
-                case Output.Ended(int code) -> {
+                case Output.Exited(int code) -> {
                     return code;
                 }
                 case Output.Text(boolean stderr, var text) -> {
@@ -58,18 +58,18 @@ final class TerminalSession {
     }
 
     /** Connection errors are reported by the thread that reads the output. */
-    private void pass(InputStream input) {
-        var piece = new byte[PIECE];
+    private void copyInput(InputStream input) {
+        var buffer = new byte[BUFFER_SIZE];
         try {
-            for (int read = read(input, piece); read >= 0; read = read(input, piece)) {
-                if (!remote.write(piece, 0, read)) {
+            for (int read = read(input, buffer); read >= 0; read = read(input, buffer)) {
+                if (!remote.write(buffer, 0, read)) {
                     return;
                 }
             }
             remote.endInput();
-        } catch (ClusterException over) {
+        } catch (ClusterException closed) {
             // Nothing more can be sent.
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }
@@ -77,9 +77,9 @@ final class TerminalSession {
     /**
      * Returns -1 at the end of input, and also if stdin is closed, because the process would otherwise wait forever.
      */
-    private static int read(InputStream input, byte[] piece) {
+    private static int read(InputStream input, byte[] buffer) {
         try {
-            return input.read(piece);
+            return input.read(buffer);
         } catch (IOException closed) {
             return -1;
         }
@@ -88,9 +88,9 @@ final class TerminalSession {
     private void resize() {
         try {
             remote.resize(size());
-        } catch (ClusterException over) {
+        } catch (ClusterException closed) {
             // The session has ended, so there is nothing to resize.
-        } catch (InterruptedException stopping) {
+        } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class UpdateServiceCommand implements Callable<Integer>, SpecCustomizer {
     private final CommandContext context;
-    private final FlagValues flags = new FlagValues(ServiceFlags.ofUpdate());
+    private final FlagValues flags = new FlagValues(ServiceFlags.updateFlags());
 
     @Parameters(paramLabel = "SERVICE", description = "Name or ID of the service")
     private String service = "";
@@ -42,7 +42,7 @@ public final class UpdateServiceCommand implements Callable<Integer>, SpecCustom
     }
 
     @Override
-    public void complete(CommandSpec spec) {
+    public void customize(CommandSpec spec) {
         flags.addTo(spec);
     }
 
@@ -53,11 +53,11 @@ public final class UpdateServiceCommand implements Callable<Integer>, SpecCustom
         }
         try (var client = context.connect()) {
             if (rollback) {
-                return RollbackServiceCommand.back(context, client, options.wait, service)
+                return RollbackServiceCommand.rollBack(context, client, options.wait, service)
                         .number();
             }
             ServiceState live = ServiceNames.find(client, service);
-            var spec = flags.edited(live.spec(), context.environment());
+            var spec = flags.applyTo(live.spec(), context.environment());
             var request = options.request(context, spec, flags.has("--image"));
             var changed = client.updateService(live.service(), request);
             context.printLine(service);

@@ -57,7 +57,7 @@ public final class AbortCommand implements Callable<Integer> {
         StackNames.check(stack);
         var printer = wait.printer(context, stack);
         try (var client = context.connect();
-                var lock = locking.take(
+                var lock = locking.acquire(
                         context,
                         client,
                         List.of(stack),
@@ -68,7 +68,7 @@ public final class AbortCommand implements Callable<Integer> {
                     .filter(candidate -> candidate.name().equals(stack))
                     .findFirst()
                     .orElseThrow(() -> CommandException.error("nothing found in stack: " + stack));
-            var revision = open(found);
+            var revision = unfinishedRevision(found);
             var message = "aborted revision " + revision.number();
             var started = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
             DataLossText.announce(started.dataLoss(), context, wait, printer);
@@ -76,13 +76,14 @@ public final class AbortCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS.number();
             }
             var expected = Expectation.of(started).forRollback();
-            return new DeployWait(context, client, new AwaitedStack(stack, "abort"), expected, printer, wait.limit())
+            return new DeployWait(
+                            context, client, new AwaitedStack(stack, "abort"), expected, printer, wait.timeLimit())
                     .run()
                     .number();
         }
     }
 
-    private static StackRevision open(Stack stack) throws CommandException {
+    private static StackRevision unfinishedRevision(Stack stack) throws CommandException {
         var revision = stack.current()
                 .orElseThrow(() -> CommandException.error("stack " + stack.name() + " has never been deployed"));
         return switch (revision.result()) {

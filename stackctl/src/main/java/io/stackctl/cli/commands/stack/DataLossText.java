@@ -18,7 +18,7 @@ final class DataLossText {
     static void announce(List<DataLoss> losses, CommandContext context, WaitOptions wait, ProgressPrinter printer) {
         if (wait.printsJson()) {
             losses.forEach(loss -> printer.remark(
-                    "data loss: " + loss.sentence(), context.clock().instant()));
+                    "data loss: " + loss.message(), context.clock().instant()));
         } else {
             section(losses).stream().map(TerminalText::singleLine).forEach(context::printNotice);
         }

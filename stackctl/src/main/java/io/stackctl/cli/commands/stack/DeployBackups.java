@@ -15,12 +15,12 @@ final class DeployBackups {
     private DeployBackups() {}
 
     /** Backs up the stack as it runs now, and returns the request with the backup's ID in its message. */
-    static Requests.Deploy take(ClusterClient client, Requests.Deploy request, VolumeClient.Progress progress)
+    static Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, VolumeClient.Progress progress)
             throws ClusterException, InterruptedException {
         try {
             var id = client.backups().createIfAny(request.stack().name(), progress);
-            progress.step(id.map(taken -> "saved backup " + taken).orElse("nothing to back up"));
-            return id.map(taken -> request.withMessage((request.message() + " (backup " + taken + ")").strip()))
+            progress.step(id.map(backupId -> "saved backup " + backupId).orElse("nothing to back up"));
+            return id.map(backupId -> request.withMessage((request.message() + " (backup " + backupId + ")").strip()))
                     .orElse(request);
         } catch (ClusterException failure) {
             throw new ClusterException(
@@ -32,7 +32,7 @@ final class DeployBackups {
 
     static void warnOfMissingRepositories(CommandContext context, ClusterClient client, StackSpec stack)
             throws InterruptedException {
-        var wanted = stack.services().stream()
+        var repositories = stack.services().stream()
                 .flatMap(service -> service.labels().entrySet().stream())
                 .filter(label -> label.getKey().equals(BackupPolicy.DUMP_LABEL)
                         || label.getKey().startsWith(BackupPolicy.VOLUME_LABEL))
@@ -40,7 +40,7 @@ final class DeployBackups {
                 .map(BackupPolicy::repository)
                 .distinct()
                 .toList();
-        if (wanted.isEmpty()) {
+        if (repositories.isEmpty()) {
             return;
         }
         try {
@@ -48,7 +48,7 @@ final class DeployBackups {
                     .filter(repository -> repository.mode() != BackupRepository.Mode.READ_ONLY)
                     .map(BackupRepository::name)
                     .toList();
-            for (var name : wanted) {
+            for (var name : repositories) {
                 if (!name.map(writable::contains).orElse(!writable.isEmpty())) {
                     context.printNotice("WARNING: x-backup has no effect until the cluster has a writable repository"
                             + name.map(" named "::concat).orElse("")

@@ -152,19 +152,21 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
         var settings = new Requests.DeploySettings(
                         plan, Optional.ofNullable(onFailure), keep, Optional.ofNullable(canary))
-                .waiting(wait.limit().filter(_ -> !wait.detach));
-        var libraries = ClassPreloading.load(context.host());
+                .withTimeout(wait.timeLimit().filter(_ -> !wait.detach));
+        var preloading = ClassPreloading.load(context.host());
         var request = request(settings);
-        input.nowHonored().forEach(context::printNotice);
-        var places = input.places();
-        var inner = wait.printer(context, stack, places);
-        var printer = report.around(context, inner, stack, List.copyOf(places.keySet()));
-        libraries.await();
+        input.notes().forEach(context::printNotice);
+        var locations = input.locations();
+        var inner = wait.printer(context, stack, locations);
+        var printer = report.wrap(context, inner, stack, List.copyOf(locations.keySet()));
+        preloading.await();
         try {
             return deploy(request, printer).number();
         } catch (ClusterException | CommandException refused) {
-            printer.over(Optional.ofNullable(refused.getMessage()));
-            throw refused instanceof ClusterException byCluster ? input.located(context, byCluster) : refused;
+            printer.onFinished(Optional.ofNullable(refused.getMessage()));
+            throw refused instanceof ClusterException clusterFailure
+                    ? input.withLocations(context, clusterFailure)
+                    : refused;
         }
     }
 
@@ -173,8 +175,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         try {
             return input.request(context, stack, allowPending || wait.detach, message, settings);
         } catch (CommandException | ClusterException refused) {
-            var silent = ProgressPrinters.quiet(context.terminal().err(), stack);
-            report.around(context, silent, stack, List.of()).over(Optional.ofNullable(refused.getMessage()));
+            var quietPrinter = ProgressPrinters.quiet(context.terminal().err(), stack);
+            report.wrap(context, quietPrinter, stack, List.of()).onFinished(Optional.ofNullable(refused.getMessage()));
             throw refused;
         }
     }
@@ -197,21 +199,21 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     private ExitCode deploy(ClusterClient client, Requests.Deploy request, ProgressPrinter printer) throws Exception {
         try (var lock = lock(client, printer)) {
             DeployBackups.warnOfMissingRepositories(context, client, request.stack());
-            var deployed = deploy(client, backup ? backedUp(client, request, printer) : request, lock, printer);
+            var deployed = deploy(client, backup ? backUp(client, request, printer) : request, lock, printer);
             printResult(deployed);
             DataLossText.announce(deployed.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS;
             }
             var awaited = new AwaitedStack(stack);
-            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.limit()).run();
+            return new DeployWait(context, client, awaited, Expectation.of(deployed), printer, wait.timeLimit()).run();
         }
     }
 
-    private Requests.Deploy backedUp(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
+    private Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
             throws Exception {
         try (var _ = interruption(printer, "interrupted: nothing was deployed")) {
-            return DeployBackups.take(
+            return DeployBackups.backUp(
                     client,
                     request,
                     new TransferSteps(
@@ -221,7 +223,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     private StackLock lock(ClusterClient client, ProgressPrinter printer) throws Exception {
         try (var _ = interruption(printer, "interrupted: nothing was changed")) {
-            return locking.take(
+            return locking.acquire(
                     context,
                     client,
                     List.of(stack),
@@ -232,9 +234,9 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     private Deployed deploy(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
             throws Exception {
-        var unknown = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
+        var notice = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
                 + stack + "'";
-        try (var _ = interruption(printer, unknown)) {
+        try (var _ = interruption(printer, notice)) {
             return client.deploy(request, lock);
         }
     }
@@ -243,7 +245,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     private Interruption interruption(ProgressPrinter printer, String text) {
         return new Interruption(() -> {
             context.terminal().err().println("\n" + text);
-            printer.over(Optional.of(text));
+            printer.onFinished(Optional.of(text));
         });
     }
 

@@ -92,7 +92,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
             var preview = client.plan(input.withImages(context, client, request, ProjectImages.Delivery.NONE, false));
             var plan = preview.plan();
             var notes = Stream.concat(
-                            input.nowHonored().stream(),
+                            input.notes().stream(),
                             SocketNotes.of(request.stack().services()).stream())
                     .toList();
             context.print(
@@ -103,7 +103,7 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
                     });
             return (exitCode && plan.to() != plan.from() ? ExitCode.CHANGES : ExitCode.SUCCESS).number();
         } catch (ClusterException refused) {
-            throw input.located(context, refused);
+            throw input.withLocations(context, refused);
         }
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 /** Hides the free-text fields of a plan, where users may put passwords, regardless of their names or values. */
 final class FreeTextFields {
     /** Matched against the first word of a field's path. */
-    private static final List<String> ALWAYS = List.of(
+    private static final List<String> FREE_TEXT_ATTRIBUTES = List.of(
             "environment",
             "command",
             "entrypoint",
@@ -43,7 +43,8 @@ final class FreeTextFields {
         boolean options = (attribute.equals("volumes") || attribute.equals("networks"))
                 && (hasOptions(field.before().orElse(""))
                         || hasOptions(field.after().orElse("")));
-        return options || (ALWAYS.contains(attribute) && !field.path().equals(IMAGE_LABEL));
+        return options
+                || (FREE_TEXT_ATTRIBUTES.contains(attribute) && !field.path().equals(IMAGE_LABEL));
     }
 
     private static boolean hasOptions(String text) {

@@ -57,7 +57,7 @@ public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
                     .filter(candidate -> candidate.name().equals(stack))
                     .findFirst();
             if (found.isEmpty()) {
-                throw CommandException.error("nothing found in stack: " + stack + StackNames.meant(client, stack));
+                throw CommandException.error("nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
             }
             var services = client.services(Optional.of(stack), List.of()).services();
             var changed = changes ? RevisionChanges.of(client, found.get()) : Map.<Long, List<String>>of();

@@ -61,7 +61,7 @@ public final class ListServicesCommand implements Callable<Integer>, ProjectComm
             ServiceState.quarantines(services.services())
                     .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));
             if (services.services().isEmpty()) {
-                context.printNotice("Nothing found in stack: " + stack + StackNames.meant(client, stack));
+                context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
             } else {
                 context.print(listing.print(rows));
             }

@@ -34,7 +34,7 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
     @Mixin
     private final TaskListOptions options = new TaskListOptions();
 
-    private boolean implied;
+    private boolean fromProject;
 
     public ListTasksCommand(CommandContext context) {
         this.context = context;
@@ -50,7 +50,7 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
     public boolean useProject() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> stack = name);
-        implied = true;
+        fromProject = true;
         return project.isPresent();
     }
 
@@ -60,10 +60,10 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
         var printer = options.printer(context);
         try (var client = context.connect()) {
             var tasks = client.tasks(Optional.of(stack), List.of());
-            if (tasks.services().isEmpty() && implied) {
+            if (tasks.services().isEmpty() && fromProject) {
                 LocalProject.requireDeployed(client, stack);
             } else if (tasks.services().isEmpty()) {
-                var service = LocalProject.expanded(context, client, stack);
+                var service = LocalProject.expand(context, client, stack);
                 if (service.isPresent()) {
                     context.print(printer.print(client, client.tasks(Optional.empty(), List.of(service.get()))));
                     return ExitCode.SUCCESS.number();
@@ -75,7 +75,7 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
                 return ExitCode.SUCCESS.number();
             }
             if (list.isEmpty()) {
-                throw CommandException.error("nothing found in stack: " + stack + StackNames.meant(client, stack));
+                throw CommandException.error("nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
             }
             context.print(list);
         }

@@ -18,10 +18,10 @@ final class LockOption {
             paramLabel = "DURATION",
             description = "How long to wait for another deploy, rollback or removal of the stack to finish, e.g. 90s; "
                     + "with 0, exit immediately with code 7 if the stack is locked (default: 10m)")
-    private Duration wait = Limits.LOCK_WAIT;
+    private Duration wait = Limits.LOCK_TIMEOUT;
 
     /** {@code report} receives progress messages while waiting. */
-    StackLock take(
+    StackLock acquire(
             CommandContext context, ClusterClient client, List<String> stacks, String purpose, Consumer<String> report)
             throws ClusterException, InterruptedException {
         return client.lock(

@@ -1,8 +1,8 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.OperationClient.Operated;
-import io.stackctl.cli.client.OperationClient.OperatedService;
+import io.stackctl.cli.client.OperationClient.OperationResult;
+import io.stackctl.cli.client.OperationClient.ServiceResult;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
@@ -27,27 +27,27 @@ final class OperationProgress {
     record Target(Awaited awaited, Expectation expected) {}
 
     /**
-     * Prints a line per service. {@code done} is a verb such as {@code Stopping}. {@code already} describes an
+     * Prints a line per service. {@code verb} is a verb such as {@code Stopping}. {@code unchangedText} describes an
      * unchanged service, such as {@code is already stopped}; if it is empty, unchanged services are not reported.
      */
-    static void printResult(CommandContext context, Operated operated, String done, String already) {
+    static void printResult(CommandContext context, OperationResult operated, String verb, String unchangedText) {
         for (var service : operated.services()) {
             if (service.changed()) {
-                context.printLine(done + " service " + service.name());
-            } else if (!already.isEmpty()) {
-                context.printNotice("service " + service.name() + " " + already);
+                context.printLine(verb + " service " + service.name());
+            } else if (!unchangedText.isEmpty()) {
+                context.printNotice("service " + service.name() + " " + unchangedText);
             }
         }
         context.terminal().flush();
     }
 
     /** {@code verb} names the operation in progress messages. */
-    static List<Target> targets(Operated operated, String verb) {
+    static List<Target> targets(OperationResult operated, String verb) {
         return targets(operated, verb, true);
     }
 
-    /** If {@code mayGoBack} is set, returning to an older spec does not count as a failure. */
-    static List<Target> targets(Operated operated, String verb, boolean mayGoBack) {
+    /** If {@code allowRollback} is set, returning to an older spec does not count as a failure. */
+    static List<Target> targets(OperationResult operated, String verb, boolean allowRollback) {
         var targets = new LinkedHashMap<String, Target>();
         for (var service : operated.services()) {
             var awaited = service.stack()
@@ -59,7 +59,7 @@ final class OperationProgress {
                             awaited,
                             // A stack that fails gets a new revision. Its current one may restore a canary that
                             // outlived a canceled deploy.
-                            mayGoBack || service.stack().isPresent()
+                            allowRollback || service.stack().isPresent()
                                     ? expectation(operated, service).forRollback()
                                     : expectation(operated, service)));
         }
@@ -71,8 +71,8 @@ final class OperationProgress {
             throws ClusterException, InterruptedException {
         for (var target : targets) {
             var printer = wait.printer(context, target.awaited().name());
-            var code =
-                    new DeployWait(context, client, target.awaited(), target.expected(), printer, wait.limit()).run();
+            var code = new DeployWait(context, client, target.awaited(), target.expected(), printer, wait.timeLimit())
+                    .run();
             if (code != ExitCode.SUCCESS) {
                 return code.number();
             }
@@ -80,7 +80,7 @@ final class OperationProgress {
         return ExitCode.SUCCESS.number();
     }
 
-    private static Expectation expectation(Operated operated, OperatedService service) {
+    private static Expectation expectation(OperationResult operated, ServiceResult service) {
         long version = service.stack().isPresent() ? service.stackRevision() : service.version();
         return new Expectation(operated.revision(), version, true, List.of());
     }

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops projects in the reverse order of their dependencies before they are removed. A removal takes away all DNS names at once, so a
+ * Stops projects in the reverse order of their dependencies before they are removed. A removal deletes all DNS names at once, so a
  * worker could not reach its database while it shuts down.
  */
 record OrderedStop(CommandContext context, ClusterClient client, WaitOptions options) {

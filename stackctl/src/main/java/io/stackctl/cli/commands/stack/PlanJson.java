@@ -99,7 +99,7 @@ final class PlanJson {
             case PlanStep.Change(var _, var changed, var effect) ->
                 json.put("action", Value.of("change"))
                         .put("effect", Value.of(PlanPrinter.effect(effect)))
-                        .put("tasks_replaced", Value.of(replaced(effect)))
+                        .put("tasks_replaced", Value.of(replacedTasks(effect)))
                         .put("fields", items(changed, field -> field(field).value()));
         }
         return json.value();
@@ -117,25 +117,25 @@ final class PlanJson {
                 .value();
     }
 
-    private static long replaced(Effect effect) {
+    private static long replacedTasks(Effect effect) {
         return effect instanceof Effect.TasksReplaced replaced ? replaced.tasks() : 0;
     }
 
     private static PlanJson field(FieldChange field) {
         return new PlanJson()
                 .put("field", Value.of(field.path()))
-                .put("before", shown(field.before()))
-                .put("after", shown(field.after()))
+                .put("before", valueOrNull(field.before()))
+                .put("after", valueOrNull(field.after()))
                 .put("hidden", Value.of(field.hidden()))
                 .put("replaces_tasks", Value.of(field.replacesTasks()));
     }
 
-    private static Value shown(Optional<String> text) {
-        return text.map(it -> Value.of(it)).orElseGet(Value::nothing);
+    private static Value valueOrNull(Optional<String> text) {
+        return text.map(present -> Value.of(present)).orElseGet(Value::nothing);
     }
 
-    private static <T> Value items(List<T> list, Function<T, Value> each) {
-        return new Value.Items(list.stream().map(each).toList());
+    private static <T> Value items(List<T> list, Function<T, Value> mapper) {
+        return new Value.Items(list.stream().map(mapper).toList());
     }
 
     private PlanJson put(String name, Value value) {

@@ -63,37 +63,37 @@ public final class PlanPrinter {
     /** {@code dataLoss}: the lines that precede the summary. */
     private List<String> print(List<String> dataLoss) {
         if (plan.to() == plan.from()) {
-            lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchanged(unchecked));
-            kept();
-            drift();
+            lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchangedMessage(unchecked));
+            addUnchanged();
+            addDrift();
             lines.addAll(notes);
-            volumes();
+            addVolumes();
             return lines;
         }
         lines.add(plan.stack() + "  revision " + plan.from() + " -> " + plan.to() + " (not applied)");
-        plan.steps().forEach(this::step);
-        drift();
+        plan.steps().forEach(this::addStep);
+        addDrift();
         lines.addAll(notes);
-        volumes();
-        placement();
+        addVolumes();
+        addPlacement();
         lines.addAll(dataLoss);
-        var sum = plan.summary();
+        var summary = plan.summary();
         lines.add("Plan: %d to create, %d to change (%s), %d to remove.   plan %s"
                 .formatted(
-                        sum.create(),
-                        sum.change(),
-                        count(sum.restartedTasks(), "task restarts", "tasks restart"),
-                        sum.remove(),
+                        summary.create(),
+                        summary.change(),
+                        count(summary.restartedTasks(), "task restarts", "tasks restart"),
+                        summary.remove(),
                         plan.id()));
         return lines;
     }
 
-    private void step(PlanStep step) {
+    private void addStep(PlanStep step) {
         switch (step) {
             case PlanStep.Create(var subject, int tasks) ->
-                object("+", subject, tasks == 0 ? "" : count(tasks, "task", "tasks"));
+                addObject("+", subject, tasks == 0 ? "" : count(tasks, "task", "tasks"));
             case PlanStep.Remove(var subject, int tasks, var _) ->
-                object(
+                addObject(
                         "-",
                         subject,
                         (tasks == 0 ? "" : count(tasks, "task", "tasks") + " stopped ")
@@ -101,7 +101,7 @@ public final class PlanPrinter {
                                         ? "(no longer bound)"
                                         : "(no longer in the compose file; --prune)"));
             case PlanStep.NewVersion(var subject, var before, var after, var usedBy, var files) -> {
-                object(
+                addObject(
                         "~",
                         subject,
                         "new version " + after + " (was " + before + ")"
@@ -109,14 +109,14 @@ public final class PlanPrinter {
                 files.forEach(file -> lines.add("    " + line(file)));
             }
             case PlanStep.Change change
-            when change.onlyRestarts() -> object("=", change.subject(), "ended tasks start again");
+            when change.onlyRestarts() -> addObject("=", change.subject(), "ended tasks start again");
             case PlanStep.Change(var subject, var fields, var effect) -> {
-                object("~", subject, effect(effect));
-                fields.forEach(this::field);
+                addObject("~", subject, effect(effect));
+                fields.forEach(this::addField);
             }
             case PlanStep.Keep(var subject, var reason) -> {
                 if (reason == PlanStep.Keep.Reason.LEFT_FILE) {
-                    object("=", subject, "kept: no longer in the compose file; use --prune to remove it");
+                    addObject("=", subject, "kept: no longer in the compose file; use --prune to remove it");
                 }
             }
         }
@@ -127,19 +127,19 @@ public final class PlanPrinter {
                 && subject.name().startsWith(plan.stack() + "_" + ProjectBinds.CONFIG_PREFIX);
     }
 
-    private void kept() {
+    private void addUnchanged() {
         plan.steps().stream()
                 .filter(step -> step instanceof PlanStep.Keep || step.onlyRestarts())
-                .forEach(this::step);
+                .forEach(this::addStep);
     }
 
-    private void object(String mark, Subject subject, String effect) {
+    private void addObject(String mark, Subject subject, String effect) {
         var prefix = plan.stack() + "_";
         var name = subject.name().startsWith(prefix) ? subject.name().substring(prefix.length()) : subject.name();
         lines.add((mark + " " + padded(subject.kind().text() + " " + name, OBJECT_WIDTH) + effect).stripTrailing());
     }
 
-    private void field(FieldChange field) {
+    private void addField(FieldChange field) {
         lines.add("    " + line(redaction.apply(field)));
     }
 
@@ -173,17 +173,17 @@ public final class PlanPrinter {
         return order.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    private void drift() {
+    private void addDrift() {
         for (var drift : plan.drift()) {
             lines.add("! drift: " + drift.service() + " "
                     + drift.field()
                             .map(redaction)
-                            .map(this::drift)
+                            .map(this::describeDrift)
                             .orElse("was removed manually, but is part of revision " + plan.from()));
         }
     }
 
-    private String drift(FieldChange field) {
+    private String describeDrift(FieldChange field) {
         return "%s is %s in the cluster, %s in revision %d"
                 .formatted(
                         field.path(),
@@ -192,20 +192,20 @@ public final class PlanPrinter {
                         plan.from());
     }
 
-    private void volumes() {
+    private void addVolumes() {
         for (var volume : plan.placement().volumes()) {
-            var places = new ArrayList<String>();
+            var locations = new ArrayList<String>();
             if (!volume.nodes().isEmpty()) {
-                places.add("on " + String.join(", ", volume.nodes()));
+                locations.add("on " + String.join(", ", volume.nodes()));
             }
             if (!volume.newNodes().isEmpty()) {
-                places.add("will be created on " + String.join(", ", volume.newNodes()));
+                locations.add("will be created on " + String.join(", ", volume.newNodes()));
             }
-            lines.add("Volume " + volume.name() + ": " + String.join("; ", places));
+            lines.add("Volume " + volume.name() + ": " + String.join("; ", locations));
         }
     }
 
-    private void placement() {
+    private void addPlacement() {
         var nodes = plan.placement().nodes().stream()
                 .map(count -> count.node() + " " + count.tasks())
                 .collect(Collectors.joining(", "));
@@ -217,8 +217,8 @@ public final class PlanPrinter {
                 .formatted(count(wait.tasks(), "task", "tasks"), wait.service(), wait.reason())));
     }
 
-    private static String count(int number, String one, String many) {
-        return number + " " + (number == 1 ? one : many);
+    private static String count(int number, String singular, String plural) {
+        return number + " " + (number == 1 ? singular : plural);
     }
 
     private static String padded(String text, int width) {

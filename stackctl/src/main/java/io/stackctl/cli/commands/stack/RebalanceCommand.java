@@ -63,7 +63,7 @@ public final class RebalanceCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         try (var client = context.connect()) {
             var rebalanced = client.operations().rebalance(names, dryRun);
-            rebalanced.staying().forEach(why -> context.printNotice("not moved: " + why));
+            rebalanced.skipped().forEach(reason -> context.printNotice("not moved: " + reason));
             for (var move : rebalanced.moves()) {
                 context.printLine(move.name() + ": " + move.from() + " -> " + move.to());
             }
@@ -76,18 +76,18 @@ public final class RebalanceCommand implements Callable<Integer> {
     }
 
     private ExitCode await(ClusterClient client, List<Move> moves) throws ClusterException, InterruptedException {
-        var left = new ArrayList<>(moves);
-        long end = System.nanoTime() + timeout.toNanos();
+        var pending = new ArrayList<>(moves);
+        long deadline = System.nanoTime() + timeout.toNanos();
         while (true) {
             var services = client.tasks(Optional.empty(), List.of()).services();
-            left.removeIf(move -> hasMoved(services, move));
-            if (left.isEmpty()) {
+            pending.removeIf(move -> hasMoved(services, move));
+            if (pending.isEmpty()) {
                 return ExitCode.SUCCESS;
             }
-            if (System.nanoTime() - end > 0) {
+            if (System.nanoTime() - deadline > 0) {
                 context.printNotice(
-                        "timeout: " + left.size() + " of " + moves.size() + " tasks have not moved yet, including "
-                                + left.getFirst().name() + "; the rebalance continues in the cluster");
+                        "timeout: " + pending.size() + " of " + moves.size() + " tasks have not moved yet, including "
+                                + pending.getFirst().name() + "; the rebalance continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
@@ -96,12 +96,12 @@ public final class RebalanceCommand implements Callable<Integer> {
 
     /** True once a different task is running in the slot, or the slot is no longer needed. */
     private static boolean hasMoved(List<ServiceState> services, Move move) {
-        var ofSlot = services.stream()
+        var slotTasks = services.stream()
                 .flatMap(service -> service.tasks().stream()
                         .filter(task -> (service.name() + "." + task.slot().suffix()).equals(move.name())))
                 .filter(Task::staying)
                 .toList();
-        return ofSlot.stream().noneMatch(task -> task.id().value().equals(move.task()))
-                && ofSlot.stream().allMatch(task -> task.phase() == Phase.RUNNING);
+        return slotTasks.stream().noneMatch(task -> task.id().value().equals(move.task()))
+                && slotTasks.stream().allMatch(task -> task.phase() == Phase.RUNNING);
     }
 }

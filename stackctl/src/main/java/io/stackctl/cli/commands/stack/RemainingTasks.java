@@ -12,29 +12,29 @@ import java.util.function.Predicate;
 /**
  * Summarizes the tasks that are being stopped but are still alive.
  *
- * @param mayEnd whether any of them is on a node that can receive the stop request
+ * @param anyReachable whether any of them is on a node that can receive the stop request
  * @param downNodes the names of the down nodes that hold the other tasks
  */
-record RemainingTasks(boolean mayEnd, SortedSet<String> downNodes) {
-    /** {@code ending} selects the services whose tasks are being stopped. */
-    static RemainingTasks of(StackStatus status, Predicate<ServiceState> ending) {
-        boolean mayEnd = false;
+record RemainingTasks(boolean anyReachable, SortedSet<String> downNodes) {
+    /** {@code isStopping} selects the services whose tasks are being stopped. */
+    static RemainingTasks of(StackStatus status, Predicate<ServiceState> isStopping) {
+        boolean anyReachable = false;
         var down = new TreeSet<String>();
         for (var service : status.services()) {
             for (Task task : service.tasks()) {
-                if (!task.alive() || !ending.test(service)) {
+                if (!task.alive() || !isStopping.test(service)) {
                     continue;
                 }
                 Optional<Node> node = status.nodes().stream()
                         .filter(candidate -> task.node().equals(Optional.of(candidate.id())))
                         .findFirst();
                 if (node.isEmpty() || node.get().status().state() != Node.State.DOWN) {
-                    mayEnd = true;
+                    anyReachable = true;
                 } else {
                     down.add(node.get().description().hostname());
                 }
             }
         }
-        return new RemainingTasks(mayEnd, down);
+        return new RemainingTasks(anyReachable, down);
     }
 }

@@ -29,13 +29,13 @@ public final class RemovalWait {
         this.context = context;
         this.client = client;
         this.options = options;
-        this.countdown = new Countdown(options.limit());
+        this.countdown = new Countdown(options.timeLimit());
     }
 
     public ExitCode run(List<String> stacks, Revision revision) throws ClusterException, InterruptedException {
         for (String stack : stacks) {
             var printer = options.printer(context, stack);
-            try (var _ = new Interruption(() -> interrupted(stack));
+            try (var _ = new Interruption(() -> onInterrupt(stack));
                     var feed = client.watch(stack, true)) {
                 ExitCode code = await(stack, revision, feed, printer);
                 if (code != ExitCode.SUCCESS) {
@@ -52,45 +52,46 @@ public final class RemovalWait {
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
-            var left = countdown.left();
-            if (countdown.expired()) {
+            var remaining = countdown.remaining();
+            if (countdown.hasExpired()) {
                 context.printNotice("timeout after " + Durations.brief(options.timeout) + ": stack " + stack
                         + " is still being removed; the removal continues in the cluster");
                 return ExitCode.TIMEOUT;
             }
             Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
             if (status.isEmpty()) {
-                printer.tick(context.clock().instant(), left);
+                printer.tick(context.clock().instant(), remaining);
                 continue;
             }
-            StackStatus now = status.get();
-            if (now.revision().compareTo(revision) < 0) {
+            StackStatus current = status.get();
+            if (current.revision().compareTo(revision) < 0) {
                 continue;
             }
             // Any other phase means that the stack is gone or was deployed again; the old removal then continues
             // alongside the new stack.
-            if (now.phase() != StackPhase.REMOVING) {
+            if (current.phase() != StackPhase.REMOVING) {
                 return ExitCode.SUCCESS;
             }
-            printer.show(StackView.of(now, expected), List.of(), context.clock().instant(), left);
-            if (onlyDownNodesLeft(now)) {
+            printer.show(
+                    StackView.of(current, expected), List.of(), context.clock().instant(), remaining);
+            if (onlyDownNodesLeft(current)) {
                 return ExitCode.SUCCESS;
             }
         }
     }
 
     private boolean onlyDownNodesLeft(StackStatus status) {
-        var left = RemainingTasks.of(status, _ -> true);
-        if (left.mayEnd() || left.downNodes().isEmpty()) {
+        var remaining = RemainingTasks.of(status, _ -> true);
+        if (remaining.anyReachable() || remaining.downNodes().isEmpty()) {
             return false;
         }
         context.printNotice(
                 "tasks of " + status.name() + " remain on nodes that are down, and will stop when those nodes return: "
-                        + String.join(", ", left.downNodes()));
+                        + String.join(", ", remaining.downNodes()));
         return true;
     }
 
-    private void interrupted(String stack) {
+    private void onInterrupt(String stack) {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the removal of " + stack

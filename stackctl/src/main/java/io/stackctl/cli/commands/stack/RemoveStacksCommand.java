@@ -59,7 +59,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     @Mixin
     private final LockOption locking = new LockOption();
 
-    private boolean implied;
+    private boolean fromProject;
 
     public RemoveStacksCommand(CommandContext context) {
         this.context = context;
@@ -74,7 +74,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     public boolean useProject() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> stacks = List.of(name));
-        implied = true;
+        fromProject = true;
         return project.isPresent();
     }
 
@@ -88,13 +88,13 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         }
         // A script's unset variable looks like a missing argument, and must not remove the project that the script is
         // in.
-        if (implied && volumes && yes) {
+        if (fromProject && volumes && yes) {
             throw CommandException.error(
                     "to delete volumes without a question, name the stack: stackctl rm --volumes --yes "
                             + stacks.getFirst());
         }
         try (var client = context.connect()) {
-            if (implied) {
+            if (fromProject) {
                 LocalProject.requireDeployed(client, stacks.getFirst());
                 if (!yes) {
                     Confirmation.require(context, "This removes the stack " + stacks.getFirst() + " and its history.");
@@ -103,13 +103,13 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
             if (!volumes) {
                 return removeAndWait(client).number();
             }
-            var data = VolumeRemoval.ofStacks(context, client, stacks);
+            var volumeRemoval = VolumeRemoval.ofStacks(context, client, stacks);
             if (!yes) {
-                data.confirm();
+                volumeRemoval.confirm();
             }
             var code = removeAndWait(client);
             if (code == ExitCode.SUCCESS) {
-                data.runForStacks();
+                volumeRemoval.runForStacks();
             }
             return code.number();
         }
@@ -120,20 +120,20 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         for (String stack : stacks) {
             printResult(client, removed, stack);
         }
-        var gone = stacks.stream()
+        var removedStacks = stacks.stream()
                 .filter(stack -> !removed.notFound().contains(stack))
                 .distinct()
                 .toList();
-        if (wait.detach || gone.isEmpty()) {
+        if (wait.detach || removedStacks.isEmpty()) {
             return ExitCode.SUCCESS;
         }
-        return new RemovalWait(context, client, wait).run(gone, removed.revision());
+        return new RemovalWait(context, client, wait).run(removedStacks, removed.revision());
     }
 
     /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
     private Removed remove(ClusterClient client) throws Exception {
         var printer = wait.printer(context, stacks.getFirst());
-        try (var lock = locking.take(
+        try (var lock = locking.acquire(
                 context,
                 client,
                 stacks,
@@ -150,8 +150,8 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
 
     private void printResult(ClusterClient client, Removed removed, String stack) throws Exception {
         if (removed.notFound().contains(stack)) {
-            context.printNotice("Nothing found in stack: " + stack + StackNames.meant(client, stack));
-            LocalProject.expanded(context, client, stack)
+            context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
+            LocalProject.expand(context, client, stack)
                     .ifPresent(service -> context.printNotice(
                             "To remove the project's service, run: stackctl service rm " + service));
         }

@@ -15,7 +15,7 @@ import picocli.CommandLine.Option;
 
 /** The {@code --report} option: a JUnit report for CI, written whatever the outcome of the deploy. */
 final class ReportOption {
-    private static final String JUNIT = "junit=";
+    private static final String JUNIT_PREFIX = "junit=";
 
     @Option(
             names = "--report",
@@ -24,23 +24,23 @@ final class ReportOption {
     private String report = "";
 
     void check() throws CommandException {
-        if (!report.isEmpty() && (!report.startsWith(JUNIT) || report.length() == JUNIT.length())) {
+        if (!report.isEmpty() && (!report.startsWith(JUNIT_PREFIX) || report.length() == JUNIT_PREFIX.length())) {
             throw CommandException.error(
                     "invalid argument \"" + report + "\" for \"--report\" flag: expected junit=FILE");
         }
     }
 
     /** {@code services} are the short names of the services in the compose files. */
-    ProgressPrinter around(CommandContext context, ProgressPrinter printer, String stack, List<String> services) {
+    ProgressPrinter wrap(CommandContext context, ProgressPrinter printer, String stack, List<String> services) {
         return report.isEmpty()
                 ? printer
-                : ProgressPrinters.reporting(printer, stack, services, all -> write(context, all));
+                : ProgressPrinters.reporting(printer, stack, services, junitReport -> write(context, junitReport));
     }
 
-    private void write(CommandContext context, JUnitReport all) {
-        String file = report.substring(JUNIT.length());
+    private void write(CommandContext context, JUnitReport junitReport) {
+        String file = report.substring(JUNIT_PREFIX.length());
         try {
-            Files.writeString(Path.of(file), all.xml());
+            Files.writeString(Path.of(file), junitReport.xml());
         } catch (IOException failure) {
             context.printNotice("cannot write the report to " + file + ": " + FileErrors.reason(failure));
         } catch (InvalidPathException notPath) {

@@ -21,7 +21,7 @@ import java.util.function.Function;
 /** Describes what each revision of a stack changed, omitting values that may be secret. */
 public final class RevisionChanges {
     /** Docker adds this label to every service; showing it would report an image change twice. */
-    private static final String IMAGE_AS_WRITTEN = " com.docker.stack.image";
+    private static final String IMAGE_LABEL_SUFFIX = " com.docker.stack.image";
 
     private final StackSpec before;
     private final StackSpec after;
@@ -62,7 +62,7 @@ public final class RevisionChanges {
     /** One line for each changed field of a service. */
     public static List<String> fields(ServiceSpec before, ServiceSpec after) {
         return SpecDiff.between(before, after).fields().stream()
-                .filter(field -> !field.path().endsWith(IMAGE_AS_WRITTEN))
+                .filter(field -> !field.path().endsWith(IMAGE_LABEL_SUFFIX))
                 .map(PlanPrinter::line)
                 .toList();
     }
@@ -70,29 +70,30 @@ public final class RevisionChanges {
     /** {@code fields} describes the differences between two versions of an object. */
     private <T> void compare(
             String kind,
-            Function<StackSpec, List<T>> of,
+            Function<StackSpec, List<T>> objectsOf,
             Function<T, String> name,
             BiFunction<T, T, List<String>> fields) {
-        var old = named(of.apply(before), name);
-        var now = named(of.apply(after), name);
-        var names = new TreeSet<>(old.keySet());
-        names.addAll(now.keySet());
-        for (var each : names) {
-            var was = Optional.ofNullable(old.get(each));
-            var is = Optional.ofNullable(now.get(each));
-            if (!was.equals(is)) {
-                lines.add((was.isEmpty() ? "+ " : is.isEmpty() ? "- " : "~ ") + kind + " " + shortName(each));
-                if (was.isPresent() && is.isPresent()) {
-                    fields.apply(was.get(), is.get()).forEach(line -> lines.add("    " + line));
+        var oldObjects = indexByName(objectsOf.apply(before), name);
+        var newObjects = indexByName(objectsOf.apply(after), name);
+        var names = new TreeSet<>(oldObjects.keySet());
+        names.addAll(newObjects.keySet());
+        for (var objectName : names) {
+            var previous = Optional.ofNullable(oldObjects.get(objectName));
+            var current = Optional.ofNullable(newObjects.get(objectName));
+            if (!previous.equals(current)) {
+                lines.add((previous.isEmpty() ? "+ " : current.isEmpty() ? "- " : "~ ") + kind + " "
+                        + shortName(objectName));
+                if (previous.isPresent() && current.isPresent()) {
+                    fields.apply(previous.get(), current.get()).forEach(line -> lines.add("    " + line));
                 }
             }
         }
     }
 
-    private static <T> Map<String, T> named(List<T> all, Function<T, String> name) {
-        var named = new TreeMap<String, T>();
-        all.forEach(each -> named.put(name.apply(each), each));
-        return named;
+    private static <T> Map<String, T> indexByName(List<T> objects, Function<T, String> name) {
+        var byName = new TreeMap<String, T>();
+        objects.forEach(object -> byName.put(name.apply(object), object));
+        return byName;
     }
 
     private String shortName(String name) {

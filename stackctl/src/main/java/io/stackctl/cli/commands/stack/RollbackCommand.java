@@ -76,7 +76,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
         }
         var printer = wait.printer(context, stack);
         try (var client = context.connect();
-                var lock = locking.take(
+                var lock = locking.acquire(
                         context,
                         client,
                         List.of(stack),
@@ -88,7 +88,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
                 return ExitCode.SUCCESS.number();
             }
             var expected = Expectation.of(started).forRollback();
-            return new DeployWait(context, client, new AwaitedStack(stack), expected, printer, wait.limit())
+            return new DeployWait(context, client, new AwaitedStack(stack), expected, printer, wait.timeLimit())
                     .run()
                     .number();
         }

@@ -33,7 +33,7 @@ public final class StartCommand implements Callable<Integer>, ProjectCommand {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
-    private boolean implied;
+    private boolean fromProject;
 
     public StartCommand(CommandContext context) {
         this.context = context;
@@ -43,18 +43,20 @@ public final class StartCommand implements Callable<Integer>, ProjectCommand {
     public boolean useProject() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> names = List.of(name));
-        implied = true;
+        fromProject = true;
         return project.isPresent();
     }
 
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            if (implied) {
+            if (fromProject) {
                 LocalProject.requireDeployed(client, names.getFirst());
             }
             var started = client.operations()
-                    .operate(Operation.START, implied ? names : LocalProject.stacksOrServices(context, client, names));
+                    .operate(
+                            Operation.START,
+                            fromProject ? names : LocalProject.stacksOrServices(context, client, names));
             OperationProgress.printResult(context, started, "Starting", "is already started");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();

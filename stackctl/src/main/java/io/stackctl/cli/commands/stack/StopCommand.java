@@ -34,7 +34,7 @@ public final class StopCommand implements Callable<Integer>, ProjectCommand {
     @Mixin
     private final WaitOptions wait = new WaitOptions();
 
-    private boolean implied;
+    private boolean fromProject;
 
     public StopCommand(CommandContext context) {
         this.context = context;
@@ -44,25 +44,27 @@ public final class StopCommand implements Callable<Integer>, ProjectCommand {
     public boolean useProject() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> names = List.of(name));
-        implied = true;
+        fromProject = true;
         return project.isPresent();
     }
 
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            if (implied) {
+            if (fromProject) {
                 LocalProject.requireDeployed(client, names.getFirst());
             }
             var stopped = client.operations()
-                    .operate(Operation.STOP, implied ? names : LocalProject.stacksOrServices(context, client, names));
+                    .operate(
+                            Operation.STOP,
+                            fromProject ? names : LocalProject.stacksOrServices(context, client, names));
             OperationProgress.printResult(context, stopped, "Stopping", "is already stopped");
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }
-            var end = new StopWait(context, client, wait);
+            var stopWait = new StopWait(context, client, wait);
             for (var target : OperationProgress.targets(stopped, "stop")) {
-                var code = end.run(target.awaited(), stopped.revision());
+                var code = stopWait.run(target.awaited(), stopped.revision());
                 if (code != ExitCode.SUCCESS) {
                     return code.number();
                 }

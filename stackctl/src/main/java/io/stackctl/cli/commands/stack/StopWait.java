@@ -32,12 +32,12 @@ final class StopWait {
         this.context = context;
         this.client = client;
         this.options = options;
-        this.countdown = new Countdown(options.limit());
+        this.countdown = new Countdown(options.timeLimit());
     }
 
     ExitCode run(Awaited stopped, Revision revision) throws ClusterException, InterruptedException {
         var printer = options.printer(context, stopped.name());
-        try (var _ = new Interruption(() -> interrupted(stopped));
+        try (var _ = new Interruption(() -> onInterrupt(stopped));
                 var feed = stopped.watch(client)) {
             return await(stopped, revision, feed, printer);
         } finally {
@@ -49,8 +49,8 @@ final class StopWait {
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
-            var left = countdown.left();
-            if (countdown.expired()) {
+            var timeLeft = countdown.remaining();
+            if (countdown.hasExpired()) {
                 context.printNotice("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
                         + " are still running; the cluster continues to stop them. Check progress with: "
                         + stopped.progressCommand());
@@ -58,7 +58,7 @@ final class StopWait {
             }
             Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
             if (status.isEmpty()) {
-                printer.tick(context.clock().instant(), left);
+                printer.tick(context.clock().instant(), timeLeft);
                 continue;
             }
             if (status.get().revision().compareTo(revision) < 0) {
@@ -68,12 +68,12 @@ final class StopWait {
                     StackView.of(status.get(), expected),
                     List.of(),
                     context.clock().instant(),
-                    left);
+                    timeLeft);
             // Do not wait for services that another client has started again.
-            var last =
+            var remaining =
                     RemainingTasks.of(status.get(), service -> service.service().stopped());
-            if (!last.mayEnd()) {
-                report(stopped, last);
+            if (!remaining.anyReachable()) {
+                report(stopped, remaining);
                 return ExitCode.SUCCESS;
             }
             var quarantine =
@@ -86,15 +86,15 @@ final class StopWait {
         }
     }
 
-    private void report(Awaited stopped, RemainingTasks last) {
-        if (!last.downNodes().isEmpty()) {
+    private void report(Awaited stopped, RemainingTasks remaining) {
+        if (!remaining.downNodes().isEmpty()) {
             context.printNotice("tasks of " + stopped.name()
                     + " remain on nodes that are down, and will stop when those nodes return: "
-                    + String.join(", ", last.downNodes()));
+                    + String.join(", ", remaining.downNodes()));
         }
     }
 
-    private void interrupted(Awaited stopped) {
+    private void onInterrupt(Awaited stopped) {
         context.terminal()
                 .err()
                 .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name()

@@ -82,7 +82,7 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
             names = "--valid",
             paramLabel = "DURATION",
             description = "Validity period of each certificate, from 5m to 12h (default: 1h)")
-    private Optional<Duration> life = Optional.empty();
+    private Optional<Duration> lifetime = Optional.empty();
 
     @Mixin
     private final GrantOptions grant = new GrantOptions();
@@ -121,7 +121,7 @@ public final class AddTrustRuleCommand implements Callable<Integer> {
                 ref,
                 environment,
                 grant.grant(),
-                life.orElse(TrustRule.LIFE),
+                lifetime.orElse(TrustRule.LIFE),
                 events.stream().distinct().toList(),
                 workflow);
         var problem = rule.problem();

@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
             "The cluster keeps running during the backup. An existing file is never overwritten."
         })
 public final class BackupClusterCommand implements Callable<Integer> {
-    private static final DateTimeFormatter STAMP =
+    private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss").withZone(ZoneOffset.UTC);
 
     private final CommandContext context;
@@ -57,17 +57,19 @@ public final class BackupClusterCommand implements Callable<Integer> {
 
     void write(String output, PassphraseOption passphrase)
             throws CommandException, ClusterException, InterruptedException {
-        var name = output.isEmpty() ? "stackctl-" + STAMP.format(context.clock().instant()) + ".backup" : output;
-        try (var file = AtomicNewFile.at(Path.of(name))) {
+        var name = output.isEmpty()
+                ? "stackctl-" + TIMESTAMP_FORMAT.format(context.clock().instant()) + ".backup"
+                : output;
+        try (var file = AtomicNewFile.create(Path.of(name))) {
             var secret = passphrase.read(context, true);
             try (var client = context.connect();
-                    var feed = client.disaster().backup(secret)) {
+                    var feed = client.disasterRecovery().backup(secret)) {
                 var label = feed.label();
                 long size = feed.writeTo(file.output());
-                file.keep();
+                file.commit();
                 printResult(name, label, size);
             }
-        } catch (FileAlreadyExistsException there) {
+        } catch (FileAlreadyExistsException exists) {
             throw CommandException.error(
                     name + " already exists, and a backup never overwrites a file: choose another name with -o");
         } catch (IOException failure) {
@@ -101,7 +103,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
                 count(label.configs(), "config"));
     }
 
-    private static String count(int number, String what) {
-        return number + " " + what + (number == 1 ? "" : "s");
+    private static String count(int number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

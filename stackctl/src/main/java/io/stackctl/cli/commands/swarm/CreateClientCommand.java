@@ -59,7 +59,7 @@ public final class CreateClientCommand implements Callable<Integer> {
     private String dockerDirectory = "";
 
     @Mixin
-    private final ValidityOption valid = new ValidityOption();
+    private final ValidityOption validity = new ValidityOption();
 
     @Mixin
     private final GrantOptions access = new GrantOptions();
@@ -70,14 +70,14 @@ public final class CreateClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var life = valid.duration();
+        var lifetime = validity.duration();
         var grant = access.grant();
         if (!dockerDirectory.isEmpty()) {
             if (!grant.isAdmin()) {
                 throw CommandException.error(
                         "--docker-certs needs the admin role, because Docker's tools can reach the engine");
             }
-            return writeForDocker(Path.of(dockerDirectory), life);
+            return writeForDocker(Path.of(dockerDirectory), lifetime);
         }
         if (output.equals("-")) {
             if (context.terminal().outIsTerminal()) {
@@ -85,18 +85,18 @@ public final class CreateClientCommand implements Callable<Integer> {
                         "refusing to print a private key to a terminal: specify a file with -o, or redirect the output");
             }
             try (var client = context.connect()) {
-                context.print(client.certificates().issue(name, life, grant).text());
+                context.print(client.certificates().issue(name, lifetime, grant).text());
             }
             return ExitCode.SUCCESS.number();
         }
         var file = output.isEmpty() ? name + ".pem" : output;
-        try (var fresh = AtomicNewFile.at(Path.of(file));
+        try (var newFile = AtomicNewFile.create(Path.of(file));
                 var client = context.connect()) {
-            var issued = client.certificates().issue(name, life, grant);
-            fresh.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
-            fresh.keep();
+            var issued = client.certificates().issue(name, lifetime, grant);
+            newFile.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
+            newFile.commit();
             context.printNotice(ContextCertificate.summary(issued.client()));
-        } catch (FileAlreadyExistsException there) {
+        } catch (FileAlreadyExistsException exists) {
             throw CommandException.error(file + " already exists: choose another file with -o");
         } catch (IOException failure) {
             throw CommandException.error("cannot write " + file + ": " + FileErrors.reason(failure));
@@ -106,26 +106,26 @@ public final class CreateClientCommand implements Callable<Integer> {
     }
 
     /** Opens all three files before sending the request, so that no certificate is issued that cannot be saved. */
-    private int writeForDocker(Path directory, Duration life) throws Exception {
+    private int writeForDocker(Path directory, Duration lifetime) throws Exception {
         if (!output.isEmpty()) {
             throw CommandException.error("conflicting options: cannot specify both --output and --docker-certs");
         }
         try {
             Files.createDirectories(
                     directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            try (var ca = AtomicNewFile.at(directory.resolve("ca.pem"));
-                    var certificate = AtomicNewFile.at(directory.resolve("cert.pem"));
-                    var key = AtomicNewFile.at(directory.resolve("key.pem"));
+            try (var ca = AtomicNewFile.create(directory.resolve("ca.pem"));
+                    var certificate = AtomicNewFile.create(directory.resolve("cert.pem"));
+                    var key = AtomicNewFile.create(directory.resolve("key.pem"));
                     var client = context.connect()) {
-                var issued = client.certificates().issue(name, life);
+                var issued = client.certificates().issue(name, lifetime);
                 var files = issued.dockerFiles();
                 write(ca, files.roots());
                 write(certificate, files.certificate());
                 write(key, files.key());
                 context.printNotice(ContextCertificate.summary(issued.client()));
             }
-        } catch (FileAlreadyExistsException there) {
-            throw CommandException.error(there.getFile() + " already exists: choose another directory");
+        } catch (FileAlreadyExistsException exists) {
+            throw CommandException.error(exists.getFile() + " already exists: choose another directory");
         } catch (IOException failure) {
             throw CommandException.error("cannot write to " + directory + ": " + FileErrors.reason(failure));
         }
@@ -135,6 +135,6 @@ public final class CreateClientCommand implements Callable<Integer> {
 
     private static void write(AtomicNewFile file, String text) throws IOException {
         file.output().write(text.getBytes(StandardCharsets.US_ASCII));
-        file.keep();
+        file.commit();
     }
 }

@@ -64,10 +64,10 @@ public final class CreateClusterCommand implements Callable<Integer> {
             }
         }
         context.printNotice("Created the cluster and the context " + name + ". Running stackctl doctor.");
-        var created = new GlobalOptions();
-        created.context = name;
+        var globals = new GlobalOptions();
+        globals.context = name;
         return new DoctorCommand(new CommandContext(
-                        context.terminal(), context.environment(), context.clock(), context.connector(), created))
+                        context.terminal(), context.environment(), context.clock(), context.connector(), globals))
                 .call();
     }
 }

@@ -11,9 +11,9 @@ import java.util.List;
 /**
  * The log output of a daemon that was just started.
  *
- * @param from the offset in the file at which this daemon's output starts
+ * @param offset the offset in the file at which this daemon's output starts
  */
-record DaemonLog(Path file, long from) {
+record DaemonLog(Path file, long offset) {
     /** The prefix of the line in which the daemon reports why it exits. */
     private static final String EXIT_PREFIX = "stackd: ";
 
@@ -34,7 +34,7 @@ record DaemonLog(Path file, long from) {
     private List<String> lines() {
         try (var log = new RandomAccessFile(file.toFile(), "r")) {
             // A daemon that starts with a large log rotates it.
-            long start = log.length() < from ? 0 : from;
+            long start = log.length() < offset ? 0 : offset;
             log.seek(Math.max(start, log.length() - Limits.DAEMON_LOG_BYTES));
             var bytes = new byte[(int) (log.length() - log.getFilePointer())];
             log.readFully(bytes);

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 
 /** Connects to the local daemon, starting it if it is not running. */
 final class DaemonOptions {
-    private static final String DEFAULT_DATA = "/var/lib/stackctl";
+    private static final String DEFAULT_DATA_DIRECTORY = "/var/lib/stackctl";
 
     @Option(
             names = "--data-dir",
@@ -26,19 +26,19 @@ final class DaemonOptions {
     private String engine = "";
 
     /** A connection to the daemon. {@code started} is true if this command started the daemon. */
-    record Reached(ClusterClient client, boolean started) implements AutoCloseable {
+    record Connection(ClusterClient client, boolean started) implements AutoCloseable {
         @Override
         public void close() {
             client.close();
         }
     }
 
-    Reached reach(CommandContext context) throws CommandException, ClusterException, InterruptedException {
-        var running = running(context);
-        return running.isPresent() ? new Reached(running.get(), false) : new Reached(start(context), true);
+    Connection connectOrStart(CommandContext context) throws CommandException, ClusterException, InterruptedException {
+        var running = connectIfRunning(context);
+        return running.isPresent() ? new Connection(running.get(), false) : new Connection(start(context), true);
     }
 
-    private Optional<ClusterClient> running(CommandContext context)
+    private Optional<ClusterClient> connectIfRunning(CommandContext context)
             throws CommandException, ClusterException, InterruptedException {
         try {
             var client = context.connect();
@@ -46,17 +46,17 @@ final class DaemonOptions {
                 context.printNotice("the daemon is already running; --data-dir and --docker-host are ignored");
             }
             return Optional.of(client);
-        } catch (ClusterException none) {
-            if (none.reason() != ClusterException.Reason.NO_DAEMON) {
-                throw none;
+        } catch (ClusterException failure) {
+            if (failure.reason() != ClusterException.Reason.NO_DAEMON) {
+                throw failure;
             }
             return Optional.empty();
         }
     }
 
     private ClusterClient start(CommandContext context) throws CommandException, InterruptedException {
-        Path data =
-                Path.of(dataDirectory.isEmpty() ? DEFAULT_DATA : dataDirectory).toAbsolutePath();
+        Path data = Path.of(dataDirectory.isEmpty() ? DEFAULT_DATA_DIRECTORY : dataDirectory)
+                .toAbsolutePath();
         return new DaemonStart(context, data, engine.isEmpty() ? Optional.empty() : Optional.of(engine)).run();
     }
 }

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * the data directory; if it fails to start, the end of that file is reported.
  */
 final class DaemonStart {
-    private static final String HOME = "stackctl.home";
+    private static final String HOME_PROPERTY = "stackctl.home";
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private final CommandContext context;
@@ -48,21 +48,21 @@ final class DaemonStart {
                 Files.createFile(
                         log, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
             }
-            long before = Files.size(log);
+            long logOffset = Files.size(log);
             var process = new ProcessBuilder(command(program))
                     .redirectInput(new java.io.File("/dev/null"))
                     .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                     .redirectErrorStream(true)
                     .start();
             context.printNotice("starting the daemon (process " + process.pid() + ", log in " + log + ")");
-            return await(process, new DaemonLog(log, before));
+            return await(process, new DaemonLog(log, logOffset));
         } catch (IOException failure) {
             throw CommandException.error("cannot start " + program + ": " + FileErrors.reason(failure));
         }
     }
 
     private Path program() throws CommandException {
-        String home = System.getProperty(HOME, "");
+        String home = System.getProperty(HOME_PROPERTY, "");
         Path program = Path.of(home, "bin", "stackd");
         if (home.isEmpty() || !Files.isExecutable(program)) {
             throw CommandException.error("no daemon is running at " + context.host()
@@ -87,17 +87,17 @@ final class DaemonStart {
     }
 
     private ClusterClient await(Process process, DaemonLog log) throws CommandException, InterruptedException {
-        long end = System.nanoTime() + Limits.DAEMON_START.toNanos();
-        while (System.nanoTime() < end) {
+        long deadline = System.nanoTime() + Limits.DAEMON_START_TIMEOUT.toNanos();
+        while (System.nanoTime() < deadline) {
             try {
                 return awaitStatus();
             } catch (ClusterException notYet) {
                 if (process.waitFor(POLL_INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
-                    throw failed("the daemon exited with code " + process.exitValue(), log);
+                    throw startFailure("the daemon exited with code " + process.exitValue(), log);
                 }
             }
         }
-        throw failed("the daemon did not respond within " + Limits.DAEMON_START.toSeconds() + " s", log);
+        throw startFailure("the daemon did not respond within " + Limits.DAEMON_START_TIMEOUT.toSeconds() + " s", log);
     }
 
     /**
@@ -114,7 +114,7 @@ final class DaemonStart {
         }
     }
 
-    private static CommandException failed(String what, DaemonLog log) {
-        return CommandException.error(what + log.cause());
+    private static CommandException startFailure(String message, DaemonLog log) {
+        return CommandException.error(message + log.cause());
     }
 }

@@ -7,9 +7,9 @@ import picocli.CommandLine.Option;
 /** The cluster-wide settings for overlay network traffic. */
 final class DataPathSettings {
     /** The same limits as in Docker. */
-    private static final int FIRST_PORT = 1024;
+    private static final int MIN_PORT = 1024;
 
-    private static final int LAST_PORT = 49_151;
+    private static final int MAX_PORT = 49_151;
 
     @Option(
             names = "--data-path-port",
@@ -30,7 +30,7 @@ final class DataPathSettings {
             description = "UDP port for encrypted overlay network traffic on all nodes (default: 4788)")
     Optional<Integer> wireguardPort = Optional.empty();
 
-    boolean given() {
+    boolean isSpecified() {
         return port.isPresent() || wireguardPort.isPresent() || !range.isEmpty();
     }
 
@@ -39,10 +39,10 @@ final class DataPathSettings {
         check("WireGuard port", wireguardPort);
     }
 
-    private static void check(String name, Optional<Integer> given) throws CommandException {
-        if (given.filter(number -> number < FIRST_PORT || number > LAST_PORT).isPresent()) {
+    private static void check(String name, Optional<Integer> value) throws CommandException {
+        if (value.filter(number -> number < MIN_PORT || number > MAX_PORT).isPresent()) {
             throw CommandException.error(
-                    "invalid " + name + " " + given.get() + ": must be from " + FIRST_PORT + " to " + LAST_PORT);
+                    "invalid " + name + " " + value.get() + ": must be from " + MIN_PORT + " to " + MAX_PORT);
         }
     }
 }

@@ -22,19 +22,19 @@ final class ExternalAuthorityOption {
             description = "Certificate signing endpoint: protocol=cfssl,url=https://...[,cacert=FILE]; may be repeated")
     private List<String> specs = new ArrayList<>();
 
-    boolean given() {
+    boolean isSpecified() {
         return !specs.isEmpty();
     }
 
-    List<Trust.External> externals() throws CommandException {
-        var externals = new ArrayList<Trust.External>();
+    List<Trust.External> authorities() throws CommandException {
+        var authorities = new ArrayList<Trust.External>();
         for (var spec : specs) {
-            externals.add(external(spec));
+            authorities.add(parse(spec));
         }
-        return externals;
+        return authorities;
     }
 
-    private static Trust.External external(String spec) throws CommandException {
+    private static Trust.External parse(String spec) throws CommandException {
         var fields = new TreeMap<String, String>();
         for (var field : spec.split(",", -1)) {
             int equals = field.indexOf('=');
@@ -54,11 +54,11 @@ final class ExternalAuthorityOption {
         if (url == null) {
             throw CommandException.error("the external-ca option needs a url= parameter");
         }
-        return new Trust.External(url, text(fields.getOrDefault("cacert", "")));
+        return new Trust.External(url, readFile(fields.getOrDefault("cacert", "")));
     }
 
     /** Returns the file's content, or an empty string if no file is given. */
-    static String text(String file) throws CommandException {
+    static String readFile(String file) throws CommandException {
         if (file.isEmpty()) {
             return "";
         }

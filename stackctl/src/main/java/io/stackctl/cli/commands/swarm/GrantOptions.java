@@ -38,14 +38,15 @@ public final class GrantOptions {
         if (!hasRole() && !stacks.isEmpty()) {
             throw CommandException.error("--stack needs --role deploy or --role view");
         }
-        var named = !hasRole()
+        var parsedRole = !hasRole()
                 ? Grant.Role.ADMIN
                 : Stream.of(Grant.Role.values())
-                        .filter(known -> known.text().equals(role))
+                        .filter(candidate -> candidate.text().equals(role))
                         .findFirst()
                         .orElseThrow(() -> CommandException.error(
                                 "invalid role \"" + role + "\": expected view, deploy or admin"));
-        var grant = new Grant(named, named == Grant.Role.VIEW && stacks.isEmpty() ? List.of("*") : stacks, allowances);
+        var grant = new Grant(
+                parsedRole, parsedRole == Grant.Role.VIEW && stacks.isEmpty() ? List.of("*") : stacks, allowances);
         var problem = grant.problem().or(() -> Permission.problem(allowances));
         if (problem.isPresent()) {
             throw CommandException.error(problem.get());

@@ -60,7 +60,7 @@ public final class InitClusterCommand implements Callable<Integer> {
             names = "--cert-expiry",
             paramLabel = "DURATION",
             description = "Validity period for node certificates (default: 2160h)")
-    private Optional<Duration> certificateLife = Optional.empty();
+    private Optional<Duration> certificateLifetime = Optional.empty();
 
     @Option(
             names = "--dispatcher-heartbeat",
@@ -72,10 +72,10 @@ public final class InitClusterCommand implements Callable<Integer> {
             names = "--ca-cert",
             paramLabel = "FILE",
             description = "Root CA certificate to use, in PEM format (default: generate a new root CA)")
-    private String root = "";
+    private String caCertFile = "";
 
     @Option(names = "--ca-key", paramLabel = "FILE", description = "Private key for --ca-cert, in PEM format")
-    private String rootKey = "";
+    private String caKeyFile = "";
 
     @Option(
             names = "--autolock",
@@ -83,7 +83,7 @@ public final class InitClusterCommand implements Callable<Integer> {
     private boolean autolock;
 
     @Mixin
-    private final ExternalAuthorityOption externals = new ExternalAuthorityOption();
+    private final ExternalAuthorityOption externalCa = new ExternalAuthorityOption();
 
     @Mixin
     private final SnapshotOptions snapshots = new SnapshotOptions();
@@ -92,7 +92,7 @@ public final class InitClusterCommand implements Callable<Integer> {
     private final DataPathOptions dataPath = new DataPathOptions();
 
     @Mixin
-    private final DataPathSettings dataPaths = new DataPathSettings();
+    private final DataPathSettings dataPathSettings = new DataPathSettings();
 
     @Option(
             names = "--force-new-cluster",
@@ -108,7 +108,7 @@ public final class InitClusterCommand implements Callable<Integer> {
     public Integer call() throws Exception {
         check();
         if (forceNewCluster) {
-            return recovered();
+            return recover();
         }
         var request = new Requests.InitCluster(
                 address.advertise,
@@ -117,19 +117,19 @@ public final class InitClusterCommand implements Callable<Integer> {
                 poolPrefix,
                 taskHistory,
                 address.availability,
-                certificateLife,
+                certificateLifetime,
                 nodeDownAfter,
-                ExternalAuthorityOption.text(root),
-                ExternalAuthorityOption.text(rootKey),
+                ExternalAuthorityOption.readFile(caCertFile),
+                ExternalAuthorityOption.readFile(caKeyFile),
                 autolock,
-                externals.externals(),
+                externalCa.authorities(),
                 dataPath.address,
-                dataPaths.port.orElse(0),
-                dataPaths.range,
-                dataPaths.wireguardPort.orElse(0));
-        try (var reached = daemon.reach(context)) {
-            var client = reached.client();
-            if (reached.started() && client.status().active()) {
+                dataPathSettings.port.orElse(0),
+                dataPathSettings.range,
+                dataPathSettings.wireguardPort.orElse(0));
+        try (var connection = daemon.connectOrStart(context)) {
+            var client = connection.client();
+            if (connection.started() && client.status().active()) {
                 context.printLine(
                         "The daemon was restarted: node " + client.status().nodeId() + " is back in its swarm.");
                 return ExitCode.SUCCESS.number();
@@ -153,9 +153,9 @@ public final class InitClusterCommand implements Callable<Integer> {
     }
 
     /** Applies any address options first, because the host's address may have changed. */
-    private int recovered() throws Exception {
-        try (var reached = daemon.reach(context)) {
-            var client = reached.client();
+    private int recover() throws Exception {
+        try (var connection = daemon.connectOrStart(context)) {
+            var client = connection.client();
             if (!(address.advertise + address.listen + dataPath.address).isEmpty()) {
                 var _ = client.swarm()
                         .move(new SwarmClient.Move(address.advertise, address.listen, "", "", dataPath.address));
@@ -166,17 +166,17 @@ public final class InitClusterCommand implements Callable<Integer> {
     }
 
     private void check() throws CommandException {
-        externals.externals();
+        externalCa.authorities();
         address.check();
         snapshots.check();
-        dataPaths.check();
-        if (root.isEmpty() && (!rootKey.isEmpty() || externals.given())) {
+        dataPathSettings.check();
+        if (caCertFile.isEmpty() && (!caKeyFile.isEmpty() || externalCa.isSpecified())) {
             throw CommandException.error(
-                    rootKey.isEmpty()
+                    caKeyFile.isEmpty()
                             ? "--external-ca requires --ca-cert, the root certificate of the external CA"
                             : "--ca-key requires --ca-cert");
         }
-        if (!root.isEmpty() && rootKey.isEmpty() && !externals.given()) {
+        if (!caCertFile.isEmpty() && caKeyFile.isEmpty() && !externalCa.isSpecified()) {
             throw CommandException.error("--ca-cert requires --ca-key, or an --external-ca that holds the key");
         }
     }

@@ -16,27 +16,27 @@ import tools.jackson.databind.json.JsonMapper;
 /** Obtains the OIDC token of the CI job that runs the CLI. */
 final class JobTokens {
     /** GitLab puts the token in a variable that the job names. */
-    private static final String VARIABLE = "STACKCTL_ID_TOKEN";
+    private static final String TOKEN_VARIABLE = "STACKCTL_ID_TOKEN";
 
     private static final String GITHUB_URL = "ACTIONS_ID_TOKEN_REQUEST_URL";
     private static final String GITHUB_BEARER = "ACTIONS_ID_TOKEN_REQUEST_TOKEN";
-    private static final Duration WAIT = Duration.ofSeconds(15);
-    private static final Duration RETRY = Duration.ofSeconds(45);
-    private static final int RESPONSE_BYTES = 64 * 1024;
+    private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+    private static final Duration RETRY_TIMEOUT = Duration.ofSeconds(45);
+    private static final int MAX_RESPONSE_BYTES = 64 * 1024;
 
     private JobTokens() {}
 
-    static String of(Map<String, String> environment, String audience) throws CommandException {
-        var given = environment.getOrDefault(VARIABLE, "").strip();
-        if (!given.isEmpty()) {
-            return given;
+    static String obtain(Map<String, String> environment, String audience) throws CommandException {
+        var token = environment.getOrDefault(TOKEN_VARIABLE, "").strip();
+        if (!token.isEmpty()) {
+            return token;
         }
         var url = environment.getOrDefault(GITHUB_URL, "");
         var bearer = environment.getOrDefault(GITHUB_BEARER, "").strip();
         if (url.isEmpty() || bearer.isEmpty()) {
             throw CommandException.error(
                     "this job has no OIDC token. On GitHub Actions, give the job the permission id-token: write "
-                            + "(pull requests from forks never get it). On GitLab, add " + VARIABLE
+                            + "(pull requests from forks never get it). On GitLab, add " + TOKEN_VARIABLE
                             + " to the job's id_tokens, with aud: " + audience);
         }
         if (!TrustRule.isSecure(url)) {
@@ -44,7 +44,7 @@ final class JobTokens {
         }
         try {
             return request(
-                    new WebClient(environment, WAIT, RETRY, RESPONSE_BYTES),
+                    new WebClient(environment, REQUEST_TIMEOUT, RETRY_TIMEOUT, MAX_RESPONSE_BYTES),
                     url + (url.contains("?") ? "&" : "?") + "audience="
                             + URLEncoder.encode(audience, StandardCharsets.UTF_8),
                     bearer);

@@ -52,9 +52,9 @@ public final class JoinClusterCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         address.check();
-        try (var reached = daemon.reach(context)) {
-            var client = reached.client();
-            if (reached.started()
+        try (var connection = daemon.connectOrStart(context)) {
+            var client = connection.client();
+            if (connection.started()
                     && client.status().active()
                     && client.status().problem().isEmpty()) {
                 context.printLine(
@@ -71,7 +71,7 @@ public final class JoinClusterCommand implements Callable<Integer> {
     private SwarmClient.Joined join(ClusterClient client) throws ClusterException {
         try (var _ = new PeriodicNotice(
                 context,
-                Limits.JOIN_NOTICE,
+                Limits.JOIN_NOTICE_DELAY,
                 waited -> "waiting for " + waited.toSeconds()
                         + "s: no manager has accepted this node yet, or its connectivity to other nodes is being checked. "
                         + String.join(", ", managers)

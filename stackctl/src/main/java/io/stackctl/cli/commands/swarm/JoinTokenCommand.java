@@ -41,13 +41,13 @@ public final class JoinTokenCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var wanted = switch (role) {
+        var parsedRole = switch (role) {
             case "worker" -> Node.Role.WORKER;
             case "manager" -> Node.Role.MANAGER;
             default -> throw CommandException.error("unknown role " + role);
         };
         try (var client = context.connect()) {
-            var token = client.swarm().joinToken(wanted, rotate);
+            var token = client.swarm().joinToken(parsedRole, rotate);
             if (quiet.quiet) {
                 context.printLine(token.token());
                 return ExitCode.SUCCESS.number();
@@ -56,7 +56,7 @@ public final class JoinTokenCommand implements Callable<Integer> {
                 context.printLine("Successfully rotated " + role + " join token.");
                 context.printLine("");
             }
-            printJoin(context, wanted, token);
+            printJoin(context, parsedRole, token);
         }
         return ExitCode.SUCCESS.number();
     }

@@ -36,7 +36,7 @@ public final class LeaveClusterCommand implements Callable<Integer> {
         try (var client = context.connect();
                 var _ = new PeriodicNotice(
                         context,
-                        Limits.LEAVE_NOTICE,
+                        Limits.LEAVE_NOTICE_DELAY,
                         waited -> "waiting for " + waited.toSeconds()
                                 + "s: this node's containers are stopping; any that are still running after one minute are killed")) {
             client.leaveCluster(force).forEach(warning -> context.printNotice("WARNING: " + warning));

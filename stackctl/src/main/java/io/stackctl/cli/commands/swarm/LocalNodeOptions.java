@@ -43,15 +43,15 @@ final class LocalNodeOptions {
     }
 
     /** Whether any address changes. */
-    boolean moves() {
+    boolean changesAddress() {
         return !(advertise + listen + manager + dataPath).isEmpty();
     }
 
-    boolean given() {
+    boolean isSpecified() {
         return !(advertise + listen + manager + ports + dataPath).isEmpty();
     }
 
-    SwarmClient.Move move() {
+    SwarmClient.Move toRequest() {
         return new SwarmClient.Move(advertise, listen, manager, ports, dataPath);
     }
 }

@@ -33,14 +33,14 @@ public final class RecoverClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (var reached = daemon.reach(context)) {
-            recover(context, reached.client());
+        try (var connection = daemon.connectOrStart(context)) {
+            recover(context, connection.client());
         }
         return ExitCode.SUCCESS.number();
     }
 
     static void recover(CommandContext context, ClusterClient client) throws ClusterException {
-        var recovered = client.disaster().recover();
+        var recovered = client.disasterRecovery().recover();
         context.printLine("Cluster " + recovered.cluster() + " recovered: current node (" + recovered.node()
                 + ") is now its only manager.");
         context.printLine("");

@@ -84,9 +84,9 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         }
         try (var backup = open()) {
             var secret = passphrase.read(context, false);
-            try (var reached = daemon.reach(context)) {
+            try (var connection = daemon.connectOrStart(context)) {
                 var request = new DisasterRecoveryClient.Restore(secret, advertise, listen, node);
-                printResult(reached.client().disaster().restore(request, backup));
+                printResult(connection.client().disasterRecovery().restore(request, backup));
             }
         } catch (IOException failure) {
             throw unreadable(failure);
@@ -96,18 +96,20 @@ public final class RestoreClusterCommand implements Callable<Integer> {
 
     private ExitCode fromRepository() throws Exception {
         var source = repository.read(context, passphrase);
-        try (var reached = daemon.reach(context)) {
+        try (var connection = daemon.connectOrStart(context)) {
             context.printNotice("Downloading the cluster state and the stored images");
-            var restored = restore(reached.client(), source);
+            var restored = restore(connection.client(), source);
             printResult(restored);
             context.printLine(
                     "To add a manager to this swarm, run 'stackctl swarm join-token manager' and follow the instructions.");
             context.terminal().flush();
             if (repository.detach) {
-                context.printNotice(RestoreWait.CONTINUES);
+                context.printNotice(RestoreWait.FOLLOW_HINT);
                 return ExitCode.SUCCESS;
             }
-            return new RestoreWait(context, reached.client(), restored.label().takenAt(), repository.timeout).run();
+            return new RestoreWait(
+                            context, connection.client(), restored.label().takenAt(), repository.timeout)
+                    .run();
         }
     }
 
@@ -115,19 +117,19 @@ public final class RestoreClusterCommand implements Callable<Integer> {
             throws Exception {
         var status = client.status();
         try {
-            return client.disaster()
+            return client.disasterRecovery()
                     .restore(
                             new DisasterRecoveryClient.Restore(source.access().passphrase(), advertise, listen, node),
                             source);
         } catch (ClusterException failure) {
             // An older daemon ignores the repository, and complains about an empty file.
             var build = new Build(status.version(), status.commit());
-            throw build.agrees(Build.THIS)
+            throw build.matches(Build.CURRENT)
                     ? failure
                     : new ClusterException(
                             failure.reason(),
                             failure.getMessage() + "\nThe daemon is version " + build + ", and this CLI is "
-                                    + Build.THIS + ". If the daemon predates --repository, upgrade it.",
+                                    + Build.CURRENT + ". If the daemon predates --repository, upgrade it.",
                             failure.details());
         }
     }

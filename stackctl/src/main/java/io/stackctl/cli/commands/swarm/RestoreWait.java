@@ -26,10 +26,10 @@ import java.util.stream.Collectors;
 
 /** Waits until a cluster that was restored from a repository has its volumes and runs its services. */
 final class RestoreWait {
-    static final String CONTINUES =
+    static final String FOLLOW_HINT =
             "The restore continues in the cluster. Follow it with: stackctl backup status, and stackctl service ls";
 
-    private static final Duration POLL = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
     /** How long a task status from the backup is distrusted. By then its node has corrected it, or is down. */
     private static final Duration STATUS_REFRESH = Duration.ofMinutes(1);
@@ -47,11 +47,12 @@ final class RestoreWait {
         this.client = client;
         this.takenAt = takenAt;
         this.timeout = timeout;
-        this.countdown = new Countdown(Optional.of(timeout.orElse(Limits.WAIT)).filter(Duration::isPositive));
+        this.countdown =
+                new Countdown(Optional.of(timeout.orElse(Limits.WAIT_TIMEOUT)).filter(Duration::isPositive));
     }
 
     ExitCode run() throws ClusterException, InterruptedException {
-        try (var _ = new Interruption(() -> context.printNotice("\ninterrupted. " + CONTINUES))) {
+        try (var _ = new Interruption(() -> context.printNotice("\ninterrupted. " + FOLLOW_HINT))) {
             do {
                 try {
                     var outcome = poll();
@@ -66,11 +67,11 @@ final class RestoreWait {
                     }
                     printChanges(List.of("waiting for the managers: " + failure.getMessage()));
                 }
-                Thread.sleep(countdown.atMost(POLL));
-            } while (!countdown.expired());
+                Thread.sleep(countdown.atMost(POLL_INTERVAL));
+            } while (!countdown.hasExpired());
         }
-        context.printNotice("timeout after " + Durations.brief(timeout.orElse(Limits.WAIT)) + ":\n  "
-                + String.join("\n  ", printed) + "\n" + CONTINUES);
+        context.printNotice("timeout after " + Durations.brief(timeout.orElse(Limits.WAIT_TIMEOUT)) + ":\n  "
+                + String.join("\n  ", printed) + "\n" + FOLLOW_HINT);
         return ExitCode.TIMEOUT;
     }
 
@@ -80,7 +81,7 @@ final class RestoreWait {
             return pollServices(restores);
         }
         if (timeout.isEmpty() && !restores.stream().allMatch(BackupOverview.Restore::stalled)) {
-            countdown = new Countdown(Optional.of(Limits.WAIT));
+            countdown = new Countdown(Optional.of(Limits.WAIT_TIMEOUT));
         }
         printChanges(restores.stream().map(BackupOverview.Restore::text).toList());
         return Optional.empty();
@@ -91,18 +92,18 @@ final class RestoreWait {
         var lost = withoutBackup.stream().map(BackupOverview.Restore::volume).collect(Collectors.toSet());
         var lines = new ArrayList<>(
                 withoutBackup.stream().map(BackupOverview.Restore::text).toList());
-        var found = client.tasks(Optional.empty(), List.of());
+        var response = client.tasks(Optional.empty(), List.of());
         var now = context.clock().instant();
         var failed = new ArrayList<String>();
         boolean waiting = false;
-        for (var service : found.services()) {
-            var verdict = Verdict.ofTasks(service, found.nodes(), now);
+        for (var service : response.services()) {
+            var verdict = Verdict.ofTasks(service, response.nodes(), now);
             if (service.service().stopped()
                     || service.spec().mode().job()
-                    || (verdict instanceof Verdict.Converged && observed(service, found.nodes()))) {
+                    || (verdict instanceof Verdict.Converged && hasFreshStatus(service, response.nodes()))) {
                 continue;
             }
-            var reason = ServiceHealth.of(service, found.nodes(), now).reason();
+            var reason = ServiceHealth.of(service, response.nodes(), now).reason();
             lines.add("service " + service.name() + " is not running yet" + (reason.isEmpty() ? "" : ": " + reason));
             if (verdict instanceof Verdict.Failed
                     || VolumeMount.of(service.spec()).stream().anyMatch(mount -> lost.contains(mount.name()))) {
@@ -124,13 +125,13 @@ final class RestoreWait {
     }
 
     /** The restored state lists the tasks that ran when the backup was taken. */
-    private boolean observed(ServiceState service, List<Node> nodes) {
+    private boolean hasFreshStatus(ServiceState service, List<Node> nodes) {
         var alive = service.tasks().stream()
                 .filter(task -> task.alive() && task.staying())
                 .toList();
         return alive.stream()
                 .allMatch(task -> task.phase() != Phase.RUNNING
-                        || ((refresh.expired() || task.status().at().isAfter(takenAt))
+                        || ((refresh.hasExpired() || task.status().at().isAfter(takenAt))
                                 && nodes.stream()
                                         .anyMatch(node -> node.status().state() == Node.State.READY
                                                 && task.node().equals(Optional.of(node.id())))));

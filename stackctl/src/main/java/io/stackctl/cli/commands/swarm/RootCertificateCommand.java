@@ -53,10 +53,10 @@ public final class RootCertificateCommand implements Callable<Integer> {
             names = "--cert-expiry",
             paramLabel = "DURATION",
             description = "Validity period for node certificates, e.g. 720h (requires --rotate)")
-    private Optional<Duration> certificateLife = Optional.empty();
+    private Optional<Duration> certificateLifetime = Optional.empty();
 
     @Mixin
-    private final ExternalAuthorityOption externals = new ExternalAuthorityOption();
+    private final ExternalAuthorityOption externalCa = new ExternalAuthorityOption();
 
     @Option(
             names = {"-d", "--detach"},
@@ -80,7 +80,7 @@ public final class RootCertificateCommand implements Callable<Integer> {
         check();
         if (!rotate) {
             try (var client = context.connect()) {
-                context.print(shown(client.swarm().cluster().root()));
+                context.print(format(client.swarm().cluster().root()));
                 return ExitCode.SUCCESS.number();
             }
         }
@@ -97,30 +97,30 @@ public final class RootCertificateCommand implements Callable<Integer> {
                                     + "valid. Create a new one on a manager with: stackctl swarm client create; for a context, run: "
                                     + "stackctl context update NAME --certificate-from ssh://root@MANAGER");
                 }
-                context.print(shown(root));
+                context.print(format(root));
             }
         }
         return ExitCode.SUCCESS.number();
     }
 
-    private String shown(String certificate) {
+    private String format(String certificate) {
         return digest ? TokenLogin.digest(certificate) + "\n" : certificate;
     }
 
     private SwarmClient.RotationStarted rotate() throws Exception {
         var renewal = new ContextRenewal(context);
-        var own = renewal.outliving();
+        var pending = renewal.prepareForRotation();
         try (var client = context.connect()) {
             var started = client.swarm()
                     .rotateRoot(
                             new SwarmClient.NextRoot(
-                                    ExternalAuthorityOption.text(root),
-                                    ExternalAuthorityOption.text(rootKey),
-                                    externals.externals(),
-                                    certificateLife),
-                            own.map(ContextRenewal.PendingRenewal::request));
-            if (own.isPresent()) {
-                var _ = renewal.outlive(own.get(), started.certificate());
+                                    ExternalAuthorityOption.readFile(root),
+                                    ExternalAuthorityOption.readFile(rootKey),
+                                    externalCa.authorities(),
+                                    certificateLifetime),
+                            pending.map(ContextRenewal.PendingRenewal::request));
+            if (pending.isPresent()) {
+                var _ = renewal.completeAfterRotation(pending.get(), started.certificate());
             }
             return started;
         }
@@ -131,17 +131,17 @@ public final class RootCertificateCommand implements Callable<Integer> {
         if (!rotate) {
             requireRotate("ca-cert", !root.isEmpty());
             requireRotate("ca-key", !rootKey.isEmpty());
-            requireRotate("cert-expiry", certificateLife.isPresent());
-            requireRotate("external-ca", externals.given());
+            requireRotate("cert-expiry", certificateLifetime.isPresent());
+            requireRotate("external-ca", externalCa.isSpecified());
             return;
         }
-        if (externals.given() && root.isEmpty()) {
+        if (externalCa.isSpecified() && root.isEmpty()) {
             throw CommandException.error(
                     "rotating to an external CA requires the `--ca-cert` flag to specify the external"
                             + " CA's cert - to add an external CA with the current root CA certificate, use the `update` command"
                             + " instead");
         }
-        if (!root.isEmpty() && rootKey.isEmpty() && !externals.given()) {
+        if (!root.isEmpty() && rootKey.isEmpty() && !externalCa.isSpecified()) {
             throw CommandException.error("the --ca-cert flag requires that a --ca-key flag and/or --external-ca flag be"
                     + " provided as well");
         }
@@ -150,8 +150,8 @@ public final class RootCertificateCommand implements Callable<Integer> {
         }
     }
 
-    private static void requireRotate(String flag, boolean given) throws CommandException {
-        if (given) {
+    private static void requireRotate(String flag, boolean specified) throws CommandException {
+        if (specified) {
             throw CommandException.error("`--" + flag + "` flag requires the `--rotate` flag to update the CA");
         }
     }

@@ -26,18 +26,18 @@ final class RotationWait {
     }
 
     /**
-     * Returns the new root certificate. {@code wanted} is the target certificate if the daemon reported it, otherwise
+     * Returns the new root certificate. {@code targetRoot} is the target certificate if the daemon reported it, otherwise
      * empty.
      */
-    String run(String wanted) throws CommandException, ClusterException, InterruptedException {
+    String run(String targetRoot) throws CommandException, ClusterException, InterruptedException {
         var message = "";
-        var desired = wanted;
+        var desired = targetRoot;
         while (true) {
             SwarmClient.Cluster cluster;
             try {
                 cluster = client.swarm().cluster();
             } catch (ClusterException refused) {
-                return ended(desired, refused);
+                return rootAfterRefusal(desired, refused);
             }
             if (message.isEmpty()) {
                 printNotice("desired root digest: " + digest(cluster.desiredRoot()));
@@ -55,14 +55,15 @@ final class RotationWait {
                 printNotice(progress);
                 message = progress;
             }
-            TimeUnit.NANOSECONDS.sleep(Limits.ROTATION_POLL.toNanos());
+            TimeUnit.NANOSECONDS.sleep(Limits.ROTATION_POLL_INTERVAL.toNanos());
         }
     }
 
     /** The rotation invalidates client certificates of the old root CA, so a refusal means that it has completed. */
-    private String ended(String desired, ClusterException refused) throws CommandException, ClusterException {
-        boolean certified = context.host() instanceof HostAddress.Tcp;
-        if (!certified || desired.isEmpty() || refused.reason() != ClusterException.Reason.REFUSED) {
+    private String rootAfterRefusal(String desired, ClusterException refused)
+            throws CommandException, ClusterException {
+        boolean usesCertificate = context.host() instanceof HostAddress.Tcp;
+        if (!usesCertificate || desired.isEmpty() || refused.reason() != ClusterException.Reason.REFUSED) {
             throw refused;
         }
         return desired;

@@ -15,7 +15,7 @@ final class SnapshotOptions {
             names = "--max-snapshots",
             paramLabel = "COUNT",
             description = "Number of older Raft snapshots to keep; only 0 is supported")
-    private Optional<Integer> most = Optional.empty();
+    private Optional<Integer> maxSnapshots = Optional.empty();
 
     @Option(
             names = "--snapshot-interval",
@@ -23,12 +23,12 @@ final class SnapshotOptions {
             description = "Number of Raft log entries between snapshots; only 10000 is supported")
     private Optional<Integer> interval = Optional.empty();
 
-    boolean given() {
-        return most.isPresent() || interval.isPresent();
+    boolean isSpecified() {
+        return maxSnapshots.isPresent() || interval.isPresent();
     }
 
     void check() throws CommandException {
-        if (most.map(count -> count != 0).orElse(false)) {
+        if (maxSnapshots.map(count -> count != 0).orElse(false)) {
             throw CommandException.error(
                     "--max-snapshots: only the newest snapshot is kept, because an older one could not be reused; "
                             + "omit the flag and keep copies of the data directory instead");

@@ -62,15 +62,15 @@ public final class TokenLoginCommand implements Callable<Integer> {
                 .orElseThrow(() -> CommandException.error(
                         "specify the file to write with --certificate or $STACKCTL_CERTIFICATE"));
         // The file is opened first, so that a token is not spent on a certificate that cannot be saved.
-        try (var fresh = AtomicNewFile.at(file)) {
+        try (var newFile = AtomicNewFile.create(file)) {
             var issued = TokenLogin.exchange(
-                    host, expected, JobTokens.of(context.environment(), TrustRule.audience(expected)), rule);
-            fresh.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
-            fresh.keep();
+                    host, expected, JobTokens.obtain(context.environment(), TrustRule.audience(expected)), rule);
+            newFile.output().write(issued.text().getBytes(StandardCharsets.UTF_8));
+            newFile.commit();
             var client = issued.client();
             context.printNotice("Logged in as " + client.name() + " with the role "
                     + client.grant().role().text() + ", until " + client.expires());
-        } catch (FileAlreadyExistsException there) {
+        } catch (FileAlreadyExistsException exists) {
             throw CommandException.error(
                     file + " already exists: remove it, or choose another file with --certificate");
         } catch (IOException failure) {

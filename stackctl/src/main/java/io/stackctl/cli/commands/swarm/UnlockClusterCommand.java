@@ -50,9 +50,9 @@ public final class UnlockClusterCommand implements Callable<Integer> {
 
     private String key() throws CommandException {
         if (!keyFile.isEmpty()) {
-            return ExternalAuthorityOption.text(keyFile).strip();
+            return ExternalAuthorityOption.readFile(keyFile).strip();
         }
-        var typed = context.terminal().hidden("Enter unlock key: ");
+        var typed = context.terminal().readPassword("Enter unlock key: ");
         if (typed.isPresent()) {
             return typed.get().strip();
         }

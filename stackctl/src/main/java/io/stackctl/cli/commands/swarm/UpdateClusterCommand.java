@@ -45,7 +45,7 @@ public final class UpdateClusterCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             description =
                     "Validity period for node certificates, e.g. 720h; applies from each certificate's next renewal")
-    private Optional<Duration> certificateLife = Optional.empty();
+    private Optional<Duration> certificateLifetime = Optional.empty();
 
     @Option(
             names = "--dispatcher-heartbeat",
@@ -88,13 +88,13 @@ public final class UpdateClusterCommand implements Callable<Integer> {
     private Optional<Boolean> imageCleanup = Optional.empty();
 
     @Mixin
-    private final ExternalAuthorityOption externals = new ExternalAuthorityOption();
+    private final ExternalAuthorityOption externalCa = new ExternalAuthorityOption();
 
     @Mixin
-    private final DataPathSettings dataPaths = new DataPathSettings();
+    private final DataPathSettings dataPathSettings = new DataPathSettings();
 
     @Mixin
-    private final LocalNodeOptions move = new LocalNodeOptions();
+    private final LocalNodeOptions localNode = new LocalNodeOptions();
 
     @Mixin
     private final SnapshotOptions snapshots = new SnapshotOptions();
@@ -106,26 +106,26 @@ public final class UpdateClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (nothing()) {
+        if (hasNoOptions()) {
             Help.print(context, spec.commandLine());
             return ExitCode.SUCCESS.number();
         }
         snapshots.check();
-        dataPaths.check();
-        if (move.given()) {
-            return moved();
+        dataPathSettings.check();
+        if (localNode.isSpecified()) {
+            return updateLocalNode();
         }
         try (var client = context.connect()) {
             var unlockKey = client.swarm()
                     .update(new SwarmClient.Update(
                             taskHistory,
                             nodeDownAfter,
-                            certificateLife,
+                            certificateLifetime,
                             autolock,
-                            externals.given() ? Optional.of(externals.externals()) : Optional.empty(),
-                            dataPaths.port,
-                            dataPaths.range,
-                            dataPaths.wireguardPort,
+                            externalCa.isSpecified() ? Optional.of(externalCa.authorities()) : Optional.empty(),
+                            dataPathSettings.port,
+                            dataPathSettings.range,
+                            dataPathSettings.wireguardPort,
                             volumeFailover,
                             logRotation,
                             imageCleanup));
@@ -137,18 +137,18 @@ public final class UpdateClusterCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private int moved() throws Exception {
+    private int updateLocalNode() throws Exception {
         if (changesSwarm()) {
             throw CommandException.error(
                     "--advertise-addr, --listen-addr, --data-path-addr, --manager-addr and --published-ports "
                             + "apply only to this node: pass swarm-wide options in a separate command");
         }
         try (var client = context.connect()) {
-            var address = client.swarm().move(move.move());
-            if (!move.ports().isEmpty()) {
-                context.printLine("This node now routes published ports with " + move.ports() + ".");
+            var address = client.swarm().move(localNode.toRequest());
+            if (!localNode.ports().isEmpty()) {
+                context.printLine("This node now routes published ports with " + localNode.ports() + ".");
             }
-            if (!move.moves()) {
+            if (!localNode.changesAddress()) {
                 return ExitCode.SUCCESS.number();
             }
             context.printLine(
@@ -160,19 +160,19 @@ public final class UpdateClusterCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private boolean nothing() {
-        return !changesSwarm() && !move.given() && !snapshots.given();
+    private boolean hasNoOptions() {
+        return !changesSwarm() && !localNode.isSpecified() && !snapshots.isSpecified();
     }
 
     private boolean changesSwarm() {
         return taskHistory.isPresent()
-                || certificateLife.isPresent()
+                || certificateLifetime.isPresent()
                 || nodeDownAfter.isPresent()
                 || autolock.isPresent()
                 || volumeFailover.isPresent()
                 || logRotation.isPresent()
                 || imageCleanup.isPresent()
-                || externals.given()
-                || dataPaths.given();
+                || externalCa.isSpecified()
+                || dataPathSettings.isSpecified();
     }
 }

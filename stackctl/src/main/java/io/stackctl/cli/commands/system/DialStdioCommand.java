@@ -39,7 +39,7 @@ public final class DialStdioCommand implements Callable<Integer> {
         try (var channel = SocketChannel.open(UnixDomainSocketAddress.of(socket))) {
             var in = context.terminal().in();
             var out = context.terminal().out();
-            Thread.ofPlatform().daemon().name("to-daemon").start(() -> up(in, channel));
+            Thread.ofPlatform().daemon().name("to-daemon").start(() -> forwardStdin(in, channel));
             copy(Channels.newInputStream(channel), out);
         } catch (IOException failure) {
             throw CommandException.error(
@@ -49,7 +49,7 @@ public final class DialStdioCommand implements Callable<Integer> {
     }
 
     /** Closes the channel at the end of input, because the caller no longer reads the daemon's responses. */
-    private static void up(InputStream in, SocketChannel channel) {
+    private static void forwardStdin(InputStream in, SocketChannel channel) {
         try {
             copy(in, Channels.newOutputStream(channel));
             channel.close();
@@ -59,7 +59,7 @@ public final class DialStdioCommand implements Callable<Integer> {
     }
 
     private static void copy(InputStream from, OutputStream to) throws IOException {
-        var bytes = new byte[Limits.COPY_BYTES];
+        var bytes = new byte[Limits.COPY_BUFFER_SIZE];
         for (int count = from.read(bytes); count >= 0; count = from.read(bytes)) {
             to.write(bytes, 0, count);
             to.flush();

@@ -93,15 +93,15 @@ public final class EventsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var now = context.clock().instant();
-        var query = new EventFeed.Query(LogsCommand.time(since, now), LogsCommand.time(until, now), follow);
-        var wanted = wanted();
+        var query = new EventFeed.Query(LogsCommand.parseTime(since, now), LogsCommand.parseTime(until, now), follow);
+        var criteria = parseFilters();
         var template = format.isEmpty() || format.equals("json")
                 ? Optional.<GoTemplate>empty()
                 : Optional.of(GoTemplate.parse(format));
         try (var client = context.connect();
                 var feed = client.events(query, this::warn)) {
             for (var event = feed.next(); event.isPresent(); event = feed.next()) {
-                if (!fits(event.get(), wanted)) {
+                if (!matches(event.get(), criteria)) {
                     continue;
                 }
                 context.terminal().out().println(line(event.get(), template));
@@ -121,21 +121,21 @@ public final class EventsCommand implements Callable<Integer> {
                         "warning: " + missed + " events were missed: the manager discarded them before they were read");
     }
 
-    private Map<String, List<String>> wanted() throws CommandException {
-        var wanted = new TreeMap<String, List<String>>();
+    private Map<String, List<String>> parseFilters() throws CommandException {
+        var criteria = new TreeMap<String, List<String>>();
         for (var filter : filters) {
             var parts = filter.split("=", 2);
             if (parts.length < 2 || !FILTERS.containsKey(parts[0])) {
                 throw CommandException.error("invalid filter '" + filter + "': expected KEY=VALUE, where KEY is one of "
                         + String.join(", ", FILTERS.keySet()));
             }
-            wanted.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
+            criteria.computeIfAbsent(parts[0], _ -> new ArrayList<>()).add(parts[1]);
         }
-        return wanted;
+        return criteria;
     }
 
-    private static boolean fits(ClusterEvent event, Map<String, List<String>> wanted) {
-        return wanted.entrySet().stream()
+    private static boolean matches(ClusterEvent event, Map<String, List<String>> criteria) {
+        return criteria.entrySet().stream()
                 .allMatch(
                         filter -> Optional.ofNullable(FILTERS.get(filter.getKey()))
                                 .map(values -> values.apply(event))

@@ -58,7 +58,7 @@ public final class InfoCommand implements Callable<Integer> {
 
     private String text(DaemonStatus status) throws CommandException {
         var text = new StringBuilder();
-        text.append("Client:\n Version: ").append(Build.THIS.version()).append('\n');
+        text.append("Client:\n Version: ").append(Build.CURRENT.version()).append('\n');
         text.append("Daemon:\n Version: ").append(status.version()).append('\n');
         text.append(" Host: ").append(context.host()).append('\n');
         text.append(" Process: ").append(status.processId()).append('\n');
@@ -80,7 +80,7 @@ public final class InfoCommand implements Callable<Integer> {
         var fields = new LinkedHashMap<String, Value>();
         fields.put("Name", Value.of(status.hostname()));
         fields.put("ServerVersion", Value.of(status.version()));
-        fields.put("ClientVersion", Value.of(Build.THIS.version()));
+        fields.put("ClientVersion", Value.of(Build.CURRENT.version()));
         fields.put("ProcessID", Value.of(status.processId()));
         fields.put("DataDirectory", Value.of(status.dataDirectory()));
         fields.put("Revision", Value.of(status.revision().value()));

@@ -83,8 +83,8 @@ public final class InspectCommand implements Callable<Integer> {
 
     private Optional<Value.Struct> find(ClusterClient client, String name)
             throws CommandException, ClusterException, InterruptedException {
-        for (var each : type.map(List::of).orElse(List.of(Type.values()))) {
-            var found = switch (each) {
+        for (var candidateType : type.map(List::of).orElse(List.of(Type.values()))) {
+            var found = switch (candidateType) {
                 case SERVICE ->
                     client.services(Optional.empty(), List.of(name)).services().stream()
                             .findFirst()
@@ -108,11 +108,11 @@ public final class InspectCommand implements Callable<Integer> {
     private static Optional<Value.Struct> node(ClusterClient client, String name)
             throws CommandException, ClusterException, InterruptedException {
         var nodes = client.nodes();
-        var named = NodeNames.find(nodes, name);
-        if (named.ambiguity().isPresent()) {
-            throw CommandException.error(named.ambiguity().get());
+        var lookup = NodeNames.find(nodes, name);
+        if (lookup.ambiguity().isPresent()) {
+            throw CommandException.error(lookup.ambiguity().get());
         }
-        return named.only().map(node -> NodeDetails.of(node, nodes));
+        return lookup.only().map(node -> NodeDetails.of(node, nodes));
     }
 
     private static Optional<Value.Struct> content(ClusterClient client, ContentKind kind, String name)

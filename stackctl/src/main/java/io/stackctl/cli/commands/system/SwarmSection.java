@@ -67,10 +67,10 @@ final class SwarmSection {
         swarm.logRotation().ifPresent(rotation -> line(text, "  Log Rotation", rotation));
         swarm.imageCleanup().ifPresent(cleanup -> line(text, "  Image Cleanup", cleanup));
         text.append(" CA Configuration:\n");
-        line(text, "  Expiry Duration", Durations.human(swarm.certificateLife()));
-        if (!swarm.externals().isEmpty()) {
+        line(text, "  Expiry Duration", Durations.human(swarm.certificateLifetime()));
+        if (!swarm.externalCas().isEmpty()) {
             text.append("  External CAs:\n");
-            swarm.externals()
+            swarm.externalCas()
                     .forEach(url -> text.append("    cfssl: ").append(url).append('\n'));
         }
     }
@@ -131,10 +131,10 @@ final class SwarmSection {
         raft.put("ElectionTick", Value.of(settings.electionTicks()));
         raft.put("HeartbeatTick", Value.of(settings.heartbeatTicks()));
         var authority = new LinkedHashMap<String, Value>();
-        authority.put("NodeCertExpiry", Value.of(settings.certificateLife().toNanos()));
+        authority.put("NodeCertExpiry", Value.of(settings.certificateLifetime().toNanos()));
         authority.put(
                 "ExternalCAs",
-                list(settings.externals().stream()
+                list(settings.externalCas().stream()
                         .map(url -> struct("URL", Value.of(url)))
                         .toList()));
         var spec = new LinkedHashMap<String, Value>();

@@ -79,8 +79,8 @@ public final class VersionCommand implements Callable<Integer> {
     private Optional<DaemonStatus> daemon() throws CommandException, InterruptedException {
         try (var client = context.connect()) {
             return Optional.of(client.status());
-        } catch (ClusterException silent) {
-            context.printNotice(String.valueOf(silent.getMessage()));
+        } catch (ClusterException unreachable) {
+            context.printNotice(String.valueOf(unreachable.getMessage()));
             return Optional.empty();
         }
     }
@@ -92,11 +92,12 @@ public final class VersionCommand implements Callable<Integer> {
     private static List<Value.Struct> rows(Output output, Optional<DaemonStatus> status) {
         var client = row(
                 "stackctl",
-                Build.THIS,
+                Build.CURRENT,
                 FieldFormats.newest(),
                 Runtime.version().toString(),
                 System.getProperty("os.name") + "/" + System.getProperty("os.arch"));
-        var build = status.map(is -> new Build(is.version(), is.commit())).orElse(new Build("", ""));
+        var build = status.map(daemonStatus -> new Build(daemonStatus.version(), daemonStatus.commit()))
+                .orElse(new Build("", ""));
         var daemon = row("stackd", build, status.map(DaemonStatus::readsFormat).orElse(0), "", "");
         if (output instanceof Output.Table) {
             return Stream.of(client, daemon)

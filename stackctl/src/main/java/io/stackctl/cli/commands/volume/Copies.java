@@ -10,43 +10,43 @@ import java.util.Optional;
 
 /** Selects volumes and their copies from a listing. */
 final class Copies {
-    private static final int SHORT_ID = 12;
+    private static final int SHORT_ID_LENGTH = 12;
 
     private Copies() {}
 
-    static Optional<VolumeState> named(VolumeClient.Listed listed, String name) {
+    static Optional<VolumeState> findVolume(VolumeClient.Listing listed, String name) {
         return listed.volumes().stream()
                 .filter(volume -> volume.name().equals(name))
                 .findFirst();
     }
 
-    static String missing(String name) {
+    static String notFoundMessage(String name) {
         return "no such volume: " + name;
     }
 
-    static void warn(CommandContext context, VolumeClient.Listed listed) {
+    static void warn(CommandContext context, VolumeClient.Listing listed) {
         listed.warnings().forEach(warning -> context.printNotice("warning: " + warning + "; it may have more volumes"));
     }
 
     /** The copies on the node with that host name, ID or ID prefix; all of them if {@code node} is empty. */
-    static List<VolumeState.Copy> on(List<VolumeState.Copy> copies, String node) {
+    static List<VolumeState.Copy> onNode(List<VolumeState.Copy> copies, String node) {
         var exact = copies.stream()
                 .filter(copy -> node.isEmpty()
                         || copy.hostname().equals(node)
                         || copy.nodeId().equals(node))
                 .toList();
         // A short prefix is more likely the name of a node that has no copy.
-        return exact.isEmpty() && node.length() >= SHORT_ID
+        return exact.isEmpty() && node.length() >= SHORT_ID_LENGTH
                 ? copies.stream().filter(copy -> copy.nodeId().startsWith(node)).toList()
                 : exact;
     }
 
     /** Resolves {@code self}, which only the manager that was asked knows. */
-    static String node(ClusterClient client, String name) throws ClusterException, InterruptedException {
+    static String resolveNode(ClusterClient client, String name) throws ClusterException, InterruptedException {
         return name.equals("self") ? client.nodes().self() : name;
     }
 
-    static String several(String name, List<VolumeState.Copy> copies) {
+    static String ambiguousMessage(String name, List<VolumeState.Copy> copies) {
         return "volume " + name + " has several copies: "
                 + String.join(
                         ", ",

@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class ImportVolumeCommand implements Callable<Integer> {
     private static final String STDIN = "-";
-    private static final int BUFFER = 64 << 10;
+    private static final int BUFFER_SIZE = 64 << 10;
 
     private final CommandContext context;
 
@@ -73,7 +73,7 @@ public final class ImportVolumeCommand implements Callable<Integer> {
                 throw CommandException.error("the archive is empty");
             }
             if (Arrays.equals(magic, new byte[] {0x1f, (byte) 0x8b})) {
-                send(new GZIPInputStream(input, BUFFER), 0);
+                send(new GZIPInputStream(input, BUFFER_SIZE), 0);
             } else {
                 send(input, piped ? 0 : Files.size(Path.of(file)));
             }
@@ -88,9 +88,10 @@ public final class ImportVolumeCommand implements Callable<Integer> {
         try (var client = context.connect();
                 var progress = new TransferProgress(context, options.quiet, size)) {
             try {
-                client.volumes().importArchive(name, Copies.node(client, node), options.writing(), archive, progress);
+                client.volumes()
+                        .importArchive(name, Copies.resolveNode(client, node), options.toRequest(), archive, progress);
             } catch (ClusterException failure) {
-                throw progress.explained(failure, name);
+                throw progress.withRecoveryHint(failure, name);
             }
         }
     }

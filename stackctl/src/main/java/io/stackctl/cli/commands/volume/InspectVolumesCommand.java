@@ -38,14 +38,14 @@ public final class InspectVolumesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var listed = client.volumes().list(names, true);
             var found = names.stream()
-                    .flatMap(name -> Copies.named(listed, name).stream())
+                    .flatMap(name -> Copies.findVolume(listed, name).stream())
                     .toList();
             context.print(options.print(found, VolumeRows::details, VolumeRows::pretty));
             Copies.warn(context, listed);
             context.terminal().flush();
             var missing = names.stream()
-                    .filter(name -> Copies.named(listed, name).isEmpty())
-                    .map(Copies::missing)
+                    .filter(name -> Copies.findVolume(listed, name).isEmpty())
+                    .map(Copies::notFoundMessage)
                     .toList();
             if (!missing.isEmpty()) {
                 throw CommandException.error(String.join("\n", missing));

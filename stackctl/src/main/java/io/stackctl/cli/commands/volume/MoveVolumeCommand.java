@@ -55,13 +55,13 @@ public final class MoveVolumeCommand implements Callable<Integer> {
                 client.volumes()
                         .move(
                                 name,
-                                Copies.node(client, from),
-                                Copies.node(client, target),
+                                Copies.resolveNode(client, from),
+                                Copies.resolveNode(client, target),
                                 useExisting,
-                                options.writing(),
+                                options.toRequest(),
                                 progress);
             } catch (ClusterException failure) {
-                throw progress.explained(failure, name);
+                throw progress.withRecoveryHint(failure, name);
             }
         }
         return ExitCode.SUCCESS.number();

@@ -60,16 +60,16 @@ public final class RemoveVolumesCommand implements Callable<Integer> {
             if (node.isEmpty()) {
                 Copies.warn(context, listed);
             }
-            var selected = Copies.node(client, node);
+            var selected = Copies.resolveNode(client, node);
             var removal = new VolumeRemoval(context, client);
             var errors = new ArrayList<String>();
             for (var name : names.stream().distinct().toList()) {
-                var copies = Copies.on(
-                        Copies.named(listed, name).map(VolumeState::copies).orElse(List.of()), selected);
+                var copies = Copies.onNode(
+                        Copies.findVolume(listed, name).map(VolumeState::copies).orElse(List.of()), selected);
                 if (copies.isEmpty() && !force) {
-                    errors.add(Copies.missing(name) + (node.isEmpty() ? "" : " on node " + node));
+                    errors.add(Copies.notFoundMessage(name) + (node.isEmpty() ? "" : " on node " + node));
                 } else if (copies.size() > 1 && !all) {
-                    errors.add(Copies.several(name, copies) + ", or all with --all");
+                    errors.add(Copies.ambiguousMessage(name, copies) + ", or all with --all");
                 } else {
                     removal.add(name, copies);
                 }

@@ -30,10 +30,10 @@ public final class VolumeRemoval {
             throws ClusterException, InterruptedException {
         var listed = client.volumes().list(List.of(), true);
         Copies.warn(context, listed);
-        var leaving = new ArrayList<String>();
+        var stackServices = new ArrayList<String>();
         for (var service : client.services(Optional.empty(), List.of()).services()) {
             if (stacks.contains(service.spec().labels().getOrDefault(Namespace.LABEL, ""))) {
-                leaving.add(service.name());
+                stackServices.add(service.name());
             }
         }
         var removal = new VolumeRemoval(context, client);
@@ -42,7 +42,7 @@ public final class VolumeRemoval {
                 continue;
             }
             var others = volume.services().stream()
-                    .filter(service -> !leaving.contains(service))
+                    .filter(service -> !stackServices.contains(service))
                     .toList();
             if (!others.isEmpty()) {
                 context.printNotice(
@@ -78,28 +78,28 @@ public final class VolumeRemoval {
                     "Removing volume " + entry.volume() + " on " + entry.copy().hostname());
             remove(entry).ifPresent(errors::add);
         }
-        fail(errors);
+        failOnErrors(errors);
     }
 
     /** Deletes the copies, prints the name of each volume that had no error, and fails with all errors. */
     void run(List<String> earlierErrors) throws CommandException, InterruptedException {
         var errors = new ArrayList<>(earlierErrors);
         for (var volume : entries.stream().map(Entry::volume).distinct().toList()) {
-            int before = errors.size();
+            int errorCount = errors.size();
             // Current copies go first: if one is in use, the old ones are kept too.
             for (var entry : entries.stream()
-                    .filter(each -> each.volume().equals(volume))
-                    .sorted(Comparator.comparing(each -> !each.copy().isCurrent()))
+                    .filter(candidate -> candidate.volume().equals(volume))
+                    .sorted(Comparator.comparing(candidate -> !candidate.copy().isCurrent()))
                     .toList()) {
-                if (errors.size() == before) {
+                if (errors.size() == errorCount) {
                     remove(entry).ifPresent(errors::add);
                 }
             }
-            if (errors.size() == before) {
+            if (errors.size() == errorCount) {
                 context.printLine(volume);
             }
         }
-        fail(errors);
+        failOnErrors(errors);
     }
 
     private Optional<String> remove(Entry entry) throws InterruptedException {
@@ -112,7 +112,7 @@ public final class VolumeRemoval {
         }
     }
 
-    private void fail(List<String> errors) throws CommandException {
+    private void failOnErrors(List<String> errors) throws CommandException {
         context.terminal().flush();
         if (!errors.isEmpty()) {
             throw CommandException.error(String.join("\n", errors));

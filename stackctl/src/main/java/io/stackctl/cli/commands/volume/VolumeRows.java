@@ -63,7 +63,7 @@ public final class VolumeRows {
         return volumes.stream()
                 .sorted(NaturalOrder.by(VolumeState::name))
                 .flatMap(volume -> copies(volume).stream()
-                        .filter(copy -> fits(volume, copy, filters))
+                        .filter(copy -> matches(volume, copy, filters))
                         .limit(oncePerVolume ? 1 : Long.MAX_VALUE)
                         .map(copy ->
                                 row(volume, copy, copy.isCurrent() ? backupAges.getOrDefault(volume.name(), "") : "")))
@@ -76,18 +76,18 @@ public final class VolumeRows {
                 .toList();
     }
 
-    private static boolean fits(VolumeState volume, VolumeState.Copy copy, Filters filters) {
+    private static boolean matches(VolumeState volume, VolumeState.Copy copy, Filters filters) {
         var services = services(volume, copy);
-        return filters.any("name", volume.name()::contains)
-                && filters.any("node", node -> node.equals(copy.hostname()) || node.equals(copy.nodeId()))
-                && filters.any("driver", copy.driver()::equals)
-                && filters.any("stack", volume.stack()::equals)
-                && filters.any("service", services::contains)
-                && filters.any("status", copy.status()::equalsIgnoreCase)
-                && filters.any(
+        return filters.anyMatch("name", volume.name()::contains)
+                && filters.anyMatch("node", node -> node.equals(copy.hostname()) || node.equals(copy.nodeId()))
+                && filters.anyMatch("driver", copy.driver()::equals)
+                && filters.anyMatch("stack", volume.stack()::equals)
+                && filters.anyMatch("service", services::contains)
+                && filters.anyMatch("status", copy.status()::equalsIgnoreCase)
+                && filters.anyMatch(
                         "dangling",
-                        wanted -> (wanted.equalsIgnoreCase("true") || wanted.equals("1")) == services.isEmpty())
-                && filters.labels("label", copy.labels());
+                        value -> (value.equalsIgnoreCase("true") || value.equals("1")) == services.isEmpty())
+                && filters.allLabelsMatch("label", copy.labels());
     }
 
     private static List<String> services(VolumeState volume, VolumeState.Copy copy) {
@@ -107,7 +107,7 @@ public final class VolumeRows {
                 .put("Driver", copy.driver())
                 .put(
                         "Mountpoint",
-                        copy.found().map(VolumeState.Details::mountpoint).orElse(""))
+                        copy.details().map(VolumeState.Details::mountpoint).orElse(""))
                 .put("Labels", Cells.labels(copy.labels()))
                 .put("Label", Cells.label(copy.labels()))
                 .row();
@@ -115,7 +115,7 @@ public final class VolumeRows {
 
     private static String status(VolumeState.Copy copy) {
         return copy.status()
-                + (!copy.responded() ? " (no response)" : copy.found().isEmpty() ? " (missing)" : "");
+                + (!copy.responded() ? " (no response)" : copy.details().isEmpty() ? " (missing)" : "");
     }
 
     private static String size(VolumeState.Copy copy) {
@@ -144,22 +144,24 @@ public final class VolumeRows {
                 .put("NodeID", Value.of(copy.nodeId()))
                 .put("Status", Value.of(copy.status()))
                 .put("Responded", Value.of(copy.responded()))
-                .put("Exists", Value.of(copy.found().isPresent()))
+                .put("Exists", Value.of(copy.details().isPresent()))
                 .put("Size", Value.of(copy.size().orElse(-1L).longValue()))
                 .put("Driver", Value.of(copy.driver()))
                 .put(
                         "Mountpoint",
-                        Value.of(copy.found()
+                        Value.of(copy.details()
                                 .map(VolumeState.Details::mountpoint)
                                 .orElse("")))
                 .put(
                         "CreatedAt",
-                        Value.of(
-                                copy.found().map(VolumeState.Details::createdAt).orElse("")))
+                        Value.of(copy.details()
+                                .map(VolumeState.Details::createdAt)
+                                .orElse("")))
                 .put("Labels", Value.of(copy.labels()))
                 .put(
                         "Options",
-                        Value.of(copy.found().map(VolumeState.Details::options).orElse(Map.of())));
+                        Value.of(
+                                copy.details().map(VolumeState.Details::options).orElse(Map.of())));
     }
 
     public static String pretty(VolumeState volume) {

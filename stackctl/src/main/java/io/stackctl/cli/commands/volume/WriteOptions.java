@@ -18,7 +18,7 @@ public final class WriteOptions {
             description = "Suppress progress output")
     boolean quiet;
 
-    VolumeClient.Writing writing() {
-        return new VolumeClient.Writing(replace, detach);
+    VolumeClient.WriteOptions toRequest() {
+        return new VolumeClient.WriteOptions(replace, detach);
     }
 }

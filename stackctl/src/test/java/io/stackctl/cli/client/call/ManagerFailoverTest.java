@@ -37,7 +37,7 @@ class ManagerFailoverTest {
     }
 
     private static HostAddress.Tcp first(String... names) throws Exception {
-        return ManagerFailover.of(
+        return ManagerFailover.firstReachable(
                 List.of(names).stream().map(ManagerFailoverTest::host).toList(), ManagerFailoverTest::probe);
     }
 

@@ -27,7 +27,7 @@ class ConnectionThreadTest {
             try (var client = ClusterClient.connect(new HostAddress.Unix(socket))) {
                 // Few calls need the thread. This client-streaming call does.
                 var restore = new DisasterRecoveryClient.Restore("passphrase", "", "", "");
-                assertThatThrownBy(() -> client.disaster().restore(restore, InputStream.nullInputStream()))
+                assertThatThrownBy(() -> client.disasterRecovery().restore(restore, InputStream.nullInputStream()))
                         .isInstanceOf(ClusterException.class);
                 thread = threadOfConnection();
             }

@@ -360,10 +360,10 @@ class LocalChannelTest {
         });
         byte[] word = {1};
 
-        for (int call = 1; call <= LocalChannel.OWN_CALLS + 2; call++) {
+        for (int call = 1; call <= LocalChannel.MAX_DIRECT_CALLS + 2; call++) {
             assertThat(ClientCalls.blockingUnaryCall(channel, ECHO, CallOptions.DEFAULT, word))
                     .isEqualTo(word);
-            assertThat(kept).hasValue(call > LocalChannel.OWN_CALLS ? 1 : 0);
+            assertThat(kept).hasValue(call > LocalChannel.MAX_DIRECT_CALLS ? 1 : 0);
         }
     }
 }

@@ -104,16 +104,16 @@ class ChecksTest {
         assertThat(managers(seen("m1", 0, 100, List.of(to(good))), 0)).isEmpty();
     }
 
-    private static Diagnosis seen(String node, int ahead, long revision, List<Diagnosis.Other> others) {
+    private static Diagnosis seen(String node, int ahead, long revision, List<Diagnosis.Peer> others) {
         return new Diagnosis(node, NOW.plusSeconds(ahead), revision, others, List.of());
     }
 
-    private static Diagnosis.Other to(Diagnosis reply) {
-        return new Diagnosis.Other(reply.node(), "", NOW, NOW, Optional.of(reply));
+    private static Diagnosis.Peer to(Diagnosis reply) {
+        return new Diagnosis.Peer(reply.node(), "", NOW, NOW, Optional.of(reply));
     }
 
-    private static Diagnosis.Other closed(String node, String problem) {
-        return new Diagnosis.Other(node, problem, NOW, NOW, Optional.empty());
+    private static Diagnosis.Peer closed(String node, String problem) {
+        return new Diagnosis.Peer(node, problem, NOW, NOW, Optional.empty());
     }
 
     /** Checks the managers. The leader is m1, which was previously at revision {@code led}. */

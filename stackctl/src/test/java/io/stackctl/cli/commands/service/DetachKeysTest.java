@@ -17,7 +17,7 @@ class DetachKeysTest {
 
     /** Returns the part of the typed input that reaches the process. */
     private String passed(String keys, InputStream typed) throws CommandException, IOException {
-        var watched = DetachKeys.parse(keys).watch(typed, detached::incrementAndGet);
+        var watched = DetachKeys.parse(keys).filter(typed, detached::incrementAndGet);
         var passed = new ByteArrayOutputStream();
         var piece = new byte[16];
         for (int read = watched.read(piece, 0, piece.length); read >= 0; read = watched.read(piece, 0, piece.length)) {

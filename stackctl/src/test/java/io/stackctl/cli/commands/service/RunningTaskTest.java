@@ -76,7 +76,9 @@ class RunningTaskTest {
     }
 
     private static boolean isOver(ServiceState service) {
-        return OneOffTask.current(service.tasks()).filter(OneOffTask::isOver).isPresent();
+        return OneOffTask.current(service.tasks())
+                .filter(OneOffTask::isFinished)
+                .isPresent();
     }
 
     private static String found(String name) throws CommandException {

@@ -47,7 +47,7 @@ final class Dashboard implements AutoCloseable {
         client = ClusterClient.over(cluster.channel(new RefusedCalls(refused), role, new ReportedBackups(backups)));
         server = DashboardServer.start(0, client, InstantSource.system(), line -> {
             var run = ProcessRun.of(cluster, line.toArray(String[]::new));
-            return new DashboardServer.CommandLines.Result(run.code(), run.out() + run.err());
+            return new DashboardServer.CommandRunner.Result(run.code(), run.out() + run.err());
         });
         deploy("app:1", 2);
     }

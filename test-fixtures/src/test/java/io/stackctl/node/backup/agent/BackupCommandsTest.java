@@ -175,7 +175,7 @@ class BackupCommandsTest {
                         restore(new Restic.Snapshot(snapshot.id(), List.of("tree=files:0")), "files", "absent", true))
                 .hasMessageContaining("differ");
         assertThatThrownBy(() -> backup(LIMIT, true, "absent")).hasMessageContaining("has no volume absent");
-        for (int i = 1; i < BackupLimits.REPLACED_COPIES; i++) {
+        for (int i = 1; i < BackupLimits.MAX_REPLACED_COPIES; i++) {
             volumes.ensure("files.replaced-" + i, Map.of(), Map.of());
         }
         assertThatThrownBy(() -> restore(snapshot, "files", "files", true)).hasMessageContaining("already keeps");

@@ -31,7 +31,7 @@ public final class RequestReader {
     }
 
     /** The warnings that the client receives. */
-    public static List<String> warnings(ServiceRequests.Done done) {
+    public static List<String> warnings(ServiceRequests.Result done) {
         return ServiceMessages.reply(done, Optional.empty(), UncheckedImages.NONE)
                 .getWarningsList();
     }

@@ -93,7 +93,7 @@ class ConnectionTableTest {
     private void forget(ConnectionSelector... all) {
         NetworkThread.run(host.network(), () -> {
             try (var table = new ConnectionTable()) {
-                table.forget(List.of(all));
+                table.delete(List.of(all));
             }
         });
     }
@@ -123,7 +123,7 @@ class ConnectionTableTest {
                 connection("udp", 4, ASKED, 8080, OTHER),
                 connection("udp", 5, "10.5.0.100", 80, OTHER),
                 stream(6, GONE));
-        var ofGone = ConnectionSelector.datagramsServedBy(ofLiteral(GONE));
+        var ofGone = ConnectionSelector.udpServedBy(ofLiteral(GONE));
 
         forget(ofGone.sentToPort(8080));
         assertThat(remembered()).containsExactly(2, 3, 4, 5, 6);
@@ -140,9 +140,7 @@ class ConnectionTableTest {
                 connection("udp", 3, "fd00::1", 8080, "fd01::2"),
                 connection("udp", 4, "fd00::1", 8080, "fd01::3"));
 
-        forget(
-                ConnectionSelector.servedBy(ofLiteral(GONE)),
-                ConnectionSelector.datagramsServedBy(ofLiteral("fd01::2")));
+        forget(ConnectionSelector.servedBy(ofLiteral(GONE)), ConnectionSelector.udpServedBy(ofLiteral("fd01::2")));
 
         assertThat(remembered()).containsExactly(2, 4);
     }
@@ -160,7 +158,7 @@ class ConnectionTableTest {
 
         NetworkThread.run(host.network(), () -> {
             try (var table = new ConnectionTable()) {
-                assertThat(table.forgetClosed(Set.of(ofLiteral(GONE), ofLiteral(OTHER))))
+                assertThat(table.deleteClosed(Set.of(ofLiteral(GONE), ofLiteral(OTHER))))
                         .containsExactly(ofLiteral(GONE));
             }
         });
@@ -183,12 +181,12 @@ class ConnectionTableTest {
     /** Clients reuse their ports. All other listed connections have ended in the meantime, which is not an error. */
     @Test
     void aConnectionThatBeganSinceTheListWasReadLivesOn() throws IOException {
-        int many = KernelConnections.REMOVED_AT_ONCE;
+        int many = KernelConnections.MAX_REMOVE_BATCH;
         rememberMany(IntStream.rangeClosed(1, many).mapToObj(port -> stream(port, GONE)));
 
         try (var kernel = kernel()) {
             var names = new ArrayList<byte[]>();
-            kernel.list(KernelConnections.IPV4, new byte[0], connection -> names.add(connection.name()));
+            kernel.list(KernelConnections.IPV4, new byte[0], connection -> names.add(connection.key()));
             assertThat(names).hasSize(many);
             var _ = conntrack.run("", "-F");
             remember(stream(1, OTHER), stream(2, GONE));
@@ -238,10 +236,10 @@ class ConnectionTableTest {
 
         public static void main(String[] arguments) {
             try (var table = new ConnectionTable()) {
-                table.forget(List.of(ConnectionSelector.servedBy(ofLiteral(GONE))));
-                System.out.println("goes on with " + table.forgetClosed(Set.of(ofLiteral(GONE))));
+                table.delete(List.of(ConnectionSelector.servedBy(ofLiteral(GONE))));
+                System.out.println("goes on with " + table.deleteClosed(Set.of(ofLiteral(GONE))));
             }
-            System.out.println("is refused: " + ConnectionTable.refusal().isPresent());
+            System.out.println("is refused: " + ConnectionTable.accessError().isPresent());
         }
     }
 
@@ -264,7 +262,7 @@ class ConnectionTableTest {
     @Test
     void aNodeThatTheKernelLetsAtItsConnectionsHasNothingToReport() {
         NetworkThread.run(
-                host.network(), () -> assertThat(ConnectionTable.refusal()).isEmpty());
+                host.network(), () -> assertThat(ConnectionTable.accessError()).isEmpty());
     }
 
     @Test

@@ -46,12 +46,12 @@ class AttachedContainerRulesTest {
         var frames = new MacRewriteTable(hosts.program("h2", "nft", "nftables"), "test");
         hosts.run("joined", "ip link set eth0 address 0e:11:22:33:44:55");
         assertThat(hosts.query("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("timeout");
-        frames.hold(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
+        frames.apply(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
         assertThat(hosts.query("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
         hosts.run("h2", "nft delete table bridge test");
-        frames.hold(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
+        frames.apply(Map.of(address("10.5.0.240"), "0e:11:22:33:44:55"));
         assertThat(hosts.query("task", "tcp", "10.5.0.240", 80, 1)).containsExactly("joined 10.5.0.2");
-        frames.hold(Map.of());
+        frames.apply(Map.of());
         assertThat(hosts.read("h2", "nft list tables bridge")).isEmpty();
     }
 
@@ -62,7 +62,7 @@ class AttachedContainerRulesTest {
     @Test
     void theNodesResolverServesQueriesToAnyNameServer() throws IOException {
         new KernelTable(hosts.program("h2", "nft", "nftables"), "test", "vx-transit", _ -> 0)
-                .hold(new NodeRules(
+                .apply(new NodeRules(
                         Optional.empty(),
                         Immutable.sorted(List.<GuestNetwork>of()),
                         List.of(new BridgeRules(

@@ -89,7 +89,7 @@ class IdleConnectionsTest {
     @BeforeEach
     void hold() throws IOException {
         for (int host = 1; host <= 2; host++) {
-            table(host).hold(rules(host, 2));
+            table(host).apply(rules(host, 2));
             hosts.run("h" + host, "conntrack -F");
         }
     }
@@ -126,8 +126,8 @@ class IdleConnectionsTest {
         try (var connection = open(Way.PORT_OVER_THE_TRANSIT)) {
             for (int host = 1; host <= 2; host++) {
                 var restarted = table(host);
-                restarted.hold(rules(host, 2));
-                restarted.hold(rules(host, 3));
+                restarted.apply(rules(host, 2));
+                restarted.apply(rules(host, 3));
             }
             assertThatALateResponseArrives(connection);
         }
@@ -138,11 +138,11 @@ class IdleConnectionsTest {
     void aTableThatIsFilledAgainHasNothingOfWhatItHeld() throws IOException {
         for (var rules : List.of(rules(1, 3), VirtualIpRulesTest.rules(), rules(2, 2), rules(1, 2))) {
             var handle = hosts.read("h1", "nft --handle list table ip test | head -n 1");
-            table(1).hold(rules);
+            table(1).apply(rules);
             assertThat(hosts.read("h1", "nft --handle list table ip test")).startsWith(handle + "\n");
             var filled = hosts.read("h1", "nft --stateless list table ip test | sort");
             table(1).remove();
-            table(1).hold(rules);
+            table(1).apply(rules);
             assertThat(filled).isEqualTo(hosts.read("h1", "nft --stateless list table ip test | sort"));
         }
     }
@@ -153,7 +153,7 @@ class IdleConnectionsTest {
         hosts.run(
                 "h1",
                 "nft 'table ip test { set nodes { type ifname; }; chain asked { type filter hook input priority 0; }; }'");
-        table(1).hold(rules(1, 2));
+        table(1).apply(rules(1, 2));
         assertThat(hosts.query("h9", "tcp", "192.0.2.2", 8080, 1)).containsExactly("task 192.0.2.9");
     }
 

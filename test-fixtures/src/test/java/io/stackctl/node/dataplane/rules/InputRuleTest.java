@@ -27,7 +27,7 @@ class InputRuleTest {
                     iptables -A DOCKER-USER -s 192.0.2.9 -j DROP
                     """);
 
-            assertThat(new AcceptRules(List.of(hosts.program("h1", "iptables", "iptables"))).hold())
+            assertThat(new AcceptRules(List.of(hosts.program("h1", "iptables", "iptables"))).ensure())
                     .isTrue();
 
             var chains = new FilterChains(hosts.read("h1", "iptables -S"));
@@ -41,7 +41,7 @@ class InputRuleTest {
     void itStaysBehindBansAndGetsBeforeWhatRefusesAllClients() {
         try (var hosts = SimulatedHosts.of("host 1\n")) {
             var accept = new AcceptRules(List.of(hosts.program("h1", "iptables", "iptables")));
-            assertThat(accept.hold()).as("without an engine").isFalse();
+            assertThat(accept.ensure()).as("without an engine").isFalse();
             hosts.run("h1", """
                     iptables -N DOCKER-USER; iptables -A FORWARD -j DOCKER-USER
                     iptables -N wall; iptables -I INPUT -j wall
@@ -51,17 +51,17 @@ class InputRuleTest {
                     iptables -A local -m addrtype --dst-type LOCAL -j RETURN; iptables -A local -j DROP
                     iptables -N bans; iptables -A bans -s 192.0.2.9 -j REJECT; iptables -I INPUT -j bans
                     """);
-            assertThat(accept.hold()).isTrue();
+            assertThat(accept.ensure()).isTrue();
             assertThat(input(hosts)).containsExactly("-j bans", "-j wall", OURS);
 
             hosts.run("h1", "iptables -A wall -m conntrack --ctstate NEW -m comment --comment 'the rest' -j REJECT");
             for (int check = 0; check < 2; check++) {
-                assertThat(accept.hold()).isTrue();
+                assertThat(accept.ensure()).isTrue();
                 assertThat(input(hosts)).containsExactly("-j bans", OURS, "-j wall", OURS);
             }
 
             hosts.run("h1", "iptables -I INPUT -i eth0 -j DROP");
-            assertThat(accept.hold()).isTrue();
+            assertThat(accept.ensure()).isTrue();
             assertThat(input(hosts)).containsExactly(OURS, "-i eth0 -j DROP", "-j bans", "-j wall", OURS);
 
             accept.remove();

@@ -114,12 +114,12 @@ class Ipv6TableTest {
                         address(SERVICE),
                         new StartingTasks<>(List.of(address("fd00:5::4")), List.of(address("fd00:5::2"))));
 
-        table.hold(new Ipv6Rules(
+        table.apply(new Ipv6Rules(
                 List.of(new Ipv6Bridge(SHOP, shop.subnet(), false, shop.services(), starting)),
                 idle.guests(),
                 idle.ports(),
                 idle.tasks(),
-                idle.held()));
+                idle.boundPorts()));
 
         assertThat(query("client", SERVICE, 80, 1)).containsExactly("one fd00:5::4");
         assertThat(query("two", SERVICE, 80, 1)).containsExactly("refused");
@@ -127,22 +127,22 @@ class Ipv6TableTest {
 
     @Test
     void aServiceAddressRoutesToEachTaskInTurnAndRefusesWithoutAny() throws IOException {
-        table.hold(rules("fd00:5::2", "fd00:5::3"));
+        table.apply(rules("fd00:5::2", "fd00:5::3"));
         assertThat(query("client", SERVICE, 80, 4))
                 .containsExactlyInAnyOrder("one fd00:5::4", "two fd00:5::4", "one fd00:5::4", "two fd00:5::4");
-        table.hold(rules());
+        table.apply(rules());
         assertThat(query("client", SERVICE, 80, 1)).containsExactly("refused");
     }
 
     @Test
     void aTaskReachesItselfByItsServicesAddress() throws IOException {
-        table.hold(rules("fd00:5::4"));
+        table.apply(rules("fd00:5::4"));
         assertThat(query("client", SERVICE, 80, 2)).allMatch(response -> response.startsWith("client "));
     }
 
     @Test
     void aPublishedPortRoutesToATaskThatSeesTheClient() throws IOException {
-        table.hold(rules("fd00:5::2"));
+        table.apply(rules("fd00:5::2"));
         assertThat(query("h2", "fd00:99::1", 8080, 2)).containsOnly("one fd00:99::2");
         assertThat(query("other", "fd00:99::1", 8080, 1)).containsExactly("one fd00:5::f1");
     }
@@ -151,10 +151,10 @@ class Ipv6TableTest {
     void datagramsToAPublishedPortMoveWhenTheirTaskLeaves() throws IOException {
         var before = rulesFor("udp", "fd00:5::2");
         var after = rulesFor("udp", "fd00:5::3");
-        table.hold(before);
+        table.apply(before);
         try (var client = hosts.talk("h2", "udp", "fd00:99::1", 8080)) {
             assertThat(client.send()).isEqualTo("one fd00:99::2");
-            table.hold(after);
+            table.apply(after);
             assertThat(client.send()).as("the kernel still tracks the flow").isEqualTo("one fd00:99::2");
 
             hosts.forget("h1", StaleConnections.between(before, after));
@@ -165,7 +165,7 @@ class Ipv6TableTest {
 
     @Test
     void nothingReachesAContainerFromAnotherNetworkOrFromOutside() throws IOException {
-        table.hold(rules("fd00:5::2"));
+        table.apply(rules("fd00:5::2"));
         assertThat(query("client", "fd00:5::2", 80, 1)).containsExactly("one fd00:5::4");
         assertThat(query("other", "fd00:5::2", 80, 1)).containsExactly("timeout");
         assertThat(query("other", SERVICE, 80, 1)).containsExactly("refused");
@@ -174,7 +174,7 @@ class Ipv6TableTest {
 
     @Test
     void aClientThatIsOnAnInternalNetworkReachesNoPublishedPort() throws IOException {
-        table.hold(rules("fd00:5::2"));
+        table.apply(rules("fd00:5::2"));
         hosts.serve("h1", "held", 8080, "");
         assertThat(query("inner", "fd00:99::1", 8080, 1)).containsExactly("refused");
         assertThat(query("inner", "fd00:8::f1", 8080, 1)).containsExactly("refused");
@@ -184,11 +184,11 @@ class Ipv6TableTest {
     /** This is the setup with ufw and an engine that has no IPv6 rules. */
     @Test
     void aHostThatForwardsNothingStillJoinsTheContainersOfANetwork() throws IOException {
-        table.hold(rules("fd00:5::3"));
+        table.apply(rules("fd00:5::3"));
         var accept = new AcceptRules(List.of(hosts.program("h1", "ip6tables", "iptables")));
         hosts.run("h1", "ip6tables -P FORWARD DROP");
         try {
-            assertThat(accept.holdForwarded()).isTrue();
+            assertThat(accept.ensureForwarded()).isTrue();
             hosts.run("client", "ip -6 neigh flush dev eth0");
             hosts.run("two", "ip -6 neigh flush dev eth0");
             assertThat(query("client", "fd00:5::3", 80, 1)).containsExactly("two fd00:5::4");
@@ -203,7 +203,7 @@ class Ipv6TableTest {
 
     @Test
     void aContainersOutboundTrafficComesFromTheHost() throws IOException {
-        table.hold(rules("fd00:5::2"));
+        table.apply(rules("fd00:5::2"));
         hosts.serve("h2", "world", 81, "::");
         assertThat(query("client", "fd00:99::2", 81, 1)).containsExactly("world fd00:99::1");
     }
@@ -217,23 +217,23 @@ class Ipv6TableTest {
                 List.of(),
                 Immutable.sorted(List.of(address("fd00:5::2"))),
                 Immutable.sorted(List.of("tcp . 80800")));
-        table.hold(Ipv6Rules.NONE);
-        assertThatThrownBy(() -> table.hold(refused)).isInstanceOf(IOException.class);
+        table.apply(Ipv6Rules.NONE);
+        assertThatThrownBy(() -> table.apply(refused)).isInstanceOf(IOException.class);
         assertThat(table.isStale()).as("without any rules in the kernel").isFalse();
 
-        table.hold(good);
+        table.apply(good);
         for (int again = 0; again < 2; again++) {
-            assertThatThrownBy(() -> table.hold(refused)).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> table.apply(refused)).isInstanceOf(IOException.class);
             assertThat(table.isStale()).isTrue();
         }
 
-        table.hold(good);
+        table.apply(good);
         assertThat(table.isStale()).isFalse();
     }
 
     @Test
     void aTableThatAnotherProcessEmptiesIsFilledAgain() throws IOException {
-        table.hold(rules("fd00:5::2"));
+        table.apply(rules("fd00:5::2"));
         hosts.run("h1", "nft flush table ip6 test");
         assertThat(query("client", SERVICE, 80, 1)).containsExactly("refused");
 
@@ -249,12 +249,12 @@ class Ipv6TableTest {
 
     @Test
     void aTableThatIsGoneIsPutBackAndGoesWithTheLastNetwork() throws IOException {
-        table.hold(rules("fd00:5::2"));
+        table.apply(rules("fd00:5::2"));
         hosts.run("h1", "nft delete table ip6 test");
         assertThat(query("client", SERVICE, 80, 1)).containsExactly("refused");
         table.check();
         assertThat(query("client", SERVICE, 80, 1)).containsExactly("one fd00:5::4");
-        table.hold(Ipv6Rules.NONE);
+        table.apply(Ipv6Rules.NONE);
         assertThat(hosts.read("h1", "nft list tables ip6")).doesNotContain("test");
     }
 }

@@ -39,7 +39,7 @@ class NonMemberTrafficTest {
                 ip -n h1 address add 203.0.113.1/24 dev eth1
                 ip -n h1 link set eth1 up
                 """.formatted(BRIDGE));
-        new KernelTable(hosts.program("h1", "nft", "nftables"), "test", "vx-transit", _ -> 0).hold(rules());
+        new KernelTable(hosts.program("h1", "nft", "nftables"), "test", "vx-transit", _ -> 0).apply(rules());
     }
 
     @AfterAll

@@ -103,7 +103,7 @@ class PublishedPortsTest {
     @BeforeEach
     void hold() throws IOException {
         for (int host = 1; host <= HOSTS; host++) {
-            firewalls.get(host - 1).hold(rules(host));
+            firewalls.get(host - 1).apply(rules(host));
         }
     }
 
@@ -117,18 +117,18 @@ class PublishedPortsTest {
     void datagramsThatWentToTheProxyGoToATaskOnceTheTableRoutesThere() throws IOException {
         var byProxy = withUdpPort(List.of());
         var byTable = withUdpPort(List.of(new Target(transit(2), 2000)));
-        firewalls.get(2).hold(byProxy);
+        firewalls.get(2).apply(byProxy);
         hosts.serve("h3", "proxy", 8079, "");
         try (var client = hosts.talk("h9", "udp", "192.0.2.3", 8079)) {
             assertThat(client.send()).startsWith("proxy");
-            firewalls.get(2).hold(byTable);
+            firewalls.get(2).apply(byTable);
             assertThat(client.send()).as("the kernel still tracks the flow").startsWith("proxy");
 
-            hosts.forget("h3", StaleConnections.leftWithProxy(byProxy, byTable, () -> List.of(address("192.0.2.3"))));
+            hosts.forget("h3", StaleConnections.pinnedToProxy(byProxy, byTable, () -> List.of(address("192.0.2.3"))));
 
             assertThat(client.send()).startsWith("three");
         }
-        assertThat(StaleConnections.leftWithProxy(byTable, byTable, () -> List.of(address("192.0.2.3"))))
+        assertThat(StaleConnections.pinnedToProxy(byTable, byTable, () -> List.of(address("192.0.2.3"))))
                 .isEmpty();
     }
 
@@ -205,11 +205,11 @@ class PublishedPortsTest {
         var known = rules(host);
         firewalls
                 .get(host - 1)
-                .hold(new NodeRules(
+                .apply(new NodeRules(
                         known.paths(),
                         known.guests(),
                         known.bridges(),
-                        known.resolver(),
+                        known.resolverPort(),
                         Stream.of("tcp", "udp")
                                 .map(protocol ->
                                         new PortRules(protocol, Optional.empty(), 8080, true, requested, 2000, passed))
@@ -224,11 +224,11 @@ class PublishedPortsTest {
         var socket = List.of(new Target(transit(2), 8081));
         firewalls
                 .get(1)
-                .hold(new NodeRules(
+                .apply(new NodeRules(
                         known.paths(),
                         known.guests(),
                         known.bridges(),
-                        known.resolver(),
+                        known.resolverPort(),
                         List.of(
                                 new PortRules("tcp", Optional.empty(), 8080, true, List.of(), 2000, socket),
                                 new PortRules("udp", Optional.empty(), 8080, true, List.of(), 2000, socket)),
@@ -261,11 +261,11 @@ class PublishedPortsTest {
             var known = rules(2);
             firewalls
                     .get(1)
-                    .hold(new NodeRules(
+                    .apply(new NodeRules(
                             known.paths(),
                             known.guests(),
                             known.bridges(),
-                            known.resolver(),
+                            known.resolverPort(),
                             known.ports(),
                             known.tasks(),
                             true));
@@ -282,11 +282,11 @@ class PublishedPortsTest {
         var bridge = known.bridges().getFirst();
         firewalls
                 .getFirst()
-                .hold(new NodeRules(
+                .apply(new NodeRules(
                         known.paths(),
                         known.guests(),
                         List.of(new BridgeRules(bridge.name(), bridge.gateway(), true, bridge.services())),
-                        known.resolver(),
+                        known.resolverPort(),
                         known.ports(),
                         known.tasks()));
         hosts.run("h1", "busybox nc -ll -p 8080 -e /bin/echo socket > /dev/null 2>&1 &");

@@ -59,8 +59,10 @@ class RealListingsTest {
 
         var listing = IncomingFilter.rules(nft);
 
-        assertThat(IncomingFilter.in(listing, "ip").isPresent()).as(listing).isEqualTo(filters);
-        assertThat(DroppingChains.in(listing, 26_353, Optional.of(4789)))
+        assertThat(IncomingFilter.findInRuleset(listing, "ip").isPresent())
+                .as(listing)
+                .isEqualTo(filters);
+        assertThat(DroppingChains.find(listing, 26_353, Optional.of(4789)))
                 .as(listing)
                 .hasSize(dropsOurs ? 1 : 0);
     }
@@ -69,15 +71,17 @@ class RealListingsTest {
     void rulesEnteredWithIptablesAreEvaluated() throws IOException {
         var iptables = hosts.program("h1", "iptables-nft", "iptables");
         hosts.run("h1", "iptables-nft -A INPUT -m conntrack --ctstate INVALID -j DROP");
-        assertThat(IncomingFilter.in(IncomingFilter.rules(nft), "ip")).isEmpty();
-        assertThat(IncomingFilter.inLegacy(iptables.list("-S"))).isEmpty();
+        assertThat(IncomingFilter.findInRuleset(IncomingFilter.rules(nft), "ip"))
+                .isEmpty();
+        assertThat(IncomingFilter.findInLegacy(iptables.list("-S"))).isEmpty();
 
         hosts.run(
                 "h1",
                 "iptables-nft -N own && iptables-nft -A own -p tcp --dport 80 -j REJECT && iptables-nft -A INPUT -j own");
 
-        assertThat(IncomingFilter.in(IncomingFilter.rules(nft), "ip")).contains("chain own of table ip filter");
-        assertThat(IncomingFilter.inLegacy(iptables.list("-S"))).contains("own");
+        assertThat(IncomingFilter.findInRuleset(IncomingFilter.rules(nft), "ip"))
+                .contains("chain own of table ip filter");
+        assertThat(IncomingFilter.findInLegacy(iptables.list("-S"))).contains("own");
     }
 
     private void load(String rules) throws IOException {

@@ -33,7 +33,7 @@ final class SimulatedHosts implements AutoCloseable {
     static SimulatedHosts of(String script) {
         var _ = Commands.path("perl", "perl-base");
         // Load the kernel module as a daemon does, because no engine may have run on this host yet.
-        var _ = BridgeFilter.isThere();
+        var _ = BridgeFilter.ensureLoaded();
         try {
             var log = Files.createTempFile("wired-hosts", ".log");
             var whole = "PEER=" + PEER + "\n" + Files.readString(SCRIPTS.resolve("hosts.sh")) + script;
@@ -64,7 +64,7 @@ final class SimulatedHosts implements AutoCloseable {
     void forget(String where, List<ConnectionSelector> connections) {
         inside(where, () -> {
             try (var table = new ConnectionTable()) {
-                table.forget(connections);
+                table.delete(connections);
             }
         });
     }

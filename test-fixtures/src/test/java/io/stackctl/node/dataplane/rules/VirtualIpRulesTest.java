@@ -73,7 +73,7 @@ class VirtualIpRulesTest {
 
     @Test
     void connectionsGoToEachTaskInTurn() throws IOException {
-        firewall.hold(rules(address("10.5.0.2"), address("10.5.0.3")));
+        firewall.apply(rules(address("10.5.0.2"), address("10.5.0.3")));
         assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 4))
                 .containsExactlyInAnyOrder("one 10.5.0.4", "two 10.5.0.4", "one 10.5.0.4", "two 10.5.0.4");
         assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 2))
@@ -82,29 +82,29 @@ class VirtualIpRulesTest {
 
     @Test
     void aTaskReachesItselfByItsServicesAddress() throws IOException {
-        firewall.hold(rules(address("10.5.0.4")));
+        firewall.apply(rules(address("10.5.0.4")));
         assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 2)).containsOnly("client 10.5.0.241");
     }
 
     @Test
     void aServiceThatNothingServesRefusesAtOnce() throws IOException {
-        firewall.hold(rules());
+        firewall.apply(rules());
         assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
         assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
     }
 
     @Test
     void startingTasksTakeConnectionsOfTheirPeersOnly() throws IOException {
-        firewall.hold(rules());
-        firewall.hold(startingFor("10.5.0.4"));
+        firewall.apply(rules());
+        firewall.apply(startingFor("10.5.0.4"));
         assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
         assertThat(hosts.query("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
 
-        firewall.hold(startingFor("10.5.0.3"));
+        firewall.apply(startingFor("10.5.0.3"));
         assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
         assertThat(hosts.query("two", "udp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.3");
 
-        firewall.hold(rules());
+        firewall.apply(rules());
         assertThat(hosts.query("two", "tcp", "10.5.0.100", 80, 1)).containsExactly("refused");
     }
 
@@ -133,31 +133,31 @@ class VirtualIpRulesTest {
         var port = new PortRules(
                 "tcp", Optional.empty(), 8000, true, List.of(), 2000, List.of(), List.of(new Target(SERVICE, 80)));
         for (boolean internal : new boolean[] {false, true}) {
-            firewall.hold(rules(0, internal, List.of(port)));
+            firewall.apply(rules(0, internal, List.of(port)));
             assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("socket 10.5.0.4");
             assertThat(hosts.query("client", "tcp", "10.5.0.100", 81, 1)).containsExactly("refused");
             assertThat(hosts.query("client", "udp", "10.5.0.100", 80, 1)).containsExactly("refused");
             assertThat(hosts.query("client", "tcp", "10.5.0.241", 8000, 1))
                     .containsExactly(internal ? "refused" : "socket 10.5.0.4");
         }
-        firewall.hold(rules(0, false, List.of(port), address("10.5.0.2")));
+        firewall.apply(rules(0, false, List.of(port), address("10.5.0.2")));
         assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1)).containsExactly("one 10.5.0.4");
     }
 
     /** A client that gets no response retries, and the daemon is back by then. */
     @Test
     void aNameIsNotRefusedWhileNothingListensForIt() throws IOException {
-        firewall.hold(rules(26_353));
+        firewall.apply(rules(26_353));
         assertThat(hosts.query("client", "udp", "10.5.0.241", 53, 1)).containsExactly("silence");
         assertThat(hosts.query("client", "udp", "10.5.0.241", 54, 1)).containsExactly("refused");
     }
 
     @Test
     void aConnectionStaysWithItsTaskWhateverComesAfterIt() throws IOException {
-        firewall.hold(rules(address("10.5.0.2")));
+        firewall.apply(rules(address("10.5.0.2")));
         try (var connection = hosts.talk("client", "tcp", "10.5.0.100", 80)) {
             assertThat(connection.send()).isEqualTo("one 10.5.0.4");
-            firewall.hold(rules(address("10.5.0.3")));
+            firewall.apply(rules(address("10.5.0.3")));
             assertThat(connection.send()).isEqualTo("one 10.5.0.4");
             hosts.run("h1", "nft flush table ip test");
             awaitRestored("two 10.5.0.4");
@@ -170,10 +170,10 @@ class VirtualIpRulesTest {
     void datagramsMoveToATaskThatServes() throws IOException {
         var before = rules(address("10.5.0.2"));
         var after = rules(address("10.5.0.3"));
-        firewall.hold(before);
+        firewall.apply(before);
         try (var client = hosts.talk("client", "udp", "10.5.0.100", 80)) {
             assertThat(client.send()).isEqualTo("one 10.5.0.4");
-            firewall.hold(after);
+            firewall.apply(after);
             hosts.forget("h1", StaleConnections.between(before, after));
             assertThat(client.send()).isEqualTo("two 10.5.0.4");
         }
@@ -181,11 +181,11 @@ class VirtualIpRulesTest {
 
     @Test
     void aClientThatIsConnectedToATaskThatIsGoneLearnsIt() throws IOException {
-        firewall.hold(rules(address("10.5.0.2")));
+        firewall.apply(rules(address("10.5.0.2")));
         try (var connection = hosts.talk("client", "tcp", "10.5.0.100", 80)) {
             assertThat(connection.send()).isEqualTo("one 10.5.0.4");
             hosts.run("h1", "ip link set vone down");
-            firewall.hold(rules(address("10.5.0.3")));
+            firewall.apply(rules(address("10.5.0.3")));
             hosts.forget("h1", List.of(ConnectionSelector.servedBy(InetAddress.ofLiteral("10.5.0.2"))));
             assertThat(connection.send()).isEqualTo("ended");
         } finally {
@@ -195,7 +195,7 @@ class VirtualIpRulesTest {
 
     @Test
     void whatAnotherProcessFlushedIsPutBack() throws IOException {
-        firewall.hold(rules(address("10.5.0.2")));
+        firewall.apply(rules(address("10.5.0.2")));
         for (var flush : List.of("nft flush ruleset", "nft delete table ip test", "nft flush table ip test")) {
             hosts.run("h1", flush);
             assertThat(hosts.query("client", "tcp", "10.5.0.100", 80, 1))
@@ -222,7 +222,7 @@ class VirtualIpRulesTest {
      */
     @Test
     void aConnectionThatOneSideHasClosedIsRememberedForHours() throws IOException {
-        firewall.hold(rules(address("10.5.0.2")));
+        firewall.apply(rules(address("10.5.0.2")));
         hosts.run("client", """
                 perl -MIO::Socket::INET -e '
                   $s = IO::Socket::INET->new("10.5.0.100:80") or die;

@@ -59,7 +59,7 @@ final class EncryptedNode {
         if (!Files.exists(Path.of("/sys/class/net", bridge))) {
             HostProgram.find("ip")
                     .orElseThrow()
-                    .doAll(List.of(
+                    .runBatch(List.of(
                             "link add %s address %s mtu %d type bridge"
                                     .formatted(bridge, HardwareAddress.of(TwoNodes.container(own)), mtu),
                             "address add " + TwoNodes.container(own) + "/24 dev " + bridge,

@@ -43,11 +43,11 @@ class KernelEntriesTest {
             var ip = program(host, "ip");
             var fdb = program(host, "bridge");
             var entries = new ForwardingEntries(ip, fdb, "vx-1", true, Table.empty());
-            assertThat(entries.areIn(KernelEntries.read(ip, fdb))).isTrue();
+            assertThat(entries.existIn(KernelEntries.read(ip, fdb))).isTrue();
 
             entries.set(TOLD);
 
-            assertThat(entries.areIn(KernelEntries.read(ip, fdb))).isTrue();
+            assertThat(entries.existIn(KernelEntries.read(ip, fdb))).isTrue();
         }
     }
 
@@ -71,7 +71,7 @@ class KernelEntriesTest {
             var _ = program(host, words.getFirst())
                     .run("", words.subList(1, words.size()).toArray(String[]::new));
 
-            assertThat(entries.areIn(KernelEntries.read(ip, fdb))).isFalse();
+            assertThat(entries.existIn(KernelEntries.read(ip, fdb))).isFalse();
         }
     }
 }

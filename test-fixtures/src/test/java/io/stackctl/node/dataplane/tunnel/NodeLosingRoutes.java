@@ -20,10 +20,10 @@ final class NodeLosingRoutes {
         device.apply(transit, "node-1", () -> 1450);
         var before = state(ip);
         for (var removal : removals) {
-            ip.doAll(removal.lines().toList());
-            boolean missed = !device.isWhole(transit, "node-1", KernelEntries.read(ip, fdb));
+            ip.runBatch(removal.lines().toList());
+            boolean missed = !device.isIntact(transit, "node-1", KernelEntries.read(ip, fdb));
             device.apply(transit, "node-1", () -> 1450);
-            boolean back = state(ip).equals(before) && device.isWhole(transit, "node-1", KernelEntries.read(ip, fdb));
+            boolean back = state(ip).equals(before) && device.isIntact(transit, "node-1", KernelEntries.read(ip, fdb));
             System.out.println(missed && back ? "back" : removal + " left " + state(ip));
         }
         device.remove();

@@ -44,7 +44,7 @@ final class NodeWithRefusedEntries {
     public static void main(String[] arguments) throws IOException {
         HostProgram.find("ip")
                 .orElseThrow()
-                .doAll(List.of(
+                .runBatch(List.of(
                         "link add " + Tunnels.WIREGUARD + " alias another type bridge",
                         "link add " + Bridge.name(ENCRYPTED) + " type bridge",
                         "link add " + Bridge.name(PLAIN) + " type bridge"));

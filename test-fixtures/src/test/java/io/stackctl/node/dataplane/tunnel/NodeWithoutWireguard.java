@@ -40,7 +40,7 @@ final class NodeWithoutWireguard {
 
     public static void main(String[] arguments) throws IOException {
         var ip = HostProgram.find("ip").orElseThrow();
-        ip.doAll(List.of(
+        ip.runBatch(List.of(
                 FOREIGN,
                 "link add " + Bridge.name(ENCRYPTED) + " type bridge",
                 "link add " + Bridge.name(PLAIN) + " type bridge"));
@@ -60,7 +60,7 @@ final class NodeWithoutWireguard {
         for (int number = 0; number < DEVICES; number++) {
             devices.add(dependent(FREE + number));
         }
-        ip.doAll(devices);
+        ip.runBatch(devices);
         tunnels.removeAll();
         System.out.println("left: " + TunnelDevice.all(NODE));
     }

@@ -11,7 +11,7 @@ final class VpnNode {
     public static void main(String[] arguments) throws IOException {
         HostProgram.find("ip")
                 .orElseThrow()
-                .doAll(List.of(
+                .runBatch(List.of(
                         "link add wan type veth peer name vpn",
                         "link set wan mtu 1492 up",
                         "link set vpn mtu 1280 up",

@@ -9,21 +9,21 @@ import java.util.Map;
 import java.util.TreeSet;
 
 /** Tracks the kernel's indexes of the interfaces that commands refer to. A recreated interface gets a new index. */
-final class InterfaceNumbers {
+final class InterfaceIndexes {
     /**
      * Keywords that precede an interface name in {@code ip} and {@code bridge} commands. A false match is harmless,
      * because no such interface exists.
      */
-    private static final List<String> BEFORE_NAMES = List.of(" dev ", " via ", " master ", "link set ", "link del ");
+    private static final List<String> NAME_KEYWORDS = List.of(" dev ", " via ", " master ", "link set ", "link del ");
 
     /** Bounds the cache, which also holds interfaces of networks that were removed long ago. */
-    private static final int KNOWN_MOST = 10_000;
+    private static final int MAX_CACHED = 10_000;
 
     private final Path interfaces;
-    private final Map<String, String> known = new HashMap<>();
+    private final Map<String, String> cached = new HashMap<>();
 
     /** {@code interfaces} is the directory in which the kernel lists them. */
-    InterfaceNumbers(Path interfaces) {
+    InterfaceIndexes(Path interfaces) {
         this.interfaces = interfaces;
     }
 
@@ -31,34 +31,34 @@ final class InterfaceNumbers {
      * Whether a running process is sure to have the current index of every interface in the commands. It caches all interfaces when it starts,
      * so it may know a predecessor of one that is named for the first time or is being created.
      */
-    boolean stayIn(List<String> commands) {
+    boolean areCurrentFor(List<String> commands) {
         var names = new TreeSet<String>();
         for (var command : commands) {
-            for (var before : BEFORE_NAMES) {
-                int found = command.indexOf(before);
+            for (var keyword : NAME_KEYWORDS) {
+                int found = command.indexOf(keyword);
                 if (found >= 0) {
-                    int name = found + before.length();
+                    int name = found + keyword.length();
                     int end = command.indexOf(' ', name);
                     names.add(command.substring(name, end < 0 ? command.length() : end));
                 }
             }
         }
-        boolean same = known.size() < KNOWN_MOST;
-        if (!same) {
-            known.clear();
+        boolean unchanged = cached.size() < MAX_CACHED;
+        if (!unchanged) {
+            cached.clear();
         }
         for (var name : names) {
-            var number = number(name);
-            same &= number.equals(known.getOrDefault(name, ""));
-            known.put(name, number);
+            var ifindex = readIndex(name);
+            unchanged &= ifindex.equals(cached.getOrDefault(name, ""));
+            cached.put(name, ifindex);
         }
-        return same && commands.stream().noneMatch(command -> command.startsWith("link add "));
+        return unchanged && commands.stream().noneMatch(command -> command.startsWith("link add "));
     }
 
-    private String number(String name) {
+    private String readIndex(String name) {
         try {
             return Files.readString(interfaces.resolve(name).resolve("ifindex"));
-        } catch (IOException none) {
+        } catch (IOException missing) {
             return "";
         }
     }

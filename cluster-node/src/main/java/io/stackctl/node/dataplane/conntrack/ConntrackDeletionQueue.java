@@ -12,25 +12,25 @@ import java.util.stream.Stream;
  * Deletes connection tracking entries in the background. All requests that arrive during one listing are handled by one
  * further listing.
  */
-public final class EndingConnections {
-    private final Consumer<Set<ConnectionSelector>> forget;
+public final class ConntrackDeletionQueue {
+    private final Consumer<Set<ConnectionSelector>> delete;
 
     /** Bounded by the number of addresses in the cluster. */
-    private final Set<ConnectionSelector> waiting = new HashSet<>();
+    private final Set<ConnectionSelector> pending = new HashSet<>();
 
-    private Set<ConnectionSelector> taken = Set.of();
-    private boolean working;
+    private Set<ConnectionSelector> inProgress = Set.of();
+    private boolean running;
 
-    /** {@code forget} is typically {@link ConnectionTable#forget}. */
-    public EndingConnections(Consumer<Set<ConnectionSelector>> forget) {
-        this.forget = forget;
+    /** {@code delete} is typically {@link ConnectionTable#delete}. */
+    public ConntrackDeletionQueue(Consumer<Set<ConnectionSelector>> delete) {
+        this.delete = delete;
     }
 
     /** Queues the deletions without blocking. */
-    public synchronized void add(Collection<ConnectionSelector> ended) {
-        waiting.addAll(ended);
-        if (!working && !waiting.isEmpty()) {
-            working = true;
+    public synchronized void add(Collection<ConnectionSelector> selectors) {
+        pending.addAll(selectors);
+        if (!running && !pending.isEmpty()) {
+            running = true;
             // A virtual thread would pin its carrier thread while it is in the kernel.
             Thread.ofPlatform().daemon().name("ending-connections").start(this::work);
         }
@@ -41,8 +41,8 @@ public final class EndingConnections {
      * ones.
      */
     public synchronized void await(Predicate<InetAddress> replyAddress) throws InterruptedException {
-        while (working
-                && Stream.concat(waiting.stream(), taken.stream())
+        while (running
+                && Stream.concat(pending.stream(), inProgress.stream())
                         .map(ConnectionSelector::replyAddress)
                         .anyMatch(replyAddress)) {
             wait();
@@ -52,24 +52,24 @@ public final class EndingConnections {
     private void work() {
         try {
             for (var next = take(); !next.isEmpty(); next = take()) {
-                forget.accept(next);
+                delete.accept(next);
             }
-        } catch (RuntimeException | Error own) {
-            giveUp();
-            throw own;
+        } catch (RuntimeException | Error failure) {
+            markStopped();
+            throw failure;
         }
     }
 
     private synchronized Set<ConnectionSelector> take() {
-        taken = Set.copyOf(waiting);
-        waiting.clear();
-        working = !taken.isEmpty();
+        inProgress = Set.copyOf(pending);
+        pending.clear();
+        running = !inProgress.isEmpty();
         notifyAll();
-        return taken;
+        return inProgress;
     }
 
-    private synchronized void giveUp() {
-        working = false;
+    private synchronized void markStopped() {
+        running = false;
         notifyAll();
     }
 }

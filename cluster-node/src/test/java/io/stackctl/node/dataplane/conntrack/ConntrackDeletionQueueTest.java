@@ -11,14 +11,14 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 
-class EndingConnectionsTest {
+class ConntrackDeletionQueueTest {
     private static final ConnectionSelector FIRST = ConnectionSelector.servedBy(InetAddress.ofLiteral("10.0.0.1"));
     private static final ConnectionSelector SECOND = ConnectionSelector.servedBy(InetAddress.ofLiteral("10.0.0.2"));
     private static final ConnectionSelector THIRD = ConnectionSelector.servedBy(InetAddress.ofLiteral("10.0.0.3"));
 
     private final BlockingQueue<Set<ConnectionSelector>> begun = new LinkedBlockingQueue<>();
     private final Semaphore mayEnd = new Semaphore(0);
-    private final EndingConnections ending = new EndingConnections(some -> {
+    private final ConntrackDeletionQueue ending = new ConntrackDeletionQueue(some -> {
         begun.add(some);
         mayEnd.acquireUninterruptibly();
     });

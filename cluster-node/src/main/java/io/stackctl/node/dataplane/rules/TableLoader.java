@@ -14,29 +14,29 @@ import org.slf4j.LoggerFactory;
  * object unchanged; different timeouts need a different object name.
  */
 /** Atomically writes a whole table to the kernel, replacing any contents under that name. */
-final class WholeTable {
-    private static final Logger LOG = LoggerFactory.getLogger(WholeTable.class);
+final class TableLoader {
+    private static final Logger LOG = LoggerFactory.getLogger(TableLoader.class);
 
-    private WholeTable() {}
+    private TableLoader() {}
 
-    /** For {@code start}, see {@link RoundRobinRule#text}. */
-    static void load(HostProgram nft, Ruleset wanted, IntUnaryOperator start) throws IOException {
+    /** For {@code firstTarget}, see {@link RoundRobinRule#text}. */
+    static void load(HostProgram nft, Ruleset ruleset, IntUnaryOperator firstTarget) throws IOException {
         try {
-            var chains = chains(nft, wanted);
+            var chains = chains(nft, ruleset);
             if (!chains.isEmpty()) {
-                var _ = nft.run(wanted.refill(chains, start), "-f", "-");
+                var _ = nft.run(ruleset.refillScript(chains, firstTarget), "-f", "-");
                 return;
             }
-        } catch (IOException differs) {
+        } catch (IOException mismatch) {
             // Another version declared a set or hook differently.
-            LOG.debug("deleting and recreating the table {}: {}", wanted.table(), differs.getMessage());
+            LOG.debug("deleting and recreating the table {}: {}", ruleset.table(), mismatch.getMessage());
         }
-        var _ = nft.run(wanted.whole(start), "-f", "-");
+        var _ = nft.run(ruleset.replaceScript(firstTarget), "-f", "-");
     }
 
-    private static List<String> chains(HostProgram nft, Ruleset wanted) throws IOException {
-        var head = "table " + wanted.family() + " " + wanted.table() + " {";
-        return Ruleset.chains(nft.run("", "list", "chains", wanted.family())
+    private static List<String> chains(HostProgram nft, Ruleset ruleset) throws IOException {
+        var head = "table " + ruleset.family() + " " + ruleset.table() + " {";
+        return Ruleset.chains(nft.run("", "list", "chains", ruleset.family())
                 .lines()
                 .dropWhile(line -> !line.equals(head))
                 .takeWhile(line -> !line.equals("}"))

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code --project} reads differently from a stack. */
-class ProjectMeaningTest {
+class ProjectTranslatorTest {
     private final Map<String, String> texts = new HashMap<>();
     private final Environment environment = Environment.of(Map.of("A", "1", "B", "2", "TOKEN", "from-shell"));
 

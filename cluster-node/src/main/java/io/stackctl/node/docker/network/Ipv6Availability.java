@@ -12,77 +12,80 @@ import java.util.concurrent.ConcurrentHashMap;
 /**
  * Tracks why containers on this host cannot get IPv6 addresses on IPv6 networks. Such networks still work with IPv4.
  */
-final class Ipv6Obstacles {
+final class Ipv6Availability {
     /** This path is the same in every network namespace, but its content is per namespace. */
-    private static final Path SWITCHED_OFF = Path.of("/proc/sys/net/ipv6/conf/all/disable_ipv6");
+    private static final Path DISABLE_IPV6 = Path.of("/proc/sys/net/ipv6/conf/all/disable_ipv6");
 
-    private final Path switchedOff;
+    private final Path disableSetting;
 
     /** The engine's error by network ID. IPv6 is not retried until the daemon restarts. */
     private final Map<String, String> refused = new ConcurrentHashMap<>();
 
     /** Names, by ID, of networks that were created here without IPv6 and still have containers. */
-    private final Map<String, String> older = new ConcurrentHashMap<>();
+    private final Map<String, String> createdWithoutIpv6 = new ConcurrentHashMap<>();
 
-    Ipv6Obstacles() {
-        this(SWITCHED_OFF);
+    Ipv6Availability() {
+        this(DISABLE_IPV6);
     }
 
-    /** {@code switchedOff} is the kernel's {@code disable_ipv6} file. */
-    Ipv6Obstacles(Path switchedOff) {
-        this.switchedOff = switchedOff;
+    /** {@code disableSetting} is the kernel's {@code disable_ipv6} file. */
+    Ipv6Availability(Path disableSetting) {
+        this.disableSetting = disableSetting;
     }
 
     /** Returns the network without IPv6 if this host cannot provide it. */
-    NetworkAssignment possible(NetworkAssignment network) {
+    NetworkAssignment downgradeIfUnsupported(NetworkAssignment network) {
         // Without a tunnel there is no node firewall either, which is what isolates networks over IPv6.
         return network.ipv6().isPresent()
                         && (network.tunnel().isEmpty()
                                 || refused.containsKey(network.id().value())
-                                || ofHost().isPresent())
+                                || hostProblem().isPresent())
                 ? network.withoutIpv6()
                 : network;
     }
 
-    private Optional<String> ofHost() {
+    private Optional<String> hostProblem() {
         try {
-            return Files.readString(switchedOff).strip().equals("0")
+            return Files.readString(disableSetting).strip().equals("0")
                     ? Optional.empty()
                     : Optional.of("IPv6 is disabled: sysctl net.ipv6.conf.all.disable_ipv6 is 1");
-        } catch (IOException none) {
+        } catch (IOException unsupported) {
             return Optional.of("the kernel does not support IPv6");
         }
     }
 
-    void refuse(NetworkAssignment network, String text) {
+    void recordRejection(NetworkAssignment network, String text) {
         refused.put(network.id().value(), text);
     }
 
-    /** {@code has} is whether the existing network has the IPv6 subnet that it should have. */
-    void note(NetworkAssignment network, boolean has) {
-        if (has) {
-            older.remove(network.id().value());
+    /** {@code hasIpv6} is whether the existing network has the IPv6 subnet that it should have. */
+    void recordExisting(NetworkAssignment network, boolean hasIpv6) {
+        if (hasIpv6) {
+            createdWithoutIpv6.remove(network.id().value());
         } else {
-            older.put(network.id().value(), network.spec().name());
+            createdWithoutIpv6.put(network.id().value(), network.spec().name());
         }
     }
 
     void forget(String network) {
         refused.remove(network);
-        older.remove(network);
+        createdWithoutIpv6.remove(network);
     }
 
     /** Returns whether containers can get IPv6 addresses on this network, if it has an IPv6 subnet. */
-    boolean allow(String network) {
-        return !refused.containsKey(network) && !older.containsKey(network) && ofHost().isEmpty();
+    boolean isAvailableOn(String network) {
+        return !refused.containsKey(network)
+                && !createdWithoutIpv6.containsKey(network)
+                && hostProblem().isEmpty();
     }
 
     /** Returns the problem to fix first, if any. */
-    Optional<String> first() {
-        return ofHost().or(() -> new TreeMap<>(refused)
+    Optional<String> firstProblem() {
+        return hostProblem()
+                .or(() -> new TreeMap<>(refused)
                         .values().stream().findFirst().map(text -> "the Docker Engine rejects IPv6 networks: " + text))
                 .or(
-                        () -> new TreeMap<>(older)
+                        () -> new TreeMap<>(createdWithoutIpv6)
                                 .values().stream()
                                         .findFirst()
                                         .map(

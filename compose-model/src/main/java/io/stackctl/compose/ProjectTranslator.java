@@ -8,8 +8,8 @@ import java.util.List;
  * Rewrites a merged Compose project as the stack that behaves like it. The result uses only keys that a stack has, apart
  * from builds, hooks and device requests, so {@code config --project} shows what is deployed.
  */
-final class ProjectMeaning {
-    private ProjectMeaning() {}
+final class ProjectTranslator {
+    private ProjectTranslator() {}
 
     static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
         Yaml.Mapping result = readFiles(file, context);
@@ -37,8 +37,8 @@ final class ProjectMeaning {
         if (labels.isEmpty()) {
             return service.without("label_file");
         }
-        Yaml.Mapping own = Trees.child(service, "labels");
-        labels.addAll(own.entries().values());
-        return service.without("label_file").with("labels", Yaml.Mapping.of(labels, own.span()));
+        Yaml.Mapping explicit = Trees.child(service, "labels");
+        labels.addAll(explicit.entries().values());
+        return service.without("label_file").with("labels", Yaml.Mapping.of(labels, explicit.span()));
     }
 }

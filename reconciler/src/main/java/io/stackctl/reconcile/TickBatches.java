@@ -14,8 +14,8 @@ import java.util.Optional;
  * A tick has room for a fixed number of changes. If it examined a whole backlog, it would take seconds, the early stages
  * would use up its room, and no task would start until all had been created.
  */
-/** Spreads a large agenda over consecutive ticks, in ID order. A round ends when every awake service has had its turn. */
-final class Rounds {
+/** Spreads a large backlog over consecutive ticks, in ID order. A round ends when every awake service has had its turn. */
+final class TickBatches {
     /** A new task needs a change, and most existing tasks need none. */
     private static final int NEW_TASK_WEIGHT = 4;
 
@@ -25,62 +25,62 @@ final class Rounds {
     private final int tasksPerTick;
     private Optional<Start> start = Optional.empty();
 
-    /** The last service of the latest part and of the one before it. Empty at the start of a round. */
-    private Optional<ServiceId> reached = Optional.empty();
+    /** The last service of the latest batch and of the one before it. Empty at the start of a round. */
+    private Optional<ServiceId> cursor = Optional.empty();
 
-    private Optional<ServiceId> previous = Optional.empty();
+    private Optional<ServiceId> previousCursor = Optional.empty();
 
     /** The earliest timer seen in this round. The memo keeps only the timers of sleeping services. */
     private Optional<Instant> timer = Optional.empty();
 
-    Rounds(int tasksPerTick) {
+    TickBatches(int tasksPerTick) {
         this.tasksPerTick = tasksPerTick;
     }
 
-    /** Returns the next part of the agenda, which asks for another tick if there is more to examine. */
-    TickWork next(TickWork whole, ClusterState state, Observed observed) {
-        if (reached.isEmpty()) {
+    /** Returns the next batch of the work, which asks for another tick if there is more to examine. */
+    TickWork next(TickWork allWork, ClusterState state, Observed observed) {
+        if (cursor.isEmpty()) {
             start = Optional.of(new Start(state, observed));
             timer = Optional.empty();
         }
         // A sleeping service whose turn has passed may wake before the round ends.
-        timer = WakeConditions.earliest(timer, whole.wakeAt());
-        previous = reached;
-        var part = new ArrayList<ServiceId>();
+        timer = WakeConditions.earliest(timer, allWork.wakeAt());
+        previousCursor = cursor;
+        var batch = new ArrayList<ServiceId>();
         long weight = 0;
         boolean more = false;
-        for (var id : whole.awake()) {
+        for (var id : allWork.awake()) {
             var spec = state.spec(state.services().get(id).orElseThrow());
             if (inEveryTick(spec)) {
-                part.add(id);
-            } else if (previous.filter(done -> id.compareTo(done) <= 0).isEmpty()) {
+                batch.add(id);
+            } else if (previousCursor.filter(done -> id.compareTo(done) <= 0).isEmpty()) {
                 more = weight >= tasksPerTick;
                 if (!more) {
-                    part.add(id);
+                    batch.add(id);
                     weight += weight(spec, state.tasks().of(id).size());
-                    reached = Optional.of(id);
+                    cursor = Optional.of(id);
                 }
             }
         }
         if (!more) {
-            reached = Optional.empty();
+            cursor = Optional.empty();
         }
         var wakeAt = more || changedSinceStart(state, observed) ? Optional.of(observed.now()) : timer;
-        return new TickWork(part, whole.sweeps(), wakeAt);
+        return new TickWork(batch, allWork.sweeps(), wakeAt);
     }
 
-    /** Records the outcome of the latest part. A part that had more changes than fit is examined again. */
+    /** Records the outcome of the latest batch. A batch that had more changes than fit is examined again. */
     void finish(Draft draft) {
-        timer = WakeConditions.earliest(timer, draft.wakes().first());
-        if (draft.exhausted()) {
-            reached = previous;
+        timer = WakeConditions.earliest(timer, draft.wakes().earliestTimer());
+        if (draft.isExhausted()) {
+            cursor = previousCursor;
         }
     }
 
     @SuppressWarnings("ReferenceEquality") // An equal but distinct state only costs another round.
     private boolean changedSinceStart(ClusterState state, Observed observed) {
         var first = start.orElseThrow();
-        return previous.isPresent()
+        return previousCursor.isPresent()
                 && (first.state() != state
                         || !first.observed().nodes().equals(observed.nodes())
                         || !first.observed().skipped().equals(observed.skipped()));
@@ -92,7 +92,7 @@ final class Rounds {
      * {@link NamespaceJoins} must see every change of a namespace's owner.
      */
     private static boolean inEveryTick(ServiceSpec spec) {
-        return spec.mode().onEachNode() || VolumeMount.any(spec) || Colocation.any(spec);
+        return spec.mode().onEachNode() || VolumeMount.any(spec) || Colocation.hasPeers(spec);
     }
 
     private static long weight(ServiceSpec spec, int tasks) {
