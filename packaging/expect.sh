@@ -3,7 +3,9 @@
 expect() {
   what=$1
   shift
-  if "$@" >/tmp/expect.log 2>&1; then echo "ok: $what"; else cat /tmp/expect.log; echo "FAILED: $what"; exit 1; fi
+  expect_log=$(mktemp)
+  if "$@" >"$expect_log" 2>&1; then echo "ok: $what"; else cat "$expect_log"; echo "FAILED: $what"; exit 1; fi
+  rm -f "$expect_log"
 }
 
 # retried COMMAND...: for a minute.
