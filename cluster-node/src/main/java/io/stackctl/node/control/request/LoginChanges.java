@@ -53,10 +53,10 @@ final class LoginChanges {
                         .flatMap(state.logins()::get)
                         .flatMap(logins ->
                                 Optional.ofNullable(logins.registries().get(registry)))
-                        .map(sealed -> {
+                        .map(encrypted -> {
                             var vault = LoginVault.of(state);
-                            var login =
-                                    vault.seal(derived.name(), registry, vault.open(state, source, registry, sealed));
+                            var login = vault.seal(
+                                    derived.name(), registry, vault.open(state, source, registry, encrypted));
                             return new ServiceLogins(derived.id(), new TreeMap<>(Map.of(registry, login)));
                         }));
     }

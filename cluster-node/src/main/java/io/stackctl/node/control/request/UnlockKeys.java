@@ -19,7 +19,7 @@ public final class UnlockKeys {
     public static Optional<UnlockKey> of(ClusterState state) {
         return state.trust()
                 .flatMap(trust -> trust.unlockKey())
-                .map(sealed -> new UnlockKey(
-                        Bytes.of(new ContentVault(state.settings().contentKey().orElseThrow()).open(NAME, sealed))));
+                .map(encrypted -> new UnlockKey(
+                        Bytes.of(new ContentVault(state.settings().contentKey().orElseThrow()).open(NAME, encrypted))));
     }
 }
