@@ -1,5 +1,7 @@
 package io.stackctl.e2e;
 
+import org.junit.jupiter.api.Timeout;
+import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.lab.Host;
@@ -45,7 +47,7 @@ class ComposeParityTest {
                 cleanups.forEach(cleanup -> softly.assertThatCode(cleanup::run).doesNotThrowAnyException()));
     }
 
-    @Test
+    @Test @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void projectsBehaveAsUnderComposeForTheirWholeLife() throws IOException {
         var shapes = ProjectShape.all().stream()
                 .filter(shape -> selected("parity.shapes", shape.name()))

@@ -1,5 +1,6 @@
 package io.stackctl.e2e;
 
+import java.time.Duration;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -28,6 +29,9 @@ record ProjectObserver(ProjectRunner runner, ProjectShape shape, JsonNode servic
 
     private static final int ATTEMPTS = 3;
 
+/** Traefik inspects every container before it routes, which is slow while all projects start at once. */
+private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(90);
+
     /** A probe is repeated until it succeeds, because a running program may not be listening yet. */
     private static final String FUNCTIONS = """
             set -o pipefail
@@ -35,7 +39,7 @@ record ProjectObserver(ProjectRunner runner, ProjectShape shape, JsonNode servic
             reachable() { get "$1" >/dev/null 2>&1 && echo reachable || echo unreachable; }
             addresses() { nslookup -type=a "$1." | sed -n '/^Name:/,$s/^Address: //p'; }
             record() { mkdir -p "$1" && touch "$1/$STEP" && ls "$1" | sort -n; }
-            deadline=$(($(date +%s) + 20))
+            deadline=$(($(date +%s) + PROBE_SECONDS))
             probe() {
               until result=$(eval "$2" 2>&1); do
                 [ "$(date +%s)" -lt $deadline ] || { result="failed: $result"; break; }
@@ -156,7 +160,7 @@ record ProjectObserver(ProjectRunner runner, ProjectShape shape, JsonNode servic
             var instance = instances.getFirst();
             var script = script(section, instance, step);
             var output = section.kind().equals("in")
-                    ? Exec.run(instance.host().engine().client(), instance.id(), script)
+                    ? Exec.run(instance.host().engine().client(), instance.id(), script, PROBE_TIMEOUT.multipliedBy(2))
                             .lines()
                             .toList()
                     : runner.lab()
@@ -176,7 +180,7 @@ record ProjectObserver(ProjectRunner runner, ProjectShape shape, JsonNode servic
                 .asString("")
                 .equals("host");
         var host = hostNetwork ? instance.host() : runner.lab().hosts().getFirst();
-        var script = new StringBuilder("STEP=%d HOST=%s\n%s".formatted(step.number(), host.address(), FUNCTIONS));
+        var script = new StringBuilder("STEP=%d HOST=%s PROBE_SECONDS=%d\n%s".formatted(step.number(), host.address(), PROBE_TIMEOUT.toSeconds(), FUNCTIONS));
         section.text()
                 .lines()
                 .map(line -> line.split(": ", 2))

@@ -1,5 +1,6 @@
 package io.stackctl.node.agent;
 
+import java.time.Duration;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
@@ -11,7 +12,9 @@ public final class Exec {
     private Exec() {}
 
     /** Waits for the script to exit, and returns its stdout and stderr. */
-    public static String run(DockerClient client, String container, String script) {
+    public static String run(DockerClient client, String container, String script) { return run(client, container, script, Duration.ofSeconds(30)); }
+
+public static String run(DockerClient client, String container, String script, Duration limit) {
         var exec = client.execCreateCmd(container)
                 .withCmd("/bin/sh", "-c", script)
                 .withAttachStdout(true)
@@ -26,7 +29,7 @@ public final class Exec {
                             output.append(new String(frame.getPayload(), StandardCharsets.UTF_8));
                         }
                     })
-                    .awaitCompletion(30, TimeUnit.SECONDS);
+                    .awaitCompletion(limit.toSeconds(), TimeUnit.SECONDS);
             if (!ended) {
                 throw new AssertionError("the script timed out: " + script);
             }
