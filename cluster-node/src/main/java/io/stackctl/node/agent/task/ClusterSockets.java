@@ -50,9 +50,9 @@ public final class ClusterSockets implements TaskSockets {
         } catch (IOException failure) {
             throw unavailable(failure);
         }
-        // The definition's mounts are those of the spec, in order, with placeholders expanded.
+        // The definition's mounts are those of the spec, in order and expanded, followed by the image's volumes.
         var mounts = new ArrayList<>(container.mounts());
-        for (int i = 0; i < mounts.size(); i++) {
+        for (int i = 0; i < spec.mounts().size(); i++) {
             if (redirects(spec, spec.mounts().get(i))) {
                 var requested = mounts.get(i);
                 mounts.set(
