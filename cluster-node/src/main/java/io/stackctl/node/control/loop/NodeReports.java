@@ -36,7 +36,7 @@ final class NodeReports {
     }
 
     /**
-     * The Hello message is compatible with the oldest manager, so it omits the data path and networks. A daemon that was not
+     * The Hello message is compatible with the oldest manager, so it omits every newer field. A daemon that was not
      * downgraded sends its full description right afterward. Keep the known values until then, or every new session
      * would briefly disconnect the node from the overlay networks.
      */
@@ -44,7 +44,7 @@ final class NodeReports {
         return reported.dataPath().isEmpty() && reported.formats() >= existing.formats()
                 ? reported.with(existing.dataPath())
                         .withServiceAddresses(existing.serviceAddresses())
-                        .with(existing.networks())
+                        .with(existing.networks()).withAttached(existing.attached()).withSyncError(existing.syncError())
                         .withVersion(existing.version())
                 : reported;
     }

@@ -2,22 +2,27 @@ package io.stackctl.node.control.loop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.AttachedContainer;
 import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterSettings;
 import io.stackctl.cluster.ClusterState;
+import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeCondition;
 import io.stackctl.cluster.NodeCondition.Kind;
 import io.stackctl.event.ClusterEvents;
 import io.stackctl.fixtures.NodeBuilder;
+import io.stackctl.spec.Ipv4Address;
 import io.stackctl.wire.ConditionReport;
+import io.stackctl.wire.FieldFormats;
+import io.stackctl.wire.NodeCodec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** How the leader stores the conditions that an agent reports. */
+/** How the leader stores what an agent reports about its node. */
 class NodeReportsTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
     private static final Node NODE = NodeBuilder.node("n1", 1L << 30, START);
@@ -73,6 +78,19 @@ class NodeReportsTest {
 
         assertThat(stored().getFirst().message()).hasSize(NodeCondition.MAX_MESSAGE_LENGTH);
     }
+
+@Test
+void aReconnectKeepsTheFieldsThatHelloOmits() throws Exception {
+var full = NODE.description().withServiceAddresses(true)
+.withAttached(List.of(new AttachedContainer(new NetworkId("shop"), new Ipv4Address(5), List.of("debug"))))
+.withSyncError("nft failed").withVersion("1.0.0");
+state = state.with(NodeReports.described(state, NODE.id(), full, now));
+var hello = NodeCodec.fromMessage(FieldFormats.without(NodeCodec.toMessage(full), 1));
+
+state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
+
+assertThat(state.nodes().get(NODE.id()).map(Node::description)).contains(full);
+}
 
     private List<Change> changes(ConditionReport report) {
         now = now.plusSeconds(60);
