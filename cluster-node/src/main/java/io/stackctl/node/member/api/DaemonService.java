@@ -24,6 +24,7 @@ import io.stackctl.wire.proto.RestoreOptionsMessage;
 import io.stackctl.wire.proto.UnlockClusterReply;
 import io.stackctl.wire.proto.UnlockClusterRequest;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** The gRPC service that a daemon offers whether or not it belongs to a cluster. */
 public final class DaemonService extends DaemonGrpc.DaemonImplBase {
@@ -31,6 +32,7 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     private final MembershipOperations operations;
     private final Path dataDirectory;
+private final AtomicBoolean uploading = new AtomicBoolean();
 
     public DaemonService(MembershipOperations operations, Path dataDirectory) {
         this.operations = operations;
@@ -66,7 +68,7 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
                 return operations.restore(backup, options);
             }
         };
-        return new RestoreUpload(dataDirectory.resolve(UPLOAD), restore, observer);
+        return new RestoreUpload(dataDirectory.resolve(UPLOAD), uploading, restore, observer);
     }
 
     @Override

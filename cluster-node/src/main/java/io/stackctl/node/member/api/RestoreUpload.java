@@ -16,6 +16,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,16 +36,21 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
     }
 
     private final Path file;
+    private final AtomicBoolean fileInUse;
     private final Restore restore;
     private final StreamObserver<RestoreClusterReply> observer;
     private Optional<RestoreOptionsMessage> options = Optional.empty();
     private Optional<FileChannel> channel = Optional.empty();
     private long received;
     private boolean finished;
+    private boolean ownsFile;
 
-    /** {@code file} is the temporary file. A leftover from an earlier call is replaced. */
-    public RestoreUpload(Path file, Restore restore, StreamObserver<RestoreClusterReply> observer) {
-        this.file = file;
+    /**
+     * @param file the temporary file; a leftover from an earlier call is replaced
+     * @param fileInUse shared by all uploads to that file
+     */
+    public RestoreUpload(Path file, AtomicBoolean fileInUse, Restore restore, StreamObserver<RestoreClusterReply> observer) {
+        this.file = file; this.fileInUse = fileInUse;
         this.restore = restore;
         this.observer = observer;
     }
@@ -77,6 +83,8 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
             throw invalid("restore options must be sent only once");
         }
         restore.check();
+ownsFile = fileInUse.compareAndSet(false, true);
+if (!ownsFile) { throw Status.FAILED_PRECONDITION.withDescription("another restore is in progress on this node; wait for it to finish, or cancel it").asException(); }
         options = Optional.of(message);
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
         Files.deleteIfExists(file);
@@ -138,7 +146,7 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
         observer.onError(failure);
     }
 
-    private void discard() {
+    private void discard() { if (!ownsFile) { return; }
         try {
             if (channel.isPresent()) {
                 channel.get().close();
@@ -147,5 +155,6 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
         } catch (IOException failure) {
             LOG.warn("cannot remove {}: {}", file, failure.getMessage());
         }
+ownsFile = false; fileInUse.set(false);
     }
 }
