@@ -91,12 +91,21 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         } else if (message instanceof HttpRequest request) {
             begin(request);
         } else if (message instanceof HttpContent chunk && exchange.isPresent()) {
-            received = chunk instanceof LastHttpContent;
-            exchange.get().onContent(chunk);
+            onContent(exchange.get(), chunk);
         } else {
             ReferenceCountUtil.release(message);
         }
     }
+
+    /** The decoder reports a malformed body as a last chunk, which must not complete the request. */
+private void onContent(Exchange current, HttpContent chunk) {
+var result = chunk.decoderResult();
+if (!result.isFailure()) { received = chunk instanceof LastHttpContent; current.onContent(chunk); return; }
+chunk.release();
+current.close();
+if (current instanceof EngineExchange engine && engine.isResponding()) { close(); } else {
+refuse(400, "invalid HTTP request body: " + result.cause().getMessage()); }
+}
 
     private void begin(HttpRequest request) {
         received = false;

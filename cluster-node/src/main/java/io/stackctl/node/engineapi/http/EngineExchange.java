@@ -87,6 +87,8 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 });
     }
 
+boolean isResponding() { return responding; }
+
     private static HttpClientCodec codec() {
         var limits = new HttpDecoderConfig()
                 .setMaxInitialLineLength(HttpLimits.MAX_LINE_BYTES)
@@ -199,7 +201,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 && !response.headers().contains(HttpHeaderNames.CONTENT_LENGTH);
     }
 
-    private void forwardToClient(HttpContent chunk) {
+    private void forwardToClient(HttpContent chunk) { if (chunk.decoderResult().isFailure()) { onEngineFailure(chunk.decoderResult().cause()); chunk.release(); return; }
         boolean last = chunk instanceof LastHttpContent;
         boolean completesResponse = last && !informational;
         if (last && informational) {
