@@ -64,4 +64,7 @@ public record ApiPath(Optional<String> version, List<String> segments, Map<Strin
                         && !text.equalsIgnoreCase("none"))
                 .isPresent();
     }
+
+    /** For the parameters that Docker reads with Go's {@code strconv.ParseBool}, where {@code f} is also false. */
+public boolean goFlag(String name) { return flag(name) && !parameter(name).orElse("").equalsIgnoreCase("f"); }
 }

@@ -72,7 +72,7 @@ final class ObjectCalls implements SwarmEndpoints.Group {
             throw ApiException.invalid("invalid value for insertDefaults: " + requested
                     + ": strconv.ParseBool: parsing \"" + requested + "\": invalid syntax");
         }
-        var defaults = request.path().flag("insertDefaults") ? DefaultValues.SHOWN : DefaultValues.LEFT_OUT;
+        var defaults = request.path().goFlag("insertDefaults") ? DefaultValues.SHOWN : DefaultValues.LEFT_OUT;
         var state = cluster.state();
         return Bodies.of(new ServiceReads(state).render(ServiceReads.find(state, name), defaults));
     }

@@ -97,13 +97,13 @@ final class SwarmCalls implements SwarmEndpoints.Group {
     }
 
     private void rotate(ApiPath path) throws ApiException, InterruptedException {
-        if (path.flag("rotateWorkerToken")) {
+        if (path.goFlag("rotateWorkerToken")) {
             var _ = changes.joinToken(Node.Role.WORKER, true);
         }
-        if (path.flag("rotateManagerToken")) {
+        if (path.goFlag("rotateManagerToken")) {
             var _ = changes.joinToken(Node.Role.MANAGER, true);
         }
-        if (path.flag("rotateManagerUnlockKey")) {
+        if (path.goFlag("rotateManagerUnlockKey")) {
             var _ = changes.unlockKey(true);
         }
     }
