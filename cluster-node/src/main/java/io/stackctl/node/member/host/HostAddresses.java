@@ -103,8 +103,7 @@ public final class HostAddresses {
         return requested;
     }
 
-    private static boolean isSpecificAddress(String host) {
-        return !host.isEmpty() && !host.equals("0.0.0.0") && !host.equals("::") && host.matches("[0-9a-fA-F.:]+");
+    static boolean isSpecificAddress(String host) { try { return !InetAddress.ofLiteral(host).isAnyLocalAddress(); } catch (IllegalArgumentException _) { return false; }
     }
 
     private static String singleAddressOf(String device) throws InvalidAddressException {
