@@ -5,22 +5,25 @@ import io.grpc.ManagedChannel;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.member.identity.NodeIdentity;
+import io.stackctl.node.store.DurableFiles;
 import io.stackctl.node.store.transport.PeerChannels;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.Dialer;
 import io.stackctl.node.trust.PeerAddress;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +40,8 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
     /** A failed channel is retried on the next call, but at most once per this interval. */
     private static final Duration REDIAL_INTERVAL = Duration.ofMillis(500);
 
+private static final Duration SAVE_RETRY_INTERVAL = Duration.ofSeconds(2);
+
     private final NodeIdentity identity;
     private final Supplier<Optional<Dialer>> dialer;
     private final Function<NodeId, Optional<String>> addresses;
@@ -48,6 +53,7 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
     /** On the daemon's event loops, Raft's heartbeats would wait behind the updates to every node. */
     private Optional<EventLoops> loop = Optional.empty();
 
+    private OptionalLong saveFailedAt = OptionalLong.empty();
     private boolean closed;
 
     /** {@code inState} is the address that the state had when the node announced its own. */
@@ -174,21 +180,19 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
     }
 
     private void save(NodeId node, PeerAddress address) {
-        if (address.equals(saved.get(node))) {
+        boolean retry = saveFailedAt.isPresent() && System.nanoTime() - saveFailedAt.getAsLong() > SAVE_RETRY_INTERVAL.toNanos();
+if (address.equals(saved.get(node)) && !retry) {
             return;
         }
         saved.put(node, address);
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-            var temporary = file.resolveSibling(file.getFileName() + ".new");
-            Files.write(
-                    temporary,
-                    saved.entrySet().stream()
-                            .map(entry -> entry.getKey() + " " + entry.getValue())
-                            .toList());
-            Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException failure) {
-            LOG.warn("cannot save the address of manager {}: {}", node, failure.toString());
+            var lines = saved.entrySet().stream().map(entry -> entry.getKey() + " " + entry.getValue() + "\n").collect(Collectors.joining());
+DurableFiles.replace(file, lines.getBytes(StandardCharsets.UTF_8));
+saveFailedAt = OptionalLong.empty();
+} catch (IOException failure) {
+if (saveFailedAt.isEmpty()) { LOG.warn("cannot save the address of manager {}: {}", node, failure.toString()); }
+saveFailedAt = OptionalLong.of(System.nanoTime());
         }
     }
 

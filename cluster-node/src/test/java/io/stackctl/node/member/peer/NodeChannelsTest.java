@@ -7,6 +7,7 @@ import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Trust;
+import io.stackctl.node.Await;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.node.member.identity.NodeIdentity;
 import io.stackctl.node.trust.Authority;
@@ -16,6 +17,7 @@ import io.stackctl.node.trust.NodeCredentials;
 import io.stackctl.node.trust.PeerAddress;
 import io.stackctl.node.trust.SigningRequest;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -100,4 +102,16 @@ class NodeChannelsTest {
             }
         }
     }
+
+@Test
+void aFailedSaveIsRetried() throws Exception {
+try (var channels = channels(() -> Optional.of("192.0.2.7:2377"))) {
+var file = Files.createDirectory(directory.resolve("peers"));
+var _ = channels.channelTo(OTHER);
+Files.delete(file);
+
+Await.until("the address is saved", () -> { var _ = channels.channelTo(OTHER); return Files.exists(file); });
+}
+try (var restarted = channels(Optional::empty)) { assertThat(restarted.address(OTHER)).contains("192.0.2.7:2377"); }
+}
 }
