@@ -1,6 +1,7 @@
 package io.stackctl.node.dataplane.ingress;
 
 import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class PortHolder {
         try {
             var sockets = sockets(port);
             return sockets.isEmpty() ? Optional.empty() : holder(sockets);
-        } catch (IOException e) {
+        } catch (IOException | DirectoryIteratorException e) {
             return Optional.empty();
         }
     }
@@ -75,7 +76,7 @@ final class PortHolder {
                     return true;
                 }
             }
-        } catch (IOException e) {
+        } catch (IOException | DirectoryIteratorException e) {
             return false;
         }
         return false;
