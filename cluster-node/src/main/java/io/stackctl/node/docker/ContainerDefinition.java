@@ -158,6 +158,6 @@ public record ContainerDefinition(
     /** Omits the environment and labels, which may be sensitive. */
     @Override
     public String toString() {
-        return "ContainerOrder[" + name + "]";
+        return "ContainerDefinition[" + name + "]";
     }
 }

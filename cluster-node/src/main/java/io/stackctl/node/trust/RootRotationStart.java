@@ -35,7 +35,7 @@ public final class RootRotationStart {
         /** Omits the key. */
         @Override
         public String toString() {
-            return "Wish[" + urls + "]";
+            return "RotationTarget[" + urls + "]";
         }
     }
 
