@@ -83,19 +83,7 @@ final class Evaluator {
                 }
                 yield Flow.ON;
             }
-            case Node.If(var condition, var then, var otherwise) -> {
-                int scope = variables.size();
-                var flow = walk(evaluate(condition, dot).truth() ? then : otherwise, dot);
-                exitScope(scope);
-                yield flow;
-            }
-            case Node.With(var pipeline, var then, var otherwise) -> {
-                int scope = variables.size();
-                Value value = evaluate(pipeline, dot);
-                var flow = value.truth() ? walk(then, value) : walk(otherwise, dot);
-                exitScope(scope);
-                yield flow;
-            }
+            case Node.Conditional conditional -> { int scope = variables.size(); var flow = branch(conditional, dot); exitScope(scope); yield flow; }
             case Node.Range range -> {
                 range(range, dot);
                 yield Flow.ON;
@@ -104,6 +92,12 @@ final class Evaluator {
             case Node.Continue _ -> Flow.CONTINUE;
         };
     }
+
+private Flow branch(Node.Conditional conditional, Value dot) {
+for (var branch : conditional.branches()) { Value value = evaluate(branch.condition(), dot);
+if (value.truth()) { return walk(branch.body(), conditional.setsDot() ? value : dot); } }
+return walk(conditional.otherwise(), dot);
+}
 
     private void write(String text) {
         budget.spend(1 + text.length());
@@ -203,7 +197,7 @@ final class Evaluator {
 
     private Value call(String name, List<Operand> operands, Value dot, Optional<Value> piped) {
         if (operands.isEmpty() && piped.isEmpty()) {
-            if (name.startsWith("print")) {
+            if (name.equals("print") || name.equals("println")) {
                 return function(name).call(List.of());
             }
             throw TemplateException.executing("wrong number of args for " + name + ": want at least 1 got 0");

@@ -8,9 +8,14 @@ sealed interface Node {
 
     record Action(Pipeline pipeline) implements Node {}
 
-    record If(Pipeline condition, List<Node> then, List<Node> otherwise) implements Node {}
+    /**
+     * An {@code if} or {@code with}. Its {@code else if} branches are a list, so that a long chain needs no recursion.
+     *
+     * @param setsDot whether the condition's value becomes the dot, as in {@code with}
+     */
+record Conditional(boolean setsDot, List<Branch> branches, List<Node> otherwise) implements Node {}
 
-    record With(Pipeline value, List<Node> then, List<Node> otherwise) implements Node {}
+record Branch(Pipeline condition, List<Node> body) {}
 
     record Range(Pipeline over, List<Node> body, List<Node> otherwise) implements Node {}
 

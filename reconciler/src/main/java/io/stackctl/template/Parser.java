@@ -64,7 +64,7 @@ final class Parser {
             switch (first.text()) {
                 case "if", "with" -> {
                     next();
-                    return branch(first.text());
+                    return conditional(first.text());
                 }
                 case "range" -> {
                     next();
@@ -84,31 +84,18 @@ final class Parser {
         return node;
     }
 
-    private Node branch(String keyword) {
-        var condition = pipeline(false);
-        expect(Kind.CLOSE, keyword);
-        var then = nodes();
-        List<Node> otherwise = List.of();
-        expectOpen(keyword);
-        if (next().isIdentifier("else")) {
-            if (peek().isIdentifier(keyword)) {
-                next();
-                return node(keyword, condition, then, List.of(branch(keyword)));
-            }
-            expect(Kind.CLOSE, "else");
-            otherwise = nodes();
-            expectEnd(keyword);
-        } else {
-            expect(Kind.CLOSE, "end");
-        }
-        return node(keyword, condition, then, otherwise);
-    }
-
-    private static Node node(String keyword, Pipeline condition, List<Node> then, List<Node> otherwise) {
-        return keyword.equals("if")
-                ? new Node.If(condition, then, otherwise)
-                : new Node.With(condition, then, otherwise);
-    }
+    private Node conditional(String keyword) {
+boolean setsDot = keyword.equals("with");
+var branches = new ArrayList<Node.Branch>();
+while (true) {
+var condition = pipeline(false);
+expect(Kind.CLOSE, keyword);
+branches.add(new Node.Branch(condition, nodes()));
+expectOpen(keyword);
+if (!next().isIdentifier("else")) { expect(Kind.CLOSE, "end"); return new Node.Conditional(setsDot, branches, List.of()); }
+if (!peek().isIdentifier(keyword)) { expect(Kind.CLOSE, "else"); var otherwise = nodes(); expectEnd(keyword); return new Node.Conditional(setsDot, branches, otherwise); }
+next();
+}}
 
     private Node range() {
         var over = pipeline(true);
