@@ -248,8 +248,9 @@ final class Draft {
 
     boolean put(List<Change> changes) {
         int addedCharacters = changes.stream().mapToInt(Draft::characters).sum();
-        boolean tooLong = edits.size() > 0 && characters + addedCharacters > Limits.CHARACTERS_PER_TICK;
-        if (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK) {
+        boolean tooLong = characters + addedCharacters > Limits.CHARACTERS_PER_TICK;
+        // A batch that exceeds a limit by itself gets a tick of its own. Otherwise it would never be applied.
+if (edits.size() > 0 && (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK)) {
             full = true;
             return false;
         }

@@ -2,6 +2,7 @@ package io.stackctl.reconcile;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.stackctl.cluster.Change;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.Phase;
@@ -10,6 +11,7 @@ import io.stackctl.cluster.Task;
 import io.stackctl.spec.Immutable;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class DraftTest {
@@ -28,8 +30,7 @@ class DraftTest {
 
     @Test
     void aTickIsFullWhenTheErrorsOfItsTasksWouldNotFitIntoOneTransaction() {
-        var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-        var draft = new Draft(ClusterState.EMPTY, observed, () -> "id", TickWork.everything(ClusterState.EMPTY));
+        var draft = emptyDraft();
         var error = "x".repeat(Limits.MESSAGE_LENGTH);
         int put = 0;
         while (draft.put(failed(put + 1, error))) {
@@ -38,4 +39,22 @@ class DraftTest {
         assertThat(put).isEqualTo(Limits.CHARACTERS_PER_TICK / Limits.MESSAGE_LENGTH);
         assertThat(draft.isFull()).isTrue();
     }
+
+@Test
+void aBatchAboveTheLimitGetsATickOfItsOwn() {
+var batch = IntStream.rangeClosed(2, Limits.CHANGES_PER_TICK + 2).<Change>mapToObj(replica -> new Change.PutTask(failed(replica, "x"))).toList();
+var started = emptyDraft();
+started.put(failed(1, "x"));
+assertThat(started.put(batch)).isFalse();
+
+var next = emptyDraft();
+assertThat(next.put(batch)).isTrue();
+assertThat(next.put(failed(1, "x"))).isFalse();
+assertThat(next.changes()).hasSameSizeAs(batch);
+}
+
+private static Draft emptyDraft() {
+var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
+return new Draft(ClusterState.EMPTY, observed, () -> "id", TickWork.everything(ClusterState.EMPTY));
+}
 }
