@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /** Size limits for the cluster state and for a single transaction. */
 public final class Limits {
-    /** The maximum number of changes per tick. A tick that reaches it is followed immediately by another. */
+    /** The maximum number of changes per tick, unless one atomic batch is larger. A tick that reaches it is followed immediately by another. */
     public static final int CHANGES_PER_TICK = 2_000;
 
     /** The tasks that a leader examines per tick when more than that need attention. */

@@ -21,6 +21,8 @@ public final class TaskPlaceholders {
     public static final SortedMap<String, TemplateFunction> FUNCTIONS =
             Immutable.sorted(Collections.<String, TemplateFunction>singletonMap("join", TaskPlaceholders::join));
 
+    private static final int MAX_JOINED_LENGTH = 16 << 20;
+
     private TaskPlaceholders() {}
 
     /** {@code <service>.<slot>.<task>}, with the node ID as the slot of a global service, as in swarm mode. */
@@ -61,6 +63,10 @@ public final class TaskPlaceholders {
             throw TemplateException.executing("join needs a separator");
         }
         var texts = arguments.stream().map(Value::text).toList();
+        // The template's budget is charged only after the result has been built.
+        if ((long) texts.getFirst().length() * (texts.size() - 2) > MAX_JOINED_LENGTH) {
+            throw TemplateException.executing("the result of join is too long");
+        }
         return Value.of(String.join(texts.getFirst(), texts.subList(1, texts.size())));
     }
 }
