@@ -250,7 +250,7 @@ final class Draft {
         int addedCharacters = changes.stream().mapToInt(Draft::characters).sum();
         boolean tooLong = characters + addedCharacters > Limits.CHARACTERS_PER_TICK;
         // A batch that exceeds a limit by itself gets a tick of its own. Otherwise it would never be applied.
-if (edits.size() > 0 && (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK)) {
+        if (edits.size() > 0 && (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK)) {
             full = true;
             return false;
         }

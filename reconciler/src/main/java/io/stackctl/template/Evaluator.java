@@ -83,7 +83,12 @@ final class Evaluator {
                 }
                 yield Flow.ON;
             }
-            case Node.Conditional conditional -> { int scope = variables.size(); var flow = branch(conditional, dot); exitScope(scope); yield flow; }
+            case Node.Conditional conditional -> {
+                int scope = variables.size();
+                var flow = branch(conditional, dot);
+                exitScope(scope);
+                yield flow;
+            }
             case Node.Range range -> {
                 range(range, dot);
                 yield Flow.ON;
@@ -93,11 +98,15 @@ final class Evaluator {
         };
     }
 
-private Flow branch(Node.Conditional conditional, Value dot) {
-for (var branch : conditional.branches()) { Value value = evaluate(branch.condition(), dot);
-if (value.truth()) { return walk(branch.body(), conditional.setsDot() ? value : dot); } }
-return walk(conditional.otherwise(), dot);
-}
+    private Flow branch(Node.Conditional conditional, Value dot) {
+        for (var branch : conditional.branches()) {
+            Value value = evaluate(branch.condition(), dot);
+            if (value.truth()) {
+                return walk(branch.body(), conditional.setsDot() ? value : dot);
+            }
+        }
+        return walk(conditional.otherwise(), dot);
+    }
 
     private void write(String text) {
         budget.spend(1 + text.length());

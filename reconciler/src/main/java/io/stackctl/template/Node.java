@@ -13,9 +13,9 @@ sealed interface Node {
      *
      * @param setsDot whether the condition's value becomes the dot, as in {@code with}
      */
-record Conditional(boolean setsDot, List<Branch> branches, List<Node> otherwise) implements Node {}
+    record Conditional(boolean setsDot, List<Branch> branches, List<Node> otherwise) implements Node {}
 
-record Branch(Pipeline condition, List<Node> body) {}
+    record Branch(Pipeline condition, List<Node> body) {}
 
     record Range(Pipeline over, List<Node> body, List<Node> otherwise) implements Node {}
 

@@ -85,17 +85,26 @@ final class Parser {
     }
 
     private Node conditional(String keyword) {
-boolean setsDot = keyword.equals("with");
-var branches = new ArrayList<Node.Branch>();
-while (true) {
-var condition = pipeline(false);
-expect(Kind.CLOSE, keyword);
-branches.add(new Node.Branch(condition, nodes()));
-expectOpen(keyword);
-if (!next().isIdentifier("else")) { expect(Kind.CLOSE, "end"); return new Node.Conditional(setsDot, branches, List.of()); }
-if (!peek().isIdentifier(keyword)) { expect(Kind.CLOSE, "else"); var otherwise = nodes(); expectEnd(keyword); return new Node.Conditional(setsDot, branches, otherwise); }
-next();
-}}
+        boolean setsDot = keyword.equals("with");
+        var branches = new ArrayList<Node.Branch>();
+        while (true) {
+            var condition = pipeline(false);
+            expect(Kind.CLOSE, keyword);
+            branches.add(new Node.Branch(condition, nodes()));
+            expectOpen(keyword);
+            if (!next().isIdentifier("else")) {
+                expect(Kind.CLOSE, "end");
+                return new Node.Conditional(setsDot, branches, List.of());
+            }
+            if (!peek().isIdentifier(keyword)) {
+                expect(Kind.CLOSE, "else");
+                var otherwise = nodes();
+                expectEnd(keyword);
+                return new Node.Conditional(setsDot, branches, otherwise);
+            }
+            next();
+        }
+    }
 
     private Node range() {
         var over = pipeline(true);

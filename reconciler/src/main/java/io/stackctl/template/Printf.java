@@ -51,18 +51,19 @@ final class Printf {
             case 'd' -> value instanceof Value.Whole ? value.text() : badVerb(verb, value);
             case 't' -> value instanceof Value.Flag ? value.text() : badVerb(verb, value);
             case 'x' -> value instanceof Value.Whole(var number) ? Long.toHexString(number) : badVerb(verb, value);
-            case 'c' ->
-                value instanceof Value.Whole(var number) ? character(number) : badVerb(verb, value);
+            case 'c' -> value instanceof Value.Whole(var number) ? character(number) : badVerb(verb, value);
             case 'f' -> decimal(precision, value);
             default -> badVerb(verb, value);
         };
     }
 
     /** As in Go, a number that is not a Unicode scalar value prints the replacement character. */
-private static String character(long number) {
-boolean surrogate = number >= Character.MIN_SURROGATE && number <= Character.MAX_SURROGATE;
-return number < 0 || number > Character.MAX_CODE_POINT || surrogate ? "\uFFFD" : Character.toString((int) number);
-}
+    private static String character(long number) {
+        boolean surrogate = number >= Character.MIN_SURROGATE && number <= Character.MAX_SURROGATE;
+        return number < 0 || number > Character.MAX_CODE_POINT || surrogate
+                ? "\uFFFD"
+                : Character.toString((int) number);
+    }
 
     private static String truncate(String text, String precision) {
         return precision == null ? text : text.substring(0, Math.min(text.length(), digits(precision)));

@@ -40,21 +40,23 @@ class DraftTest {
         assertThat(draft.isFull()).isTrue();
     }
 
-@Test
-void aBatchAboveTheLimitGetsATickOfItsOwn() {
-var batch = IntStream.rangeClosed(2, Limits.CHANGES_PER_TICK + 2).<Change>mapToObj(replica -> new Change.PutTask(failed(replica, "x"))).toList();
-var started = emptyDraft();
-started.put(failed(1, "x"));
-assertThat(started.put(batch)).isFalse();
+    @Test
+    void aBatchAboveTheLimitGetsATickOfItsOwn() {
+        var batch = IntStream.rangeClosed(2, Limits.CHANGES_PER_TICK + 2)
+                .<Change>mapToObj(replica -> new Change.PutTask(failed(replica, "x")))
+                .toList();
+        var started = emptyDraft();
+        started.put(failed(1, "x"));
+        assertThat(started.put(batch)).isFalse();
 
-var next = emptyDraft();
-assertThat(next.put(batch)).isTrue();
-assertThat(next.put(failed(1, "x"))).isFalse();
-assertThat(next.changes()).hasSameSizeAs(batch);
-}
+        var next = emptyDraft();
+        assertThat(next.put(batch)).isTrue();
+        assertThat(next.put(failed(1, "x"))).isFalse();
+        assertThat(next.changes()).hasSameSizeAs(batch);
+    }
 
-private static Draft emptyDraft() {
-var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
-return new Draft(ClusterState.EMPTY, observed, () -> "id", TickWork.everything(ClusterState.EMPTY));
-}
+    private static Draft emptyDraft() {
+        var observed = new Observed(Tasks.START, Tasks.START, Immutable.emptyMap());
+        return new Draft(ClusterState.EMPTY, observed, () -> "id", TickWork.everything(ClusterState.EMPTY));
+    }
 }

@@ -195,26 +195,39 @@ class GoTemplateTest {
                 .isEqualTo("&lt;a&amp;&#39;b&gt; a+b%2F%C3%A4%2A \\'\\u003C");
     }
 
-@Test
-void anInvalidCodePointPrintsTheReplacementCharacter() {
-assertThat(GoTemplate.parse("{{printf `%c%c%c%c%c` 65 -1 0xD800 0x110000 0x100000041}}").apply(ROW)).isEqualTo("A" + "\uFFFD".repeat(4));
-}
+    @Test
+    void anInvalidCodePointPrintsTheReplacementCharacter() {
+        assertThat(GoTemplate.parse("{{printf `%c%c%c%c%c` 65 -1 0xD800 0x110000 0x100000041}}")
+                        .apply(ROW))
+                .isEqualTo("A" + "\uFFFD".repeat(4));
+    }
 
-/** Managers and agents catch only this exception. */
-@Test
-void aFunctionFailsOnlyWithATemplateExceptionWhateverItsArguments() {
-var arguments = List.of("", "-1", "0x7fffffffffffffff", "1e999", "nil", "``", "`%c%.f`", "`%q%x`", ".", ".Tags", ".Label");
-var calls = Functions.ROW_FUNCTIONS.keySet().stream();
-for (int i = 0; i < 3; i++) { calls = calls.flatMap(call -> arguments.stream().map(argument -> call + " " + argument)); }
+    /** Managers and agents catch only this exception. */
+    @Test
+    void aFunctionFailsOnlyWithATemplateExceptionWhateverItsArguments() {
+        var arguments = List.of(
+                "", "-1", "0x7fffffffffffffff", "1e999", "nil", "``", "`%c%.f`", "`%q%x`", ".", ".Tags", ".Label");
+        var calls = Functions.ROW_FUNCTIONS.keySet().stream();
+        for (int i = 0; i < 3; i++) {
+            calls = calls.flatMap(call -> arguments.stream().map(argument -> call + " " + argument));
+        }
 
-assertThat(calls.filter(call -> { try { var _ = GoTemplate.parse("{{" + call + "}}").apply(ROW); return false; } catch (RuntimeException failure) { return !(failure instanceof TemplateException); } })).isEmpty();
-}
+        assertThat(calls.filter(call -> {
+                    try {
+                        var _ = GoTemplate.parse("{{" + call + "}}").apply(ROW);
+                        return false;
+                    } catch (RuntimeException failure) {
+                        return !(failure instanceof TemplateException);
+                    }
+                }))
+                .isEmpty();
+    }
 
-@ParameterizedTest
-@CsvSource({"if, .Name", "with, ."})
-void aLongElseChainDoesNotOverflowTheStack(String keyword, String name) {
-var text = "{{if $x := 0}}" + "{{else if 0}}".repeat(50_000) + "{{else if .Name}}{{$x}}{{" + name + "}}{{end}}";
+    @ParameterizedTest
+    @CsvSource({"if, .Name", "with, ."})
+    void aLongElseChainDoesNotOverflowTheStack(String keyword, String name) {
+        var text = "{{if $x := 0}}" + "{{else if 0}}".repeat(50_000) + "{{else if .Name}}{{$x}}{{" + name + "}}{{end}}";
 
-assertThat(GoTemplate.parse(text.replace("if", keyword)).apply(ROW)).isEqualTo("0demo_web");
-}
+        assertThat(GoTemplate.parse(text.replace("if", keyword)).apply(ROW)).isEqualTo("0demo_web");
+    }
 }

@@ -14,6 +14,8 @@ class TaskPlaceholdersTest {
         var text = "{{join `" + "x".repeat(100_000) + "`" + " 1".repeat(30_000) + "}}";
         var template = GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS);
 
-        assertThatThrownBy(() -> template.apply(Value.nothing())).isInstanceOf(TemplateException.class).hasMessageContaining("too long");
+        assertThatThrownBy(() -> template.apply(Value.nothing()))
+                .isInstanceOf(TemplateException.class)
+                .hasMessageContaining("too long");
     }
 }

@@ -44,7 +44,9 @@ final class NodeReports {
         return reported.dataPath().isEmpty() && reported.formats() >= existing.formats()
                 ? reported.with(existing.dataPath())
                         .withServiceAddresses(existing.serviceAddresses())
-                        .with(existing.networks()).withAttached(existing.attached()).withSyncError(existing.syncError())
+                        .with(existing.networks())
+                        .withAttached(existing.attached())
+                        .withSyncError(existing.syncError())
                         .withVersion(existing.version())
                 : reported;
     }

@@ -66,5 +66,7 @@ public record ApiPath(Optional<String> version, List<String> segments, Map<Strin
     }
 
     /** For the parameters that Docker reads with Go's {@code strconv.ParseBool}, where {@code f} is also false. */
-public boolean goFlag(String name) { return flag(name) && !parameter(name).orElse("").equalsIgnoreCase("f"); }
+    public boolean goFlag(String name) {
+        return flag(name) && !parameter(name).orElse("").equalsIgnoreCase("f");
+    }
 }

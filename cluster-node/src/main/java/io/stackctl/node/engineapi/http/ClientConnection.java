@@ -98,14 +98,21 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     /** The decoder reports a malformed body as a last chunk, which must not complete the request. */
-private void onContent(Exchange current, HttpContent chunk) {
-var result = chunk.decoderResult();
-if (!result.isFailure()) { received = chunk instanceof LastHttpContent; current.onContent(chunk); return; }
-chunk.release();
-current.close();
-if (current instanceof EngineExchange engine && engine.isResponding()) { close(); } else {
-refuse(400, "invalid HTTP request body: " + result.cause().getMessage()); }
-}
+    private void onContent(Exchange current, HttpContent chunk) {
+        var result = chunk.decoderResult();
+        if (!result.isFailure()) {
+            received = chunk instanceof LastHttpContent;
+            current.onContent(chunk);
+            return;
+        }
+        chunk.release();
+        current.close();
+        if (current instanceof EngineExchange engine && engine.isResponding()) {
+            close();
+        } else {
+            refuse(400, "invalid HTTP request body: " + result.cause().getMessage());
+        }
+    }
 
     private void begin(HttpRequest request) {
         received = false;

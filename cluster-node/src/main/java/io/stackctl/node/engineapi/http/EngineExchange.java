@@ -87,7 +87,9 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 });
     }
 
-boolean isResponding() { return responding; }
+    boolean isResponding() {
+        return responding;
+    }
 
     private static HttpClientCodec codec() {
         var limits = new HttpDecoderConfig()
@@ -201,7 +203,12 @@ boolean isResponding() { return responding; }
                 && !response.headers().contains(HttpHeaderNames.CONTENT_LENGTH);
     }
 
-    private void forwardToClient(HttpContent chunk) { if (chunk.decoderResult().isFailure()) { onEngineFailure(chunk.decoderResult().cause()); chunk.release(); return; }
+    private void forwardToClient(HttpContent chunk) {
+        if (chunk.decoderResult().isFailure()) {
+            onEngineFailure(chunk.decoderResult().cause());
+            chunk.release();
+            return;
+        }
         boolean last = chunk instanceof LastHttpContent;
         boolean completesResponse = last && !informational;
         if (last && informational) {

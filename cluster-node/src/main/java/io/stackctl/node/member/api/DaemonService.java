@@ -32,7 +32,7 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     private final MembershipOperations operations;
     private final Path dataDirectory;
-private final AtomicBoolean uploading = new AtomicBoolean();
+    private final AtomicBoolean uploading = new AtomicBoolean();
 
     public DaemonService(MembershipOperations operations, Path dataDirectory) {
         this.operations = operations;

@@ -49,8 +49,10 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
      * @param file the temporary file; a leftover from an earlier call is replaced
      * @param fileInUse shared by all uploads to that file
      */
-    public RestoreUpload(Path file, AtomicBoolean fileInUse, Restore restore, StreamObserver<RestoreClusterReply> observer) {
-        this.file = file; this.fileInUse = fileInUse;
+    public RestoreUpload(
+            Path file, AtomicBoolean fileInUse, Restore restore, StreamObserver<RestoreClusterReply> observer) {
+        this.file = file;
+        this.fileInUse = fileInUse;
         this.restore = restore;
         this.observer = observer;
     }
@@ -83,8 +85,12 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
             throw invalid("restore options must be sent only once");
         }
         restore.check();
-ownsFile = fileInUse.compareAndSet(false, true);
-if (!ownsFile) { throw Status.FAILED_PRECONDITION.withDescription("another restore is in progress on this node; wait for it to finish, or cancel it").asException(); }
+        ownsFile = fileInUse.compareAndSet(false, true);
+        if (!ownsFile) {
+            throw Status.FAILED_PRECONDITION
+                    .withDescription("another restore is in progress on this node; wait for it to finish, or cancel it")
+                    .asException();
+        }
         options = Optional.of(message);
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
         Files.deleteIfExists(file);
@@ -146,7 +152,10 @@ if (!ownsFile) { throw Status.FAILED_PRECONDITION.withDescription("another resto
         observer.onError(failure);
     }
 
-    private void discard() { if (!ownsFile) { return; }
+    private void discard() {
+        if (!ownsFile) {
+            return;
+        }
         try {
             if (channel.isPresent()) {
                 channel.get().close();
@@ -155,6 +164,7 @@ if (!ownsFile) { throw Status.FAILED_PRECONDITION.withDescription("another resto
         } catch (IOException failure) {
             LOG.warn("cannot remove {}: {}", file, failure.getMessage());
         }
-ownsFile = false; fileInUse.set(false);
+        ownsFile = false;
+        fileInUse.set(false);
     }
 }

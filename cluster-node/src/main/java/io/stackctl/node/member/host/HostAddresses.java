@@ -103,7 +103,12 @@ public final class HostAddresses {
         return requested;
     }
 
-    static boolean isSpecificAddress(String host) { try { return !InetAddress.ofLiteral(host).isAnyLocalAddress(); } catch (IllegalArgumentException _) { return false; }
+    static boolean isSpecificAddress(String host) {
+        try {
+            return !InetAddress.ofLiteral(host).isAnyLocalAddress();
+        } catch (IllegalArgumentException _) {
+            return false;
+        }
     }
 
     private static String singleAddressOf(String device) throws InvalidAddressException {

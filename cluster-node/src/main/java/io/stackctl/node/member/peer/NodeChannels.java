@@ -40,7 +40,7 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
     /** A failed channel is retried on the next call, but at most once per this interval. */
     private static final Duration REDIAL_INTERVAL = Duration.ofMillis(500);
 
-private static final Duration SAVE_RETRY_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration SAVE_RETRY_INTERVAL = Duration.ofSeconds(2);
 
     private final NodeIdentity identity;
     private final Supplier<Optional<Dialer>> dialer;
@@ -180,19 +180,24 @@ private static final Duration SAVE_RETRY_INTERVAL = Duration.ofSeconds(2);
     }
 
     private void save(NodeId node, PeerAddress address) {
-        boolean retry = saveFailedAt.isPresent() && System.nanoTime() - saveFailedAt.getAsLong() > SAVE_RETRY_INTERVAL.toNanos();
-if (address.equals(saved.get(node)) && !retry) {
+        boolean retry = saveFailedAt.isPresent()
+                && System.nanoTime() - saveFailedAt.getAsLong() > SAVE_RETRY_INTERVAL.toNanos();
+        if (address.equals(saved.get(node)) && !retry) {
             return;
         }
         saved.put(node, address);
         try {
             Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-            var lines = saved.entrySet().stream().map(entry -> entry.getKey() + " " + entry.getValue() + "\n").collect(Collectors.joining());
-DurableFiles.replace(file, lines.getBytes(StandardCharsets.UTF_8));
-saveFailedAt = OptionalLong.empty();
-} catch (IOException failure) {
-if (saveFailedAt.isEmpty()) { LOG.warn("cannot save the address of manager {}: {}", node, failure.toString()); }
-saveFailedAt = OptionalLong.of(System.nanoTime());
+            var lines = saved.entrySet().stream()
+                    .map(entry -> entry.getKey() + " " + entry.getValue() + "\n")
+                    .collect(Collectors.joining());
+            DurableFiles.replace(file, lines.getBytes(StandardCharsets.UTF_8));
+            saveFailedAt = OptionalLong.empty();
+        } catch (IOException failure) {
+            if (saveFailedAt.isEmpty()) {
+                LOG.warn("cannot save the address of manager {}: {}", node, failure.toString());
+            }
+            saveFailedAt = OptionalLong.of(System.nanoTime());
         }
     }
 

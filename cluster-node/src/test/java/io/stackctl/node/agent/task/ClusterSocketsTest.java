@@ -42,19 +42,36 @@ class ClusterSocketsTest {
                 .isEqualTo(redirected);
     }
 
-@Test
-void theVolumesOfTheImageAreKeptBesideTheSocket(@TempDir Path directory) throws Exception {
-var daemon = directory.resolve("docker.sock");
-try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) { server.bind(UnixDomainSocketAddress.of(daemon)); }
-// A hard link counts as published, so nothing is mounted.
-var published = Files.createLink(Files.createDirectory(directory.resolve("tasks")).resolve("docker.sock"), daemon);
-var plain = SpecBuilder.service("web").build();
-var bind = new MountSpec.Bind(daemon.toString(), "/socket", true, Optional.empty(), false);
-var spec = AnonymousVolumes.withGeneration(plain.withContainer(plain.container().withMounts(List.of(bind))), 1, List.of("/data"));
-var mounts = AnonymousVolumes.mounts(spec);
-var definition = new ContainerDefinition("web.1.t1", "t1", spec, spec.labels(), List.of(), Optional.empty(), mounts, List.of(), new ContainerDefinition.Networking.Predefined("none"));
+    @Test
+    void theVolumesOfTheImageAreKeptBesideTheSocket(@TempDir Path directory) throws Exception {
+        var daemon = directory.resolve("docker.sock");
+        try (var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            server.bind(UnixDomainSocketAddress.of(daemon));
+        }
+        // A hard link counts as published, so nothing is mounted.
+        var published = Files.createLink(
+                Files.createDirectory(directory.resolve("tasks")).resolve("docker.sock"), daemon);
+        var plain = SpecBuilder.service("web").build();
+        var bind = new MountSpec.Bind(daemon.toString(), "/socket", true, Optional.empty(), false);
+        var spec = AnonymousVolumes.withGeneration(
+                plain.withContainer(plain.container().withMounts(List.of(bind))), 1, List.of("/data"));
+        var mounts = AnonymousVolumes.mounts(spec);
+        var definition = new ContainerDefinition(
+                "web.1.t1",
+                "t1",
+                spec,
+                spec.labels(),
+                List.of(),
+                Optional.empty(),
+                mounts,
+                List.of(),
+                new ContainerDefinition.Networking.Predefined("none"));
 
-assertThat(new ClusterSockets("unix://" + directory.resolve("engine.sock"), daemon).redirect(definition).mounts())
-.containsExactly(new MountSpec.Bind(published.toString(), "/socket", true, Optional.of("rslave"), false), mounts.get(1));
-}
+        assertThat(new ClusterSockets("unix://" + directory.resolve("engine.sock"), daemon)
+                        .redirect(definition)
+                        .mounts())
+                .containsExactly(
+                        new MountSpec.Bind(published.toString(), "/socket", true, Optional.of("rslave"), false),
+                        mounts.get(1));
+    }
 }

@@ -79,18 +79,21 @@ class NodeReportsTest {
         assertThat(stored().getFirst().message()).hasSize(NodeCondition.MAX_MESSAGE_LENGTH);
     }
 
-@Test
-void aReconnectKeepsTheFieldsThatHelloOmits() throws Exception {
-var full = NODE.description().withServiceAddresses(true)
-.withAttached(List.of(new AttachedContainer(new NetworkId("shop"), new Ipv4Address(5), List.of("debug"))))
-.withSyncError("nft failed").withVersion("1.0.0");
-state = state.with(NodeReports.described(state, NODE.id(), full, now));
-var hello = NodeCodec.fromMessage(FieldFormats.without(NodeCodec.toMessage(full), 1));
+    @Test
+    void aReconnectKeepsTheFieldsThatHelloOmits() throws Exception {
+        var full = NODE.description()
+                .withServiceAddresses(true)
+                .withAttached(
+                        List.of(new AttachedContainer(new NetworkId("shop"), new Ipv4Address(5), List.of("debug"))))
+                .withSyncError("nft failed")
+                .withVersion("1.0.0");
+        state = state.with(NodeReports.described(state, NODE.id(), full, now));
+        var hello = NodeCodec.fromMessage(FieldFormats.without(NodeCodec.toMessage(full), 1));
 
-state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
+        state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
 
-assertThat(state.nodes().get(NODE.id()).map(Node::description)).contains(full);
-}
+        assertThat(state.nodes().get(NODE.id()).map(Node::description)).contains(full);
+    }
 
     private List<Change> changes(ConditionReport report) {
         now = now.plusSeconds(60);

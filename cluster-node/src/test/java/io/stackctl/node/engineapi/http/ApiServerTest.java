@@ -305,26 +305,32 @@ final class ApiServerTest {
         assertThat(socket()).doesNotExist();
     }
 
-@Test
-void aMalformedChunkDoesNotCompleteARequest() throws IOException {
-var received = new CompletableFuture<String>();
-try (var engine = engine(client -> received.complete(client.rest()));
-var _ = serve(engine, ours(_ -> new ApiResponse.Buffered(200, Map.of(), "daemon")))) {
-for (var path : List.of("/ours", "/build")) {
-try (var client = Wire.to(socket())) {
-client.send("POST " + path + " HTTP/1.1\nHost: docker\nTransfer-Encoding: chunked\n\n3\nabc\nzz\n");
-assertThat(client.receive("\n\n")).startsWith("HTTP/1.1 400");
-}}
-assertThat(received.join()).endsWith("abc\n");
-}}
+    @Test
+    void aMalformedChunkDoesNotCompleteARequest() throws IOException {
+        var received = new CompletableFuture<String>();
+        try (var engine = engine(client -> received.complete(client.rest()));
+                var _ = serve(engine, ours(_ -> new ApiResponse.Buffered(200, Map.of(), "daemon")))) {
+            for (var path : List.of("/ours", "/build")) {
+                try (var client = Wire.to(socket())) {
+                    client.send("POST " + path + " HTTP/1.1\nHost: docker\nTransfer-Encoding: chunked\n\n3\nabc\nzz\n");
+                    assertThat(client.receive("\n\n")).startsWith("HTTP/1.1 400");
+                }
+            }
+            assertThat(received.join()).endsWith("abc\n");
+        }
+    }
 
-@Test
-void aMalformedChunkDoesNotCompleteAResponse() throws IOException {
-try (var engine = engine(client -> { client.receive("\n\n");
-client.send("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\n3\nabc\nzz\n"); client.rest(); });
-var _ = serve(engine, NONE);
-var client = Wire.to(socket())) {
-client.send("GET /images/get HTTP/1.1\nHost: docker\nConnection: close\n\n");
-assertThat(client.rest()).endsWith("abc\n");
-}}
+    @Test
+    void aMalformedChunkDoesNotCompleteAResponse() throws IOException {
+        try (var engine = engine(client -> {
+                    client.receive("\n\n");
+                    client.send("HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\n3\nabc\nzz\n");
+                    client.rest();
+                });
+                var _ = serve(engine, NONE);
+                var client = Wire.to(socket())) {
+            client.send("GET /images/get HTTP/1.1\nHost: docker\nConnection: close\n\n");
+            assertThat(client.rest()).endsWith("abc\n");
+        }
+    }
 }

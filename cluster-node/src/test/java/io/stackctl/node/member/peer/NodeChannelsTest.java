@@ -103,15 +103,20 @@ class NodeChannelsTest {
         }
     }
 
-@Test
-void aFailedSaveIsRetried() throws Exception {
-try (var channels = channels(() -> Optional.of("192.0.2.7:2377"))) {
-var file = Files.createDirectory(directory.resolve("peers"));
-var _ = channels.channelTo(OTHER);
-Files.delete(file);
+    @Test
+    void aFailedSaveIsRetried() throws Exception {
+        try (var channels = channels(() -> Optional.of("192.0.2.7:2377"))) {
+            var file = Files.createDirectory(directory.resolve("peers"));
+            var _ = channels.channelTo(OTHER);
+            Files.delete(file);
 
-Await.until("the address is saved", () -> { var _ = channels.channelTo(OTHER); return Files.exists(file); });
-}
-try (var restarted = channels(Optional::empty)) { assertThat(restarted.address(OTHER)).contains("192.0.2.7:2377"); }
-}
+            Await.until("the address is saved", () -> {
+                var _ = channels.channelTo(OTHER);
+                return Files.exists(file);
+            });
+        }
+        try (var restarted = channels(Optional::empty)) {
+            assertThat(restarted.address(OTHER)).contains("192.0.2.7:2377");
+        }
+    }
 }
