@@ -35,9 +35,9 @@ final class BackupExport {
                     .distinct()
                     .toList();
             extension(texts.getFirst()).filter(_ -> texts.size() == 1).ifPresent(value -> {
-                volumes.withObjectProperty(names.of(volume)).set(BackupForm.KEY, value);
-                mountingServices.forEach(
-                        service -> removeLabel((ObjectNode) services.get(names.of(service.name())), label));
+                volumes.withObjectProperty(names.of("volumes", volume)).set(BackupForm.KEY, value);
+                mountingServices.forEach(service ->
+                        removeLabel((ObjectNode) services.get(names.of("services", service.name())), label));
             });
         });
     }

@@ -198,7 +198,7 @@ final class ContainerExport {
             }
             case MountSpec.Volume volume -> {
                 entry.put("type", "volume");
-                volume.name().ifPresent(name -> entry.put("source", names.of(name)));
+                volume.name().ifPresent(name -> entry.put("source", names.of("volumes", name)));
                 if (volume.noCopy() || volume.subpath().isPresent()) {
                     var options = entry.putObject("volume");
                     JsonFields.flag(options, "nocopy", volume.noCopy());
@@ -221,7 +221,7 @@ final class ContainerExport {
         for (var reference : references) {
             body.withArray("/" + key)
                     .addObject()
-                    .put("source", names.of(reference.name()))
+                    .put("source", names.of(key, reference.name()))
                     .put("target", reference.target())
                     .put("uid", reference.uid())
                     .put("gid", reference.gid())

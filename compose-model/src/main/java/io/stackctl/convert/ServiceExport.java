@@ -26,7 +26,7 @@ final class ServiceExport {
         this.spec = spec;
         this.names = names;
         this.warnings = warnings;
-        this.key = names.of(spec.name());
+        this.key = names.of("services", spec.name());
     }
 
     static ObjectNode of(ServiceSpec spec, ShortNames names, List<String> warnings) {
@@ -62,7 +62,8 @@ final class ServiceExport {
             return;
         }
         var section = body.putObject("networks");
-        spec.networks().forEach(attachment -> section.set(names.of(attachment.network()), network(attachment)));
+        spec.networks()
+                .forEach(attachment -> section.set(names.of("networks", attachment.network()), network(attachment)));
     }
 
     /** Omits the alias for the service's own key, which is added automatically. */

@@ -2,7 +2,6 @@ package io.stackctl.convert;
 
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.Defaults;
-import io.stackctl.spec.Ipv6Subnet;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.NetworkAttachment;
@@ -52,7 +51,7 @@ public final class StackExport {
     private StackExport(StackSpec stack) {
         this.stack = stack;
         this.scope = new Scope(stack.name());
-        this.names = new ShortNames(stack.name());
+        this.names = new ShortNames(stack);
     }
 
     /** Exports a stack, including the content versions of its secrets and configs. */
@@ -70,7 +69,7 @@ public final class StackExport {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         for (var service : stack.services()) {
-            var name = names.of(service.name());
+            var name = names.of("services", service.name());
             var body = ServiceExport.of(service, names, warnings);
             if (awaited.contains(name)
                     && !service.mode().job()
@@ -100,14 +99,14 @@ public final class StackExport {
 
     private void networks() {
         var entries = JsonNodeFactory.instance.objectNode();
-        stack.networks().forEach(network -> entries.set(names.of(network.name()), network(network)));
-        stack.externalNetworks().forEach(name -> external(entries, name, Optional.empty()));
+        stack.networks().forEach(network -> entries.set(names.of("networks", network.name()), network(network)));
+        stack.externalNetworks().forEach(name -> external(entries, "networks", name, Optional.empty()));
         // The engine's predefined networks belong to no stack but must still be declared.
         stack.services().stream()
                 .flatMap(service -> service.networks().stream())
                 .map(NetworkAttachment::network)
                 .filter(NetworkConverter.PREDEFINED::contains)
-                .forEach(name -> external(entries, name, Optional.empty()));
+                .forEach(name -> external(entries, "networks", name, Optional.empty()));
         if (!entries.isEmpty()) {
             root.set("networks", entries);
         }
@@ -124,19 +123,27 @@ public final class StackExport {
         JsonFields.flag(body, "attachable", network.attachable());
         JsonFields.pairs(body, "labels", scope.userLabels(network.labels()));
         JsonFields.flag(body, "enable_ipv6", network.ipv6().isPresent());
-        var subnets = Stream.concat(
-                        network.pools().stream().map(pool -> pool.subnet().toString()),
-                        network.ipv6().flatMap(NetworkSpec.Ipv6Pool::subnet).map(Ipv6Subnet::toString).stream())
-                .toList();
-        if (!subnets.isEmpty()) {
-            var pools = body.putObject("ipam").putArray("config");
-            subnets.forEach(subnet -> pools.addObject().put("subnet", subnet));
+        var pools = body.arrayNode();
+        for (var pool : network.pools()) {
+            var entry = pools.addObject().put("subnet", pool.subnet().toString());
+            pool.gateway().ifPresent(gateway -> entry.put("gateway", gateway.toString()));
+            pool.range().ifPresent(range -> entry.put("ip_range", range.toString()));
         }
+        network.ipv6()
+                .flatMap(NetworkSpec.Ipv6Pool::subnet)
+                .ifPresent(subnet -> pools.addObject().put("subnet", subnet.toString()));
+        if (!pools.isEmpty()) {
+            body.putObject("ipam").set("config", pools);
+        }
+        Stream.of("gateway", "ip_range")
+                .filter(key -> !pools.findValues(key).isEmpty())
+                .forEach(key ->
+                        warnings.add("network " + network.name() + ": docker stack rejects the key `" + key + "`"));
         return body;
     }
 
-    private void external(ObjectNode entries, String name, Optional<ContentVersion> version) {
-        var body = entries.putObject(names.of(name));
+    private void external(ObjectNode entries, String section, String name, Optional<ContentVersion> version) {
+        var body = entries.putObject(names.of(section, name));
         body.put("external", true);
         body.put("name", name);
         version.ifPresent(content -> body.put("x-version", content.value()));
@@ -144,7 +151,7 @@ public final class StackExport {
 
     private void contents(String section, SortedMap<String, Optional<ContentVersion>> contents) {
         var entries = JsonNodeFactory.instance.objectNode();
-        contents.forEach((name, version) -> external(entries, name, version));
+        contents.forEach((name, version) -> external(entries, section, name, version));
         if (!entries.isEmpty()) {
             root.set(section, entries);
         }
@@ -159,7 +166,7 @@ public final class StackExport {
                     if (mount instanceof MountSpec.Volume volume
                             && volume.name().isPresent()) {
                         entries.set(
-                                names.of(volume.name().get()),
+                                names.of("volumes", volume.name().get()),
                                 volume(volume, volume.name().get()));
                     }
                 });

@@ -12,6 +12,7 @@ import io.stackctl.plan.FieldChange;
 import io.stackctl.plan.SpecDiff;
 import io.stackctl.spec.ConfigSpec;
 import io.stackctl.spec.SecretSpec;
+import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.StackSpec;
 import java.util.List;
 import java.util.Map;
@@ -169,6 +170,79 @@ class StackExportTest {
                 List.of(),
                 List.of());
         assertThat(stack(StackExport.of(pinned).file())).isEqualTo(pinned);
+    }
+
+    @Test
+    void objectsWithTheSameShortNameStayDistinct() {
+        var before = stack("""
+                services:
+                  web:
+                    image: nginx
+                    volumes: ["data:/a", "outer:/b", "data_2:/c", "slot:/d", "other:/e"]
+                    networks: [data, outer]
+                    secrets: [data, outer]
+                    configs: [data, outer]
+                volumes:
+                  data: {}
+                  data_2: {}
+                  outer: {external: true, name: data, x-backup: false}
+                  slot: {name: "v{{.Task.Slot}}"}
+                  other: {name: "v{{ .Task.Slot }}"}
+                networks: {data: {}, outer: {external: true, name: data}}
+                secrets: {data: {file: key.txt}, outer: {external: true, name: data}}
+                configs: {data: {file: site.conf}, outer: {external: true, name: data}}
+                """);
+        assertThat(stack(StackExport.of(before).file())).isEqualTo(contentsExternal(before));
+    }
+
+    @Test
+    void servicesWithTheSameShortNameAreBothExported() {
+        var before = stack("services: {a: {image: a}, web: {image: b}}");
+        var a = before.services().getFirst();
+        var unprefixed = new ServiceSpec(
+                "web",
+                a.labels(),
+                a.container(),
+                a.mode(),
+                a.resources(),
+                a.restart(),
+                a.update(),
+                a.rollback(),
+                a.placement(),
+                a.networks(),
+                a.ports(),
+                a.endpointMode(),
+                a.pace(),
+                a.dependencies(),
+                0);
+        var services = List.of(unprefixed, before.services().getLast());
+        var both = new StackSpec(
+                "demo", services, before.networks(), List.of(), List.of(), List.of(), List.of(), List.of());
+        assertThat(stack(StackExport.of(both).file()).services())
+                .extracting(
+                        service -> service.name() + " " + service.container().image())
+                .containsExactly("demo_web b:latest", "demo_web_2 a:latest");
+    }
+
+    @Test
+    void objectsOfDifferentKindsMayShareAKey() {
+        var before = stack("services: {db: {image: a, volumes: ['db:/a']}}\nvolumes: {db: {external: true}}");
+        assertThat(StackExport.of(before).file()).contains("services:\n  db:", "volumes:\n  db:");
+    }
+
+    @Test
+    void aPoolKeepsItsGatewayAndRange() {
+        var before = stack("""
+                services: {web: {image: nginx}}
+                networks:
+                  default: {ipam: {config: [{subnet: 10.9.0.0/24, gateway: 10.9.0.9, ip_range: 10.9.0.128/25}]}}
+                """);
+        var exported = StackExport.of(before);
+        assertThat(stack(exported.file())).isEqualTo(before);
+        assertThat(exported.warnings())
+                .containsExactly(
+                        "network demo_default: docker stack rejects the key `gateway`",
+                        "network demo_default: docker stack rejects the key `ip_range`");
     }
 
     private static StackSpec stack(String yaml) {
