@@ -6,6 +6,7 @@ import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Span;
 import io.stackctl.yaml.Yaml;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -120,7 +121,11 @@ final class Composition {
                 ForbiddenKeys.check(reading == Reading.PROJECT ? root.without("version") : root, reading, diagnostics);
         Yaml.Mapping interpolated = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
         if (reading == Reading.PROJECT) {
-            interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated);
+            interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated, _ -> true);
+        } else if (reading != Reading.PEER && !file.get().tags().override().isEmpty()) {
+            // YAML reads a tagged scalar, such as `!override 3`, as a string.
+            var tagged = new HashSet<>(file.get().tags().override());
+            interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated, tagged::contains);
         }
         if (!PortRangeCheck.passes(interpolated, diagnostics)) {
             complete = false;

@@ -12,6 +12,7 @@ import io.stackctl.yaml.YamlPath;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * Interpolates variables in all values of a file, including extension fields, but not in keys or {@code version}. An
@@ -38,12 +39,13 @@ final class Interpolator {
     }
 
     /** Converts quoted numbers and booleans, as Compose does. The schema reports those that cannot be converted. */
-    static Yaml convertLiterals(Yaml root) {
+    static Yaml convertLiterals(Yaml root, Predicate<YamlPath> selected) {
         return ScalarMapper.map(
                 root,
                 scalar -> scalar.value() instanceof ScalarValue.Text(var text) && Conversions.mayConvert(text),
-                (path, scalar) -> Conversions.convert(path, scalar, Reading.PROJECT)
-                                instanceof Conversions.Converted(var converted)
+                (path, scalar) -> selected.test(path)
+                                && Conversions.convert(path, scalar, Reading.PROJECT)
+                                        instanceof Conversions.Converted(var converted)
                         ? converted
                         : scalar);
     }

@@ -45,7 +45,7 @@ final class LimitAliases {
                     existing.flatMap(ValueReader::asMapping).orElseGet(() -> Yaml.Mapping.of(List.of(), value.span()));
             return mapping.with(step, set(inner, path.subList(1, path.size()), value, alias, context));
         }
-        if (existing.isPresent() && !Forms.textOrEmpty(existing.get()).equals(Forms.textOrEmpty(value))) {
+        if (existing.isPresent() && !canonical(existing.get()).equals(canonical(value))) {
             context.diagnostics()
                     .add(Diagnostic.at(
                                     alias.key().span(),
@@ -55,6 +55,14 @@ final class LimitAliases {
                             .withRelated(existing.get().span(), "the conflicting value is here"));
         }
         return mapping.with(step, value);
+    }
+
+    /** Gives equal numbers, such as 0.5 and 0.50, the same text. */
+    private static String canonical(Yaml value) {
+        String text = Forms.textOrEmpty(value);
+        return Cpus.parse(text)
+                .map(number -> number.stripTrailingZeros().toString())
+                .orElse(text);
     }
 
     /** -1 means no limit. */

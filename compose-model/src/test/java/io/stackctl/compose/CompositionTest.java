@@ -168,6 +168,19 @@ class CompositionTest {
         assertThat(ConfigPrinter.print(peers.tree().orElseThrow())).contains("published: 80", "1.1.1.1");
     }
 
+    @Test
+    void anOverridingScalarHasTheTypeThatItsKeyRequires() {
+        assertThat(config(Map.of("compose.yaml", """
+                services:
+                  web:
+                    image: app:1
+                    read_only: !override true
+                    environment: {VERSION: !override 1.10}
+                    deploy: {replicas: !override 3, update_config: {max_failure_ratio: !override 0.5}}
+                """)))
+                .contains("read_only: true", "replicas: 3", "max_failure_ratio: 0.5", "VERSION: \"1.10\"");
+    }
+
     private static String config(Map<String, String> files) {
         ComposeLoader.Shown loaded = load(files);
         return ConfigPrinter.print(loaded.tree().orElseThrow(() -> new AssertionError(loaded.diagnostics())));

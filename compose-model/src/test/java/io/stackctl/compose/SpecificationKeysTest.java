@@ -256,6 +256,16 @@ class SpecificationKeysTest {
                         });
     }
 
+    @Test
+    void cpuLimitsAreComparedAsNumbers() {
+        String deploy = "    deploy: {resources: {limits: {cpus: '0.50'}}}\n";
+
+        assertThat(load("    cpus: 0.5\n" + deploy).diagnostics().all()).isEmpty();
+        assertThat(load("    cpus: 0.51\n" + deploy).diagnostics().errors())
+                .extracting(Diagnostic::code)
+                .containsExactly(Code.CONFLICTING_KEYS);
+    }
+
     private static ContainerSpec container(String lines) {
         Files files = files(lines);
         return stack(load(lines), files).services().getFirst().container();
