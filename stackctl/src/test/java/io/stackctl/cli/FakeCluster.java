@@ -21,6 +21,7 @@ import io.stackctl.wire.StackCodec;
 import io.stackctl.wire.TaskCodec;
 import io.stackctl.wire.proto.BackupPart;
 import io.stackctl.wire.proto.BackupRequest;
+import io.stackctl.wire.proto.CommandsGrpc;
 import io.stackctl.wire.proto.ContentSummaryMessage;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.CreateContentReply;
@@ -29,6 +30,8 @@ import io.stackctl.wire.proto.CreateServiceRequest;
 import io.stackctl.wire.proto.DeployReply;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.DescribeStackRequest;
+import io.stackctl.wire.proto.ExecInput;
+import io.stackctl.wire.proto.ExecOutput;
 import io.stackctl.wire.proto.ListContentsReply;
 import io.stackctl.wire.proto.ListContentsRequest;
 import io.stackctl.wire.proto.ListNetworksReply;
@@ -72,6 +75,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A fake manager that serves test-supplied responses over an in-process channel. */
 public final class FakeCluster implements AutoCloseable {
@@ -84,7 +88,7 @@ public final class FakeCluster implements AutoCloseable {
     public final List<DeployRequest> deploys = new CopyOnWriteArrayList<>();
     final List<CreateContentRequest> created = new CopyOnWriteArrayList<>();
     public final List<StackStatus> states = new CopyOnWriteArrayList<>();
-    final List<ServiceState> services = new CopyOnWriteArrayList<>();
+    public final List<ServiceState> services = new CopyOnWriteArrayList<>();
 
     /** Whether clients check their requests against the managers' log format, as on a real connection. */
     volatile boolean guarded;
@@ -108,7 +112,7 @@ public final class FakeCluster implements AutoCloseable {
             .setChanged(true)
             .build();
     final List<RollbackStackRequest> rollbacks = new CopyOnWriteArrayList<>();
-    final List<StackRevision> revisions = new CopyOnWriteArrayList<>();
+    public final List<StackRevision> revisions = new CopyOnWriteArrayList<>();
     volatile PlanMessage plan = PlanMessage.getDefaultInstance();
     public volatile List<String> unplaceable = List.of();
     final List<LockStacksRequest> locks = new CopyOnWriteArrayList<>();
@@ -116,10 +120,13 @@ public final class FakeCluster implements AutoCloseable {
     final List<LockHolderMessage> holders = new CopyOnWriteArrayList<>();
 
     /** The lock tokens sent with write requests. */
-    final List<String> tokens = new CopyOnWriteArrayList<>();
+    public final List<String> tokens = new CopyOnWriteArrayList<>();
 
     /** Whether the last holder keeps the lock forever. */
     volatile boolean held;
+
+    /** The number of Exec calls, all of which fail. */
+    final AtomicInteger execCalls = new AtomicInteger();
 
     final FakeDisaster disaster = new FakeDisaster();
     final FakeBackups backups = new FakeBackups();
@@ -134,6 +141,7 @@ public final class FakeCluster implements AutoCloseable {
                     .addService(new Control())
                     .addService(new FakeDaemon(disaster))
                     .addService(new FakeEvents(eventsRequested))
+                    .addService(new Exec())
                     .addService(operations)
                     .addService(backups)
                     .addService(backups.volumes)
@@ -144,7 +152,7 @@ public final class FakeCluster implements AutoCloseable {
         }
     }
 
-    ManagedChannel channel() {
+    public ManagedChannel channel() {
         return InProcessChannelBuilder.forName(name).build();
     }
 
@@ -187,6 +195,14 @@ public final class FakeCluster implements AutoCloseable {
                 .filter(service ->
                         stack.isEmpty() || service.stackName().orElse("").equals(stack))
                 .toList();
+    }
+
+    private final class Exec extends CommandsGrpc.CommandsImplBase {
+        @Override
+        public StreamObserver<ExecInput> exec(StreamObserver<ExecOutput> to) {
+            execCalls.incrementAndGet();
+            return super.exec(to);
+        }
     }
 
     private final class Control extends ControlGrpc.ControlImplBase {

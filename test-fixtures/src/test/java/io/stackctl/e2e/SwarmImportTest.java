@@ -132,6 +132,16 @@ class SwarmImportTest {
         assertThat(host.query("ls", "--format", "{{.Name}}").output()).isEmpty();
         assertThat(there("shop_web")).isEqualTo("1/1");
 
+        var unrelated = Files.writeString(
+                directory.resolve("unrelated.yml"),
+                "services: {idle: {image: idle, network_mode: none, deploy: {replicas: 0}}}");
+        var deployed = host.query("deploy", "--resolve-image", "never", "-c", unrelated.toString(), "shop");
+        assertThat(deployed.code()).as(deployed.all()).isZero();
+        assertThat(importing("--back").code()).isZero();
+        assertThat(importing("--back", "shop").code()).isOne();
+        assertThat(host.query("ls", "--format", "{{.Name}}").output()).contains("shop");
+        assertThat(host.query("rm", "shop").code()).isZero();
+
         var taken = host.firstSubnet();
         swarm.docker("network", "create", "--driver", "overlay", "--subnet", taken, "other");
         // The daemon scans the host's networks at startup.

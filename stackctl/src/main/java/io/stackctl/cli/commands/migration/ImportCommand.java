@@ -177,7 +177,12 @@ public final class ImportCommand implements Callable<Integer> {
 
     private ExitCode rollBack(ClusterClient client, OldSwarm old, String stack)
             throws CommandException, ClusterException, InterruptedException {
-        new StackMigration(context, client, old, stack, wait).rollBack();
+        if (!new StackMigration(context, client, old, stack, wait).rollBack()) {
+            context.printNotice(stack
+                    + ": not migrated, so the stack of that name in this cluster is kept; to remove it, run: stackctl rm "
+                    + stack);
+            return stackNames.isEmpty() ? ExitCode.SUCCESS : ExitCode.ERROR;
+        }
         context.printLine(stack + " is running in the old swarm again");
         return ExitCode.SUCCESS;
     }

@@ -133,11 +133,27 @@ final class StackMigration {
                         + "instead of --deploy");
     }
 
-    /** Undoes the migration: removes the stack from this cluster and restarts the old stack. */
-    void rollBack() throws CommandException, ClusterException, InterruptedException {
+    /**
+     * Undoes the migration: removes the stack from this cluster and restarts the old stack. Returns false, and changes
+     * nothing, if the two stacks only share their name.
+     */
+    boolean rollBack() throws CommandException, ClusterException, InterruptedException {
         try (var lock = lock()) {
+            if (isUnrelated()) {
+                return false;
+            }
             rollBack(lock);
+            return true;
         }
+    }
+
+    /** An interrupted import may have only stopped the old stack, or only deployed the new one. */
+    private boolean isUnrelated() throws ClusterException, InterruptedException {
+        return !oldServices.isAnyMigrated()
+                && client.stacks().stream()
+                        .filter(existing -> existing.stack().name().equals(stack))
+                        .anyMatch(existing -> existing.stack().revisions().stream()
+                                .noneMatch(revision -> revision.message().equals(StackRequest.MESSAGE)));
     }
 
     private void rollBack(StackLock lock) throws CommandException, ClusterException, InterruptedException {

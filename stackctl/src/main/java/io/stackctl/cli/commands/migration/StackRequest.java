@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 
 /** Builds the deploy request for an imported stack. */
 final class StackRequest {
+    /** Stored in the revision, where {@code --back} looks for it, so it must not change. */
+    static final String MESSAGE = "imported from a Docker swarm";
+
     private static final Bytes PLACEHOLDER = Bytes.of(new byte[] {' '});
 
     private StackRequest() {}
@@ -44,7 +47,7 @@ final class StackRequest {
                 Requests.ResolveImage.NEVER,
                 allowPending,
                 StackInput.author(context),
-                "imported from a Docker swarm",
+                MESSAGE,
                 Optional.empty(),
                 credentials,
                 // The old swarm may release its ports some time after it reports its tasks as stopped.
