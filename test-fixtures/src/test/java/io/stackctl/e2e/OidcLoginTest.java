@@ -262,4 +262,17 @@ class OidcLoginTest {
             assertRefused(follower, used, "already used");
         }
     }
+
+    @Test
+    void aLoginAtAWorkerAsksForAManager() {
+        try (var manager = new LocalDaemon(root, "m1");
+                var worker = new LocalDaemon(root, "w1")) {
+            manager.init();
+            worker.join(manager, "worker");
+            assertRefused(
+                    manager,
+                    Map.of("STACKCTL_HOST", "tcp://" + worker.address(), "STACKCTL_ID_TOKEN", "a.b.c"),
+                    "is not a swarm manager; specify a manager's address");
+        }
+    }
 }

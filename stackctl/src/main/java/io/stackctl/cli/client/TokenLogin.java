@@ -81,7 +81,7 @@ public final class TokenLogin {
                             .getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
         } catch (ClusterException failure) {
             // Every version of a manager serves this call, and no worker does.
-            throw failure.reason() == Reason.OTHER
+            throw failure.reason() == Reason.NO_CLUSTER
                     ? new ClusterException(
                             Reason.NO_CLUSTER, host + " is not a swarm manager; specify a manager's address")
                     : failure;

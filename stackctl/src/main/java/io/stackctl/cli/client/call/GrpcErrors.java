@@ -45,9 +45,6 @@ final class GrpcErrors {
         if (status.getCode() == Status.Code.UNAVAILABLE && CLOSED.equals(description)) {
             return "the daemon closed the connection before responding; check its log for the cause";
         }
-        if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-            return "the daemon is older than this CLI and does not support this request; upgrade the daemon";
-        }
         return description == null || description.isBlank()
                 ? "the daemon responded with status " + status.getCode()
                 : description;

@@ -15,7 +15,7 @@ public final class ClusterException extends Exception {
         NO_DAEMON,
         /** The remote host is unreachable or runs no daemon. */
         UNREACHABLE,
-        /** The daemon is running, but its node is not part of a cluster. */
+        /** The daemon is running, but its node is not a manager of a cluster, or it is too old for the call. */
         NO_CLUSTER,
         NOT_FOUND,
         REFUSED,

@@ -152,6 +152,7 @@ final class ClusterWatch implements AutoCloseable {
             return client.revisions().await(known);
         } catch (ClusterException failure) {
             if (failure.reason() != ClusterException.Reason.OTHER
+                    && failure.reason() != ClusterException.Reason.NO_CLUSTER
                     && failure.reason() != ClusterException.Reason.REFUSED) {
                 throw failure;
             }

@@ -146,7 +146,7 @@ public final class InspectCommand implements Callable<Integer> {
         try {
             return client.networks().list();
         } catch (ClusterException refused) {
-            if (refused.reason() == ClusterException.Reason.OTHER) {
+            if (refused.reason() == ClusterException.Reason.NO_CLUSTER) {
                 return List.of();
             }
             throw refused;
