@@ -10,11 +10,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.cluster.Desired;
 import io.stackctl.cluster.Phase;
+import io.stackctl.fixtures.Await;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.PortSpec;
 import io.stackctl.wire.proto.LogLine;
+import java.time.Duration;
+import java.util.Locale;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -299,5 +302,32 @@ class ReadCommandsTest {
         var run = CommandRun.of(cluster, "ls", "--format", "{{.Nam}}");
         assertThat(run.code()).isEqualTo(1);
         assertThat(run.err()).isEqualTo("template: can't evaluate field Nam; available fields: .Name, .Services\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "network ls -qf dangling=TRUE",
+                "network ls -qf scope=Swarm",
+                "network ls -qf type=Custom",
+                "node ls -qf role=Manager -f role=Worker",
+                "node ls -qf membership=Accepted"
+            })
+    void keywordFiltersIgnoreCase(String line) {
+        assertThat(CommandRun.of(cluster, line.split(" ", -1)).out())
+                .isNotEmpty()
+                .isEqualTo(CommandRun.of(cluster, line.toLowerCase(Locale.ROOT).split(" ", -1))
+                        .out());
+    }
+
+    @Test
+    void topQueriesAFailedNodeAgain() throws InterruptedException {
+        var top = Thread.ofVirtual().start(() -> CommandRun.onTerminal(80, Optional.of(cluster), "top", "demo_agent"));
+        try {
+            Await.until("the node is queried again", Duration.ofSeconds(15), () -> cluster.execCalls.get() > 1);
+        } finally {
+            top.interrupt();
+            top.join();
+        }
     }
 }

@@ -84,7 +84,7 @@ public final class Filters {
     }
 
     /**
-     * Rejects values that can never match.
+     * Converts the values of a keyword filter to lower case, and rejects those that can never match.
      *
      * @throws FilterException with Docker's message
      */
@@ -95,5 +95,10 @@ public final class Filters {
                         "invalid " + name + " filter: '" + value + "': must be one of " + String.join(", ", allowed));
             }
         }
+        values.computeIfPresent(
+                name,
+                (_, keywords) -> keywords.stream()
+                        .map(value -> value.toLowerCase(Locale.ROOT))
+                        .toList());
     }
 }

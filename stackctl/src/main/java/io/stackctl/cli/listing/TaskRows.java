@@ -184,7 +184,7 @@ public final class TaskRows {
 
     /** The filter allows {@code accepted} because Docker documents it, but no task ever has that desired state. */
     private static boolean matches(Desired desired, String state) {
-        return desired.name().toLowerCase(Locale.ROOT).equals(state.toLowerCase(Locale.ROOT));
+        return desired.name().toLowerCase(Locale.ROOT).equals(state);
     }
 
     private String name(ServiceState service, Task task) {

@@ -104,6 +104,9 @@ public final class TopCommand implements Callable<Integer> {
                 if (!live) {
                     return ExitCode.SUCCESS.number();
                 }
+                // Retrying before the pause gives a node time to fail again, so that its error stays on the screen.
+                samples.retryFailed();
+                samples.follow(UsageSamples.nodesOf(services));
                 TimeUnit.NANOSECONDS.sleep(REFRESH_INTERVAL.toNanos());
                 services = services(client);
                 samples.follow(UsageSamples.nodesOf(services));

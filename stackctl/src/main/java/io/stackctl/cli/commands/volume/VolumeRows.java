@@ -85,8 +85,7 @@ public final class VolumeRows {
                 && filters.anyMatch("service", services::contains)
                 && filters.anyMatch("status", copy.status()::equalsIgnoreCase)
                 && filters.anyMatch(
-                        "dangling",
-                        value -> (value.equalsIgnoreCase("true") || value.equals("1")) == services.isEmpty())
+                        "dangling", value -> (value.equals("true") || value.equals("1")) == services.isEmpty())
                 && filters.allLabelsMatch("label", copy.labels());
     }
 
