@@ -6,6 +6,8 @@ import io.stackctl.wire.proto.OperateReply;
 import io.stackctl.wire.proto.OperateRequest;
 import io.stackctl.wire.proto.OperatedServiceMessage;
 import io.stackctl.wire.proto.OperationsGrpc;
+import io.stackctl.wire.proto.RebalanceReply;
+import io.stackctl.wire.proto.RebalanceRequest;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -17,6 +19,17 @@ final class FakeOperations extends OperationsGrpc.OperationsImplBase {
 
     FakeOperations(List<ServiceState> services) {
         this.services = services;
+    }
+
+    /** Reports a move that never finishes. */
+    @Override
+    public void rebalance(RebalanceRequest request, StreamObserver<RebalanceReply> to) {
+        var service = services.getFirst();
+        var reply = RebalanceReply.newBuilder();
+        reply.addMovesBuilder()
+                .setName(service.name() + ".1")
+                .setTaskId(service.tasks().getFirst().id().value());
+        FakeCluster.respond(to, reply.build());
     }
 
     @Override

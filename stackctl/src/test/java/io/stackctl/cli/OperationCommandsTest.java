@@ -139,4 +139,11 @@ class OperationCommandsTest {
                 .contains(
                         "no such service: demo_wep (did you mean demo_web?); to run an image with that name, specify demo_wep:latest");
     }
+
+    @Test
+    void aRebalanceWithAZeroTimeoutChecksOnce() {
+        cluster.services.add(service("web").task(serving(1)).build());
+        var run = CommandRun.of(cluster, "rebalance", "--timeout", "0");
+        assertThat(run.code()).as(run.err()).isEqualTo(5);
+    }
 }

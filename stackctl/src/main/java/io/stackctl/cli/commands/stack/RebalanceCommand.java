@@ -51,7 +51,7 @@ public final class RebalanceCommand implements Callable<Integer> {
     @Option(
             names = "--timeout",
             paramLabel = "DURATION",
-            description = "How long to wait for the tasks to move (default: ${DEFAULT-VALUE})",
+            description = "How long to wait for the tasks to move; 0 checks once (default: ${DEFAULT-VALUE})",
             defaultValue = "10m")
     private Duration timeout = Duration.ofMinutes(10);
 
