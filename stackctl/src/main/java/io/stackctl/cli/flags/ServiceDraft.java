@@ -80,11 +80,6 @@ final class ServiceDraft {
         forceUpdate = spec.forceUpdate();
     }
 
-    /** Returns the image before any flag was applied. */
-    String originalImage() {
-        return original.container().image();
-    }
-
     ServiceSpec spec() throws FlagException {
 
         return new ServiceSpec(

@@ -16,10 +16,6 @@ public final class ValidityOption {
             description = "Validity period of the client certificate, e.g. 12h or 90d, at most 366d (default: 30d)")
     private String validity = "";
 
-    public boolean isSpecified() {
-        return !validity.isEmpty();
-    }
-
     public Duration duration() throws CommandException {
         if (validity.isEmpty()) {
             return Limits.CERTIFICATE_LIFETIME;

@@ -54,10 +54,6 @@ public final class ContextCertificate {
         return validity.duration();
     }
 
-    boolean isValiditySpecified() {
-        return validity.isSpecified();
-    }
-
     /** Returns the certificate as PEM text; empty if none was requested. {@code name} is the context's name. */
     Optional<String> obtainPem(CommandContext context, String name)
             throws CommandException, ClusterException, InterruptedException {

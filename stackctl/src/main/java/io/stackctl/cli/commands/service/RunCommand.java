@@ -125,7 +125,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 context.printLine(created.name());
                 return ExitCode.SUCCESS.number();
             }
-            try (var _ = new Interruption(() -> end(client, created.id()))) {
+            try (var _ = new Interruption(() -> removeIfRequested(client, created.id()))) {
                 return followAndCleanUp(client, created.id());
             }
         }
@@ -175,7 +175,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         try {
             return follow(client, id);
         } finally {
-            end(client, id);
+            removeIfRequested(client, id);
         }
     }
 
@@ -193,7 +193,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 var tasks = tasks(client, id);
                 var task = OneOffTask.current(tasks.services().getFirst().tasks());
                 if (task.filter(OneOffTask::isFinished).isPresent()) {
-                    return end(feed, task.get());
+                    return reportOutcome(feed, task.get());
                 }
                 var problem =
                         task.flatMap(current -> problem(current, tasks.nodes())).orElse("");
@@ -226,7 +226,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .or(task::volumeWait);
     }
 
-    private int end(LogFeed feed, Task task) throws ClusterException, InterruptedException {
+    private int reportOutcome(LogFeed feed, Task task) throws ClusterException, InterruptedException {
         feed.finish();
         for (var line = feed.next(); line.isPresent(); line = feed.next()) {
             print(line.get());
@@ -259,7 +259,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     /** Removes the service. Also called when the user interrupts the command. */
-    private void end(ClusterClient client, String id) {
+    private void removeIfRequested(ClusterClient client, String id) {
         if (!remove) {
             return;
         }
