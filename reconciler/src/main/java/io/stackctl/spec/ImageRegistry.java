@@ -1,5 +1,7 @@
 package io.stackctl.spec;
 
+import io.stackctl.text.ImageName;
+
 /** Determines the registry of an image reference. */
 public final class ImageRegistry {
     /** The registry for references without a host. */
@@ -14,9 +16,6 @@ public final class ImageRegistry {
      * if it looks like one.
      */
     public static String of(String image) {
-        int slash = image.indexOf('/');
-        var first = slash < 0 ? "" : image.substring(0, slash);
-        boolean host = first.contains(".") || first.contains(":") || first.equals("localhost");
-        return host && !first.equals(LEGACY_HUB) ? first : HUB;
+        return ImageName.host(image).filter(host -> !host.equals(LEGACY_HUB)).orElse(HUB);
     }
 }

@@ -23,6 +23,18 @@ public record ImageName(String repository, Optional<String> tag, Optional<String
                 at < 0 ? Optional.empty() : Optional.of(reference.substring(at + 1)));
     }
 
+    /** Returns the first of several path components if it has a dot or a port, or is {@code localhost}. */
+    public static Optional<String> host(String reference) {
+        return firstComponent(reference)
+                .filter(first -> first.contains(".") || first.contains(":") || first.equals("localhost"));
+    }
+
+    /** Returns the text before the first slash; empty if there is no slash. */
+    public static Optional<String> firstComponent(String reference) {
+        int slash = reference.indexOf('/');
+        return slash < 0 ? Optional.empty() : Optional.of(reference.substring(0, slash));
+    }
+
     /** What the engine pulls: the digest if there is one, otherwise the tag. */
     public String version() {
         return digest.or(() -> tag).orElse("latest");

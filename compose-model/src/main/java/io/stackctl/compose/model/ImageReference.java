@@ -1,9 +1,10 @@
 package io.stackctl.compose.model;
 
+import io.stackctl.spec.ImageRegistry;
+import io.stackctl.text.ImageName;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
@@ -12,8 +13,7 @@ import java.util.regex.Pattern;
  * <p>The grammar is that of the distribution project, which engines and registries share.
  */
 public record ImageReference(Optional<String> domain, String path, Optional<String> tag, Optional<String> digest) {
-    private static final String DEFAULT_DOMAIN = "docker.io";
-    private static final Set<String> HUB = Set.of(DEFAULT_DOMAIN, "index.docker.io");
+    private static final Set<String> HUB = Set.of(ImageRegistry.HUB, "index.docker.io");
     private static final String OFFICIAL = "library/";
     private static final int MAX_NAME_LENGTH = 255;
 
@@ -21,31 +21,29 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
     private static final String DOMAIN_COMPONENT = "(?:[a-zA-Z0-9]|[a-zA-Z0-9][a-zA-Z0-9-]*[a-zA-Z0-9])";
     private static final String HOST =
             "(?:" + DOMAIN_COMPONENT + "(?:\\." + DOMAIN_COMPONENT + ")*|\\[(?:[a-fA-F0-9:]+)\\])";
-    private static final Pattern REFERENCE = Pattern.compile("(?:(?<domain>" + HOST + "(?::[0-9]+)?)/)?(?<path>"
-            + COMPONENT + "(?:/" + COMPONENT + ")*)(?::(?<tag>[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,127}))?"
-            + "(?:@(?<digest>[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}))?");
-    private static final int IDENTIFIER_LENGTH = 64;
+    private static final Pattern DOMAIN = Pattern.compile(HOST + "(?::[0-9]+)?");
+    private static final Pattern PATH = Pattern.compile(COMPONENT + "(?:/" + COMPONENT + ")*");
+    private static final Pattern TAG = Pattern.compile("[a-zA-Z0-9_][a-zA-Z0-9_.-]{0,127}");
+    private static final Pattern DIGEST =
+            Pattern.compile("[A-Za-z][A-Za-z0-9]*(?:[-_+.][A-Za-z][A-Za-z0-9]*)*:[0-9a-fA-F]{32,}");
     private static final Pattern IDENTIFIER = Pattern.compile("[a-f0-9]{64}");
 
     /** Returns the reference, or empty if the text is invalid. */
     public static Optional<ImageReference> parse(String text) {
-        if (text.length() == IDENTIFIER_LENGTH && IDENTIFIER.matcher(text).matches()) {
-            return Optional.empty();
-        }
-        int slash = text.indexOf('/');
-        boolean hasDomain = slash >= 0 && isDomain(text.substring(0, slash));
-        String remainder = hasDomain ? text.substring(slash + 1) : text;
-        Matcher matcher = REFERENCE.matcher(hasDomain ? text : DEFAULT_DOMAIN + "/" + remainder);
-        if (!matcher.matches() || matcher.group("domain") == null) {
-            return Optional.empty();
-        }
-        String path = matcher.group("path");
-        if (path.length() + matcher.group("domain").length() >= MAX_NAME_LENGTH) {
-            return Optional.empty();
-        }
-        Optional<String> domain = hasDomain ? Optional.of(text.substring(0, slash)) : Optional.empty();
-        return Optional.of(new ImageReference(
-                domain, path, Optional.ofNullable(matcher.group("tag")), Optional.ofNullable(matcher.group("digest"))));
+        var name = ImageName.parse(text);
+        var repository = name.repository();
+        // A path has no uppercase letters, so a first component with any can only be a host.
+        var domain = ImageName.host(repository)
+                .or(() -> ImageName.firstComponent(repository)
+                        .filter(first -> !first.toLowerCase(Locale.ROOT).equals(first)));
+        var path = domain.map(host -> repository.substring(host.length() + 1)).orElse(repository);
+        boolean valid = !IDENTIFIER.matcher(text).matches()
+                && domain.orElse(ImageRegistry.HUB).length() + path.length() < MAX_NAME_LENGTH
+                && absentOrMatches(domain, DOMAIN)
+                && PATH.matcher(path).matches()
+                && absentOrMatches(name.tag(), TAG)
+                && absentOrMatches(name.digest(), DIGEST);
+        return valid ? Optional.of(new ImageReference(domain, path, name.tag(), name.digest())) : Optional.empty();
     }
 
     /** Returns the shortest form of the name, adding {@code latest} if it has neither a tag nor a digest. */
@@ -59,11 +57,7 @@ public record ImageReference(Optional<String> domain, String path, Optional<Stri
         return domainPrefix + shortPath + suffix;
     }
 
-    /** The first component is a registry host if it has a dot, a port or uppercase letters, or is {@code localhost}. */
-    private static boolean isDomain(String first) {
-        return first.indexOf('.') >= 0
-                || first.indexOf(':') >= 0
-                || first.equals("localhost")
-                || !first.toLowerCase(Locale.ROOT).equals(first);
+    private static boolean absentOrMatches(Optional<String> part, Pattern grammar) {
+        return part.isEmpty() || grammar.matcher(part.get()).matches();
     }
 }
