@@ -50,6 +50,7 @@
     <picocli.version>4.7.7</picocli.version>
     <preact.version>10.27.2</preact.version>
     <protobuf.version>3.25.9</protobuf.version>
+    <record-builder.version>52</record-builder.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
 
@@ -111,6 +112,7 @@
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.version}</version></dependency>
       <!-- For docker-java's command classes, which only tests use. -->
       <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>${jackson2.version}</version></dependency>
+      <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId><version>${record-builder.version}</version><scope>provided</scope></dependency>
       <!-- Compile time only: annotations on docker-java's transport, without which javac warns. -->
       <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><version>${immutables.version}</version><scope>provided</scope></dependency>
       <dependency>

@@ -10,4 +10,23 @@
   <artifactId>reconciler</artifactId>
   <name>stackctl reconciler</name>
   <description>Specs, cluster state, plan, scheduler, reconcile stages and views: pure functions over immutable values</description>
+
+  <dependencies>
+    <!-- Compile time only: generates the classes of the "copy" packages. -->
+    <dependency><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-core</artifactId></dependency>
+  </dependencies>
+
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <configuration>
+          <annotationProcessorPaths combine.children="append">
+            <path><groupId>io.soabase.record-builder</groupId><artifactId>record-builder-processor</artifactId><version>${record-builder.version}</version></path>
+          </annotationProcessorPaths>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
 </project>

@@ -5,8 +5,11 @@ import org.jspecify.annotations.NullMarked;
  * in it can use an I/O, networking, clock or logging library.
  */
 @NullMarked
+@SuppressWarnings("requires-automatic") // RecordBuilder declares its module name only in its manifest.
 module io.stackctl.reconciler {
     requires static transitive org.jspecify;
+    requires static io.soabase.recordbuilder.core;
+    requires static java.compiler; // For @Generated.
 
     exports io.stackctl.spec;
     exports io.stackctl.spec.archive;

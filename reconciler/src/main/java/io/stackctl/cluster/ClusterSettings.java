@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.ClusterSettingsCopy;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Subnet;
 import java.time.Duration;
@@ -10,7 +11,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * Cluster-wide settings.
@@ -281,51 +281,55 @@ public record ClusterSettings(
     }
 
     public ClusterSettings rotatingLogs(boolean rotates) {
-        return copy(copy -> copy.rotatesLogs = rotates);
+        return ClusterSettingsCopy.of(this).rotatesLogs(rotates).build();
     }
 
     public ClusterSettings cleaningImages(boolean cleans) {
-        return copy(copy -> copy.cleansImages = cleans);
+        return ClusterSettingsCopy.of(this).cleansImages(cleans).build();
     }
 
     public ClusterSettings waitingForVolumes(boolean waits) {
-        return copy(copy -> copy.waitsForVolumes = waits);
+        return ClusterSettingsCopy.of(this).waitsForVolumes(waits).build();
     }
 
     public ClusterSettings withWireguardPort(int port) {
-        return copy(copy -> copy.wireguardPort = port);
+        return ClusterSettingsCopy.of(this).wireguardPort(port).build();
     }
 
     public ClusterSettings withDataPathPort(int port) {
-        return copy(copy -> {
-            copy.dataPathPort = port;
-            copy.wireguardPort = chosenWireguardPort();
-        });
+        return ClusterSettingsCopy.of(this)
+                .dataPathPort(port)
+                .wireguardPort(chosenWireguardPort())
+                .build();
     }
 
     public ClusterSettings withDataPathRange(Subnet range) {
-        return copy(copy -> copy.dataPathRange = range);
+        return ClusterSettingsCopy.of(this).dataPathRange(range).build();
     }
 
     public ClusterSettings afterSubnet(Subnet subnet) {
-        return copy(copy -> copy.lastSubnet = Optional.of(subnet));
+        return ClusterSettingsCopy.of(this).lastSubnet(Optional.of(subnet)).build();
     }
 
     /** Ignores the position of the subnet allocator, which every new network advances. */
     public boolean equalsExceptLastSubnet(ClusterSettings other) {
-        return equals(other) || copy(copy -> copy.lastSubnet = other.lastSubnet).equals(other);
+        return equals(other)
+                || ClusterSettingsCopy.of(this)
+                        .lastSubnet(other.lastSubnet)
+                        .build()
+                        .equals(other);
     }
 
     public ClusterSettings withFormat(int newFormat) {
-        return copy(copy -> copy.format = newFormat);
+        return ClusterSettingsCopy.of(this).format(newFormat).build();
     }
 
     public ClusterSettings withTaskHistory(int tasks) {
-        return copy(copy -> copy.taskHistory = tasks);
+        return ClusterSettingsCopy.of(this).taskHistory(tasks).build();
     }
 
     public ClusterSettings withNodeDownAfter(Duration timeout) {
-        return copy(copy -> copy.nodeDownAfter = timeout);
+        return ClusterSettingsCopy.of(this).nodeDownAfter(timeout).build();
     }
 
     /** The number of managers that were dropped when another manager recovered from a loss of quorum. */
@@ -344,50 +348,6 @@ public record ClusterSettings(
         while (remaining.size() > MAX_REMOVED_NODES) {
             remaining.values().remove(Collections.min(remaining.values()));
         }
-        return copy(copy -> copy.removedNodes = remaining);
-    }
-
-    private ClusterSettings copy(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return copy.build();
-    }
-
-    /** A mutable copy of the components, so that each copy method names only what it changes. */
-    private final class Copy {
-        Optional<ClusterId> id = id();
-        int format = format();
-        int taskHistory = taskHistory();
-        List<Subnet> addressPools = addressPools();
-        int poolPrefix = poolPrefix();
-        Optional<Subnet> lastSubnet = lastSubnet();
-        Duration nodeDownAfter = nodeDownAfter();
-        Optional<Bytes> contentKey = contentKey();
-        SortedMap<NodeId, Instant> removedNodes = removedNodes();
-        int dataPathPort = dataPathPort();
-        Subnet dataPathRange = dataPathRange();
-        int wireguardPort = wireguardPort();
-        boolean waitsForVolumes = waitsForVolumes();
-        boolean rotatesLogs = rotatesLogs();
-        boolean cleansImages = cleansImages();
-
-        ClusterSettings build() {
-            return new ClusterSettings(
-                    id,
-                    format,
-                    taskHistory,
-                    addressPools,
-                    poolPrefix,
-                    lastSubnet,
-                    nodeDownAfter,
-                    contentKey,
-                    removedNodes,
-                    dataPathPort,
-                    dataPathRange,
-                    wireguardPort,
-                    waitsForVolumes,
-                    rotatesLogs,
-                    cleansImages);
-        }
+        return ClusterSettingsCopy.of(this).removedNodes(remaining).build();
     }
 }

@@ -1,10 +1,10 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.ClusterStateCopy;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
@@ -170,46 +170,69 @@ public record ClusterState(
 
     /** Returns this state with one change applied, at the same revision. */
     public ClusterState with(Change change) {
+        var copy = ClusterStateCopy.of(this);
         return switch (change) {
-            case Change.PutSettings(var value) -> settings(value);
-            case Change.PutTrust(var value) -> trust(value);
-            case Change.PutNode(var node) -> nodes(nodes.with(node.id(), node));
-            case Change.RemoveNode(var id) -> nodes(nodes.without(id));
-            case Change.PutStack(var stack) -> stacks(stacks.with(stack.id(), stack));
-            case Change.RemoveStack(var id) -> stacks(stacks.without(id));
-            case Change.PutService(var service) -> services(services.with(service.id(), service));
-            case Change.RemoveService(var id) -> services(services.without(id));
-            case Change.PutSpec(var key, var spec) -> specs(specs.with(key, spec));
-            case Change.RemoveSpec(var key) -> specs(specs.without(key));
-            case Change.PutTask(var task) -> tasks(tasks.with(task));
-            case Change.RemoveTask(var key) -> tasks(tasks.without(key));
-            case Change.PutNetwork(var network) -> networks(networks.with(network.id(), network));
-            case Change.RemoveNetwork(var id) -> networks(networks.without(id));
-            case Change.PutSecret(var secret) -> contents(secrets.with(secret.id(), secret), configs);
-            case Change.RemoveSecret(var id) -> contents(secrets.without(id), configs);
-            case Change.PutConfig(var config) -> contents(secrets, configs.with(config.id(), config));
-            case Change.RemoveConfig(var id) -> contents(secrets, configs.without(id));
-            case Change.PutLogins(var credentials) -> logins(logins.with(credentials.service(), credentials));
-            case Change.RemoveLogins(var id) -> logins(logins.without(id));
+            case Change.PutSettings(var value) -> copy.settings(value).build();
+            case Change.PutTrust(var value) -> copy.trust(Optional.of(value)).build();
+            case Change.PutNode(var node) ->
+                copy.nodes(nodes.with(node.id(), node)).build();
+            case Change.RemoveNode(var id) -> copy.nodes(nodes.without(id)).build();
+            case Change.PutStack(var stack) ->
+                copy.stacks(stacks.with(stack.id(), stack)).build();
+            case Change.RemoveStack(var id) -> copy.stacks(stacks.without(id)).build();
+            case Change.PutService(var service) ->
+                copy.services(services.with(service.id(), service)).build();
+            case Change.RemoveService(var id) ->
+                copy.services(services.without(id)).build();
+            case Change.PutSpec(var key, var spec) ->
+                copy.specs(specs.with(key, spec)).build();
+            case Change.RemoveSpec(var key) -> copy.specs(specs.without(key)).build();
+            case Change.PutTask(var task) -> copy.tasks(tasks.with(task)).build();
+            case Change.RemoveTask(var key) -> copy.tasks(tasks.without(key)).build();
+            case Change.PutNetwork(var network) ->
+                copy.networks(networks.with(network.id(), network)).build();
+            case Change.RemoveNetwork(var id) ->
+                copy.networks(networks.without(id)).build();
+            case Change.PutSecret(var secret) ->
+                copy.secrets(secrets.with(secret.id(), secret)).build();
+            case Change.RemoveSecret(var id) ->
+                copy.secrets(secrets.without(id)).build();
+            case Change.PutConfig(var config) ->
+                copy.configs(configs.with(config.id(), config)).build();
+            case Change.RemoveConfig(var id) ->
+                copy.configs(configs.without(id)).build();
+            case Change.PutLogins(var credentials) ->
+                copy.logins(logins.with(credentials.service(), credentials)).build();
+            case Change.RemoveLogins(var id) -> copy.logins(logins.without(id)).build();
             case Change.PutAnswer(var request, var result) ->
-                withRevision(revision, at, requests.with(List.of(request), result));
-            case Change.RemoveAnswers(var through) -> withRevision(revision, at, requests.after(through));
+                copy.requests(requests.with(List.of(request), result)).build();
+            case Change.RemoveAnswers(var through) ->
+                copy.requests(requests.after(through)).build();
             case Change.PutQuarantine(var quarantine) ->
-                quarantines(quarantines.with(quarantine.workload(), quarantine));
-            case Change.RemoveQuarantine(var workload) -> quarantines(quarantines.without(workload));
-            case Change.PutVolume(var volume) -> volumes(volumes.with(volume.name(), volume));
-            case Change.RemoveVolume(var name) -> volumes(volumes.without(name));
-            case Change.PutImage(var image) -> copy(copy -> copy.images = images.with(image.key(), image));
-            case Change.RemoveImage(var key) -> copy(copy -> copy.images = images.without(key));
-            case Change.PutWebhook(var webhook) -> copy(copy -> copy.webhooks = webhooks.with(webhook.name(), webhook));
-            case Change.RemoveWebhook(var name) -> copy(copy -> copy.webhooks = webhooks.without(name));
+                copy.quarantines(quarantines.with(quarantine.workload(), quarantine))
+                        .build();
+            case Change.RemoveQuarantine(var workload) ->
+                copy.quarantines(quarantines.without(workload)).build();
+            case Change.PutVolume(var volume) ->
+                copy.volumes(volumes.with(volume.name(), volume)).build();
+            case Change.RemoveVolume(var name) ->
+                copy.volumes(volumes.without(name)).build();
+            case Change.PutImage(var image) ->
+                copy.images(images.with(image.key(), image)).build();
+            case Change.RemoveImage(var key) -> copy.images(images.without(key)).build();
+            case Change.PutWebhook(var webhook) ->
+                copy.webhooks(webhooks.with(webhook.name(), webhook)).build();
+            case Change.RemoveWebhook(var name) ->
+                copy.webhooks(webhooks.without(name)).build();
             case Change.PutBackupRepository(var repository) ->
-                copy(copy -> copy.backupRepositories = backupRepositories.with(repository.name(), repository));
+                copy.backupRepositories(backupRepositories.with(repository.name(), repository))
+                        .build();
             case Change.RemoveBackupRepository(var name) ->
-                copy(copy -> copy.backupRepositories = backupRepositories.without(name));
+                copy.backupRepositories(backupRepositories.without(name)).build();
             case Change.PutBackupStatus(var status) ->
-                copy(copy -> copy.backupStatuses = backupStatuses.with(status.key(), status));
-            case Change.RemoveBackupStatus(var key) -> copy(copy -> copy.backupStatuses = backupStatuses.without(key));
+                copy.backupStatuses(backupStatuses.with(status.key(), status)).build();
+            case Change.RemoveBackupStatus(var key) ->
+                copy.backupStatuses(backupStatuses.without(key)).build();
             case Change.NoteUse _ -> this;
         };
     }
@@ -267,116 +290,10 @@ public record ClusterState(
     }
 
     private ClusterState withRevision(Revision newRevision, Instant time, Answers results) {
-        return copy(copy -> {
-            copy.revision = newRevision;
-            copy.at = time;
-            copy.requests = results;
-        });
-    }
-
-    private ClusterState settings(ClusterSettings value) {
-        return copy(copy -> copy.settings = value);
-    }
-
-    private ClusterState nodes(Table<NodeId, Node> table) {
-        return copy(copy -> copy.nodes = table);
-    }
-
-    private ClusterState stacks(Table<StackId, Stack> table) {
-        return copy(copy -> copy.stacks = table);
-    }
-
-    private ClusterState services(Table<ServiceId, Service> table) {
-        return copy(copy -> copy.services = table);
-    }
-
-    private ClusterState specs(Table<SpecKey, ServiceSpec> table) {
-        return copy(copy -> copy.specs = table);
-    }
-
-    private ClusterState tasks(TaskTable table) {
-        return copy(copy -> copy.tasks = table);
-    }
-
-    private ClusterState networks(Table<NetworkId, Network> table) {
-        return copy(copy -> copy.networks = table);
-    }
-
-    private ClusterState contents(
-            Table<SecretId, StoredSecret> secretTable, Table<ConfigId, StoredConfig> configTable) {
-        return copy(copy -> {
-            copy.secrets = secretTable;
-            copy.configs = configTable;
-        });
-    }
-
-    private ClusterState logins(Table<ServiceId, ServiceLogins> table) {
-        return copy(copy -> copy.logins = table);
-    }
-
-    private ClusterState trust(Trust value) {
-        return copy(copy -> copy.trust = Optional.of(value));
-    }
-
-    private ClusterState quarantines(Table<Workload, Quarantine> table) {
-        return copy(copy -> copy.quarantines = table);
-    }
-
-    private ClusterState volumes(Table<String, LocalVolume> table) {
-        return copy(copy -> copy.volumes = table);
-    }
-
-    private ClusterState copy(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return copy.build();
-    }
-
-    /** A mutable copy of the components, so that each copy method names only what it changes. */
-    private final class Copy {
-        Revision revision = revision();
-        Instant at = at();
-        ClusterSettings settings = settings();
-        Table<NodeId, Node> nodes = nodes();
-        Table<StackId, Stack> stacks = stacks();
-        Table<ServiceId, Service> services = services();
-        Table<SpecKey, ServiceSpec> specs = specs();
-        TaskTable tasks = tasks();
-        Table<NetworkId, Network> networks = networks();
-        Table<SecretId, StoredSecret> secrets = secrets();
-        Table<ConfigId, StoredConfig> configs = configs();
-        Table<ServiceId, ServiceLogins> logins = logins();
-        Answers requests = requests();
-        Optional<Trust> trust = trust();
-        Table<Workload, Quarantine> quarantines = quarantines();
-        Table<String, LocalVolume> volumes = volumes();
-        Table<String, StoredImage> images = images();
-        Table<String, Webhook> webhooks = webhooks();
-        Table<String, BackupRepository> backupRepositories = backupRepositories();
-        Table<String, BackupStatus> backupStatuses = backupStatuses();
-
-        ClusterState build() {
-            return new ClusterState(
-                    revision,
-                    at,
-                    settings,
-                    nodes,
-                    stacks,
-                    services,
-                    specs,
-                    tasks,
-                    networks,
-                    secrets,
-                    configs,
-                    logins,
-                    requests,
-                    trust,
-                    quarantines,
-                    volumes,
-                    images,
-                    webhooks,
-                    backupRepositories,
-                    backupStatuses);
-        }
+        return ClusterStateCopy.of(this)
+                .revision(newRevision)
+                .at(time)
+                .requests(results)
+                .build();
     }
 }

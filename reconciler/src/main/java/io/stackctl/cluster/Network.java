@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.NetworkCopy;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Ipv6Subnet;
@@ -87,59 +88,35 @@ public record Network(
 
     /** Returns a copy with different labels. The rest of a network's spec never changes. */
     public Network with(NetworkSpec other) {
-        return new Network(id, stack, other, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);
+        return NetworkCopy.of(this).spec(other).build();
     }
 
     public Network with(Subnet allocated) {
-        return new Network(
-                id, stack, spec, Optional.of(allocated), gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);
+        return NetworkCopy.of(this).subnet(Optional.of(allocated)).build();
     }
 
     public Network with(SortedMap<NodeId, Ipv4Address> allocated, Optional<Ipv4Address> last) {
-        return new Network(id, stack, spec, subnet, allocated, last, createdAt, removing, vxlan, ranges, ipv6);
+        return NetworkCopy.of(this).gateways(allocated).lastGiven(last).build();
     }
 
     /** Returns a copy owned by the given stack. */
     public Network ownedBy(StackId owner) {
-        return new Network(
-                id, Optional.of(owner), spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, ranges, ipv6);
+        return NetworkCopy.of(this).stack(Optional.of(owner)).build();
     }
 
     public Network onTheWayOut() {
-        return new Network(id, stack, spec, subnet, gateways, lastGiven, createdAt, true, vxlan, ranges, ipv6);
+        return NetworkCopy.of(this).removing(true).build();
     }
 
     public Network with(Vxlan allocated) {
-        return new Network(
-                id,
-                stack,
-                spec,
-                subnet,
-                gateways,
-                lastGiven,
-                createdAt,
-                removing,
-                Optional.of(allocated),
-                ranges,
-                ipv6);
+        return NetworkCopy.of(this).vxlan(Optional.of(allocated)).build();
     }
 
     public Network withRanges(SortedMap<NodeId, Subnet> newRanges) {
-        return new Network(id, stack, spec, subnet, gateways, lastGiven, createdAt, removing, vxlan, newRanges, ipv6);
+        return NetworkCopy.of(this).ranges(newRanges).build();
     }
 
     public Network with(Ipv6Subnet allocated) {
-        return new Network(
-                id,
-                stack,
-                spec,
-                subnet,
-                gateways,
-                lastGiven,
-                createdAt,
-                removing,
-                vxlan,
-                ranges,
-                Optional.of(allocated));
+        return NetworkCopy.of(this).ipv6(Optional.of(allocated)).build();
     }
 }

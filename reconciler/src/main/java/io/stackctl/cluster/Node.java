@@ -1,5 +1,7 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.NodeCopy;
+import io.stackctl.cluster.copy.NodeDescriptionCopy;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.Platform;
@@ -78,18 +80,7 @@ public record Node(
     }
 
     public Node with(Ipv4Address transitAddress) {
-        return new Node(
-                id,
-                incarnation,
-                role,
-                availability,
-                labels,
-                description,
-                status,
-                createdAt,
-                updatedAt,
-                Optional.of(transitAddress),
-                conditions);
+        return NodeCopy.of(this).transit(Optional.of(transitAddress)).build();
     }
 
     /** Managers store the cluster state and make decisions. Nodes of both roles run tasks. */
@@ -293,70 +284,32 @@ public record Node(
         }
 
         public Description withHeap(long bytes) {
-            return copy(bytes, dataPath, serviceAddresses, networks, attached, syncError);
+            return NodeDescriptionCopy.of(this).heapBytes(bytes).build();
         }
 
         public Description with(Optional<DataPath> path) {
-            return copy(heapBytes, path, serviceAddresses, networks, attached, syncError);
+            return NodeDescriptionCopy.of(this).dataPath(path).build();
         }
 
         public Description withServiceAddresses(boolean supported) {
-            return copy(heapBytes, dataPath, supported, networks, attached, syncError);
+            return NodeDescriptionCopy.of(this).serviceAddresses(supported).build();
         }
 
         public Description with(HostNetworks hostNetworks) {
-            return copy(heapBytes, dataPath, serviceAddresses, hostNetworks, attached, syncError);
+            return NodeDescriptionCopy.of(this).networks(hostNetworks).build();
         }
 
         /** Returns a copy with the standalone containers that are currently attached to cluster networks. */
         public Description withAttached(List<AttachedContainer> containers) {
-            return copy(heapBytes, dataPath, serviceAddresses, networks, containers, syncError);
+            return NodeDescriptionCopy.of(this).attached(containers).build();
         }
 
         public Description withSyncError(String cause) {
-            return copy(heapBytes, dataPath, serviceAddresses, networks, attached, cause);
+            return NodeDescriptionCopy.of(this).syncError(cause).build();
         }
 
         public Description withVersion(String daemonVersion) {
-            return new Description(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    formats,
-                    engine,
-                    heapBytes,
-                    dataPath,
-                    serviceAddresses,
-                    networks,
-                    attached,
-                    syncError,
-                    daemonVersion);
-        }
-
-        private Description copy(
-                long heap,
-                Optional<DataPath> path,
-                boolean supported,
-                HostNetworks hostNetworks,
-                List<AttachedContainer> containers,
-                String error) {
-            return new Description(
-                    hostname,
-                    platform,
-                    nanoCpus,
-                    memoryBytes,
-                    generic,
-                    formats,
-                    engine,
-                    heap,
-                    path,
-                    supported,
-                    hostNetworks,
-                    containers,
-                    error,
-                    version);
+            return NodeDescriptionCopy.of(this).version(daemonVersion).build();
         }
     }
 
@@ -411,16 +364,15 @@ public record Node(
     }
 
     public Node with(NodeStatus other, Instant at) {
-        return new Node(
-                id, incarnation, role, availability, labels, description, other, createdAt, at, transit, conditions);
+        return NodeCopy.of(this).status(other).updatedAt(at).build();
     }
 
     public Node with(Description other, Instant at) {
-        return new Node(id, incarnation, role, availability, labels, other, status, createdAt, at, transit, conditions);
+        return NodeCopy.of(this).description(other).updatedAt(at).build();
     }
 
     public Node with(Availability other, Instant at) {
-        return new Node(id, incarnation, role, other, labels, description, status, createdAt, at, transit, conditions);
+        return NodeCopy.of(this).availability(other).updatedAt(at).build();
     }
 
     /**
@@ -430,22 +382,11 @@ public record Node(
      */
     public Node with(Role other, Instant at) {
         int next = role == other ? incarnation : incarnation + 1;
-        return new Node(id, next, other, availability, labels, description, status, createdAt, at, transit, conditions);
+        return NodeCopy.of(this).incarnation(next).role(other).updatedAt(at).build();
     }
 
     public Node with(Map<String, String> other, Instant at) {
-        return new Node(
-                id,
-                incarnation,
-                role,
-                availability,
-                Immutable.sorted(other),
-                description,
-                status,
-                createdAt,
-                at,
-                transit,
-                conditions);
+        return NodeCopy.of(this).labels(Immutable.sorted(other)).updatedAt(at).build();
     }
 
     public boolean has(NodeCondition.Kind kind) {
@@ -453,7 +394,6 @@ public record Node(
     }
 
     public Node withConditions(List<NodeCondition> other, Instant at) {
-        return new Node(
-                id, incarnation, role, availability, labels, description, status, createdAt, at, transit, other);
+        return NodeCopy.of(this).updatedAt(at).conditions(other).build();
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.ServiceCopy;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.PortSpec;
@@ -9,7 +10,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * A service in the cluster state. Its specs are stored in {@link ClusterState#specs()}.
@@ -120,24 +120,24 @@ public record Service(
     }
 
     public Service with(Progress other) {
-        return copy(copy -> copy.progress = other);
+        return ServiceCopy.of(this).progress(other).build();
     }
 
     /** Returns a copy owned by the given stack. */
     public Service ownedBy(StackId owner) {
-        return copy(copy -> copy.stack = Optional.of(owner));
+        return ServiceCopy.of(this).stack(Optional.of(owner)).build();
     }
 
     public Service withPorts(List<PortSpec> newPorts) {
-        return copy(copy -> copy.ports = newPorts);
+        return ServiceCopy.of(this).ports(newPorts).build();
     }
 
     public Service withAddresses(SortedMap<NetworkId, Ipv4Address> newAddresses) {
-        return copy(copy -> copy.addresses = newAddresses);
+        return ServiceCopy.of(this).addresses(newAddresses).build();
     }
 
     public Service withTransit(List<TransitPort> transitPorts) {
-        return copy(copy -> copy.transit = transitPorts);
+        return ServiceCopy.of(this).transit(transitPorts).build();
     }
 
     public Service withoutAddress(NetworkId network) {
@@ -158,101 +158,69 @@ public record Service(
             case Progress.Paused paused when paused.direction() == Progress.Direction.BACK -> current;
             case Progress.Rolling _, Progress.Paused _ -> previous.or(() -> current);
         };
-        return copy(copy -> {
-            copy.version = next;
-            copy.previous = rollbackTarget;
-            copy.progress = rollout;
-            copy.updatedAt = at;
-            copy.canary = Optional.empty();
-        });
+        return ServiceCopy.of(this)
+                .version(next)
+                .previous(rollbackTarget)
+                .progress(rollout)
+                .updatedAt(at)
+                .canary(Optional.empty())
+                .build();
     }
 
     /** Returns the service to its previous spec, leaving no further version to roll back to. */
     public Service back(SpecVersion rollbackTarget, Progress rollback, Instant at) {
-        return copy(copy -> {
-            copy.version = rollbackTarget;
-            copy.previous = Optional.empty();
-            copy.progress = rollback;
-            copy.updatedAt = at;
-            copy.canary = Optional.empty();
-        });
+        return ServiceCopy.of(this)
+                .version(rollbackTarget)
+                .previous(Optional.empty())
+                .progress(rollback)
+                .updatedAt(at)
+                .canary(Optional.empty())
+                .build();
     }
 
     /** Returns a copy with a different version to roll back to. */
     public Service withPrevious(SpecVersion other) {
-        return copy(copy -> copy.previous = Optional.of(other));
+        return ServiceCopy.of(this).previous(Optional.of(other)).build();
     }
 
     /** Stops the service: it has no tasks until it is started again. */
     public Service stopped(Progress newProgress, Instant at) {
-        return copy(copy -> {
-            copy.progress = newProgress;
-            copy.updatedAt = at;
-            copy.stopped = true;
-        });
+        return ServiceCopy.of(this)
+                .progress(newProgress)
+                .updatedAt(at)
+                .stopped(true)
+                .build();
     }
 
     /** Starts the service again if it was stopped. */
     public Service started(Progress newProgress, Instant at) {
-        return copy(copy -> {
-            copy.progress = newProgress;
-            copy.updatedAt = at;
-            copy.stopped = false;
-        });
+        return ServiceCopy.of(this)
+                .progress(newProgress)
+                .updatedAt(at)
+                .stopped(false)
+                .build();
     }
 
     /** Limits the service's update to the given number of slots. */
     public Service withCanary(Optional<Integer> slots) {
-        return copy(copy -> copy.canary = slots);
+        return ServiceCopy.of(this).canary(slots).build();
     }
 
     /** Marks the service as a pre-deploy command. */
     public Service asPreDeploy() {
-        return copy(copy -> copy.preDeploy = true);
+        return ServiceCopy.of(this).preDeploy(true).build();
     }
 
     /** Sets the next scheduled run. */
     public Service due(Optional<Due> next) {
-        return copy(copy -> copy.due = next);
+        return ServiceCopy.of(this).due(next).build();
     }
 
     public Service onTheWayOut(Instant at) {
-        return copy(copy -> {
-            copy.progress = Progress.SETTLED;
-            copy.updatedAt = at;
-            copy.removing = true;
-        });
-    }
-
-    private Service copy(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return copy.build();
-    }
-
-    /** A mutable copy of the components, so that each copy method names only what it changes. */
-    private final class Copy {
-        ServiceId id = id();
-        Optional<StackId> stack = stack();
-        String name = name();
-        SpecVersion version = version();
-        Optional<SpecVersion> previous = previous();
-        Progress progress = progress();
-        List<PortSpec> ports = ports();
-        Instant createdAt = createdAt();
-        Instant updatedAt = updatedAt();
-        boolean removing = removing();
-        SortedMap<NetworkId, Ipv4Address> addresses = addresses();
-        List<TransitPort> transit = transit();
-        boolean stopped = stopped();
-        Optional<Integer> canary = canary();
-        boolean preDeploy = preDeploy();
-        Optional<Due> due = due();
-
-        Service build() {
-            return new Service(
-                    id, stack, name, version, previous, progress, ports, createdAt, updatedAt, removing, addresses,
-                    transit, stopped, canary, preDeploy, due);
-        }
+        return ServiceCopy.of(this)
+                .progress(Progress.SETTLED)
+                .updatedAt(at)
+                .removing(true)
+                .build();
     }
 }

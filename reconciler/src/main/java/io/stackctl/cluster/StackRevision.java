@@ -1,12 +1,12 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.StackRevisionCopy;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 
 /**
  * One deployed version of a whole stack. Revision numbers only increase: a rollback from 43 to 42 creates revision 44.
@@ -170,24 +170,24 @@ public record StackRevision(
     }
 
     public StackRevision with(Result other) {
-        return copy(copy -> copy.result = other);
+        return StackRevisionCopy.of(this).result(other).build();
     }
 
     public StackRevision withCaller(String other) {
-        return copy(copy -> copy.caller = other);
+        return StackRevisionCopy.of(this).caller(other).build();
     }
 
     public StackRevision withDeadline(Optional<Instant> other) {
-        return copy(copy -> copy.deadline = other);
+        return StackRevisionCopy.of(this).deadline(other).build();
     }
 
     public StackRevision withServices(SortedMap<String, SpecKey> others) {
-        return copy(copy -> copy.services = others);
+        return StackRevisionCopy.of(this).services(others).build();
     }
 
     /** Sets or clears the part of the deploy that waits for pre-deploy commands. */
     public StackRevision withRest(Optional<Rest> other) {
-        return copy(copy -> copy.rest = other);
+        return StackRevisionCopy.of(this).rest(other).build();
     }
 
     /** Creates the next revision, which restores an older revision for those of its services that still exist. */
@@ -206,49 +206,5 @@ public record StackRevision(
                 older.configs,
                 Result.ROLLING,
                 Optional.empty());
-    }
-
-    private StackRevision copy(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return copy.build();
-    }
-
-    /** A mutable copy of the components, so that each copy method names only what it changes. */
-    private final class Copy {
-        long number = number();
-        Instant at = at();
-        String author = author();
-        String message = message();
-        Optional<String> gitRevision = gitRevision();
-        Optional<Long> restores = restores();
-        SortedMap<String, SpecKey> services = services();
-        List<NetworkId> networks = networks();
-        List<SecretId> secrets = secrets();
-        List<ConfigId> configs = configs();
-        Result result = result();
-        Optional<OnFailure> onFailure = onFailure();
-        Optional<Rest> rest = rest();
-        String caller = caller();
-        Optional<Instant> deadline = deadline();
-
-        StackRevision build() {
-            return new StackRevision(
-                    number,
-                    at,
-                    author,
-                    message,
-                    gitRevision,
-                    restores,
-                    services,
-                    networks,
-                    secrets,
-                    configs,
-                    result,
-                    onFailure,
-                    rest,
-                    caller,
-                    deadline);
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.StatusCopy;
 import io.stackctl.spec.Immutable;
 import java.time.Instant;
 import java.util.List;
@@ -142,70 +143,30 @@ public record Status(
     }
 
     Status withTime(Instant when) {
-        return new Status(
-                phase,
-                when,
-                message,
-                error,
-                exitCode,
-                container,
-                runningSince,
-                hostPorts,
-                halted,
-                warnings,
-                anonymousVolumes);
+        return StatusCopy.of(this).at(when).build();
     }
 
     /** Returns a copy that records that the process has exited while the engine is unresponsive. */
     public Status halt() {
-        return new Status(
-                phase,
-                at,
-                message,
-                error,
-                exitCode,
-                container,
-                runningSince,
-                hostPorts,
-                true,
-                warnings,
-                anonymousVolumes);
+        return StatusCopy.of(this).halted(true).build();
     }
 
     /** Returns a copy in a later phase, keeping the container details. */
     public Status moved(Phase later, Instant when, String text) {
-        return new Status(
-                later,
-                when,
-                text,
-                error,
-                exitCode,
-                container,
-                runningSince,
-                hostPorts,
-                false,
-                warnings,
-                anonymousVolumes);
+        return StatusCopy.of(this)
+                .phase(later)
+                .at(when)
+                .message(text)
+                .halted(false)
+                .build();
     }
 
     /** Returns a copy with the warnings replaced. */
     public Status warning(List<String> texts) {
-        return new Status(
-                phase,
-                at,
-                message,
-                error,
-                exitCode,
-                container,
-                runningSince,
-                hostPorts,
-                halted,
-                texts,
-                anonymousVolumes);
+        return StatusCopy.of(this).warnings(texts).build();
     }
 
     public Status withAnonymousVolumes(SortedMap<String, String> volumes) {
-        return new Status(
-                phase, at, message, error, exitCode, container, runningSince, hostPorts, halted, warnings, volumes);
+        return StatusCopy.of(this).anonymousVolumes(volumes).build();
     }
 }

@@ -1,9 +1,9 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.TaskCopy;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /**
  * One attempt to fill one slot. A task never runs twice; each new attempt is a new task.
@@ -176,7 +176,7 @@ public record Task(
     }
 
     public Task wanting(Desired other) {
-        return copy(copy -> copy.desired = other);
+        return TaskCopy.of(this).desired(other).build();
     }
 
     /** Assigns the task to a node and clears its waiting reason. */
@@ -189,16 +189,16 @@ public record Task(
      * task.
      */
     public Task on(NodeId nodeId, Instant at, Revision revision) {
-        return copy(copy -> {
-            copy.node = Optional.of(nodeId);
-            copy.status = status.moved(Phase.ASSIGNED, at, "assigned");
-            copy.waiting = Optional.empty();
-            copy.placed = revision;
-        });
+        return TaskCopy.of(this)
+                .node(Optional.of(nodeId))
+                .status(status.moved(Phase.ASSIGNED, at, "assigned"))
+                .waiting(Optional.empty())
+                .placed(revision)
+                .build();
     }
 
     public Task reporting(Status other) {
-        return copy(copy -> copy.status = other);
+        return TaskCopy.of(this).status(other).build();
     }
 
     /**
@@ -220,60 +220,28 @@ public record Task(
 
     /** Returns a copy that may start only after the given predecessor has ended. */
     public Task following(TaskId predecessor) {
-        return copy(copy -> copy.after = Optional.of(predecessor));
+        return TaskCopy.of(this).after(Optional.of(predecessor)).build();
     }
 
     /** Returns a copy with the given earliest start time. */
     public Task dueFrom(Instant when) {
-        return copy(copy -> copy.notBefore = when);
+        return TaskCopy.of(this).notBefore(when).build();
     }
 
     public Task serving(Serving other) {
-        return copy(copy -> copy.serving = other);
+        return TaskCopy.of(this).serving(other).build();
     }
 
     public Task addressed(List<TaskAddress> allocated) {
-        return copy(copy -> copy.addresses = allocated);
+        return TaskCopy.of(this).addresses(allocated).build();
     }
 
     public Task waitingFor(Optional<String> reason) {
-        return copy(copy -> copy.waiting = reason);
+        return TaskCopy.of(this).waiting(reason).build();
     }
 
     /** Marks the task to be replaced on another node. */
     public Task leavingForBalance() {
-        return copy(copy -> copy.moving = true);
-    }
-
-    private Task copy(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return copy.build();
-    }
-
-    /** A mutable copy of the components, so that each copy method names only what it changes. */
-    private final class Copy {
-        TaskKey key = key();
-        SpecVersion version = version();
-        Slot slot = slot();
-        Optional<NodeId> node = node();
-        Desired desired = desired();
-        Status status = status();
-        Serving serving = serving();
-        Birth born = born();
-        Instant createdAt = createdAt();
-        Optional<TaskId> after = after();
-        Instant notBefore = notBefore();
-        Attempts attempts = attempts();
-        List<TaskAddress> addresses = addresses();
-        Optional<String> waiting = waiting();
-        Revision placed = placed();
-        boolean moving = moving();
-
-        Task build() {
-            return new Task(
-                    key, version, slot, node, desired, status, serving, born, createdAt, after, notBefore, attempts,
-                    addresses, waiting, placed, moving);
-        }
+        return TaskCopy.of(this).moving(true).build();
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.cluster;
 
+import io.stackctl.cluster.copy.TrustCopy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -124,73 +125,21 @@ public record Trust(
 
     public Trust withSecret(Node.Role role, Bytes secret) {
         return switch (role) {
-            case WORKER ->
-                new Trust(
-                        root,
-                        rootKey,
-                        certificateLife,
-                        secret,
-                        managerSecret,
-                        rotation,
-                        externals,
-                        unlockKey,
-                        clients,
-                        federation);
-            case MANAGER ->
-                new Trust(
-                        root,
-                        rootKey,
-                        certificateLife,
-                        workerSecret,
-                        secret,
-                        rotation,
-                        externals,
-                        unlockKey,
-                        clients,
-                        federation);
+            case WORKER -> TrustCopy.of(this).workerSecret(secret).build();
+            case MANAGER -> TrustCopy.of(this).managerSecret(secret).build();
         };
     }
 
     public Trust withCertificateLife(Duration validity) {
-        return new Trust(
-                root,
-                rootKey,
-                validity,
-                workerSecret,
-                managerSecret,
-                rotation,
-                externals,
-                unlockKey,
-                clients,
-                federation);
+        return TrustCopy.of(this).certificateLife(validity).build();
     }
 
     public Trust withExternals(List<External> others) {
-        return new Trust(
-                root,
-                rootKey,
-                certificateLife,
-                workerSecret,
-                managerSecret,
-                rotation,
-                others,
-                unlockKey,
-                clients,
-                federation);
+        return TrustCopy.of(this).externals(others).build();
     }
 
     public Trust withUnlockKey(Optional<Bytes> key) {
-        return new Trust(
-                root,
-                rootKey,
-                certificateLife,
-                workerSecret,
-                managerSecret,
-                rotation,
-                externals,
-                key,
-                clients,
-                federation);
+        return TrustCopy.of(this).unlockKey(key).build();
     }
 
     /** Returns empty if the certificate was revoked or belongs to another cluster. */
@@ -199,46 +148,16 @@ public record Trust(
     }
 
     public Trust withClients(List<Client> others) {
-        return new Trust(
-                root,
-                rootKey,
-                certificateLife,
-                workerSecret,
-                managerSecret,
-                rotation,
-                externals,
-                unlockKey,
-                others,
-                federation);
+        return TrustCopy.of(this).clients(others).build();
     }
 
     public Trust with(Federation other) {
-        return new Trust(
-                root,
-                rootKey,
-                certificateLife,
-                workerSecret,
-                managerSecret,
-                rotation,
-                externals,
-                unlockKey,
-                clients,
-                other);
+        return TrustCopy.of(this).federation(other).build();
     }
 
     /** Sets or clears the rotation in progress. */
     public Trust with(Optional<Rotation> next) {
-        return new Trust(
-                root,
-                rootKey,
-                certificateLife,
-                workerSecret,
-                managerSecret,
-                next,
-                externals,
-                unlockKey,
-                clients,
-                federation);
+        return TrustCopy.of(this).rotation(next).build();
     }
 
     /**

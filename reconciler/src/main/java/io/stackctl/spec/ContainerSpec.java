@@ -1,11 +1,11 @@
 package io.stackctl.spec;
 
+import io.stackctl.spec.copy.ContainerSpecCopy;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 
 /**
  * The container that each task of a service runs.
@@ -84,79 +84,37 @@ public record ContainerSpec(
     }
 
     public ContainerSpec withCommand(Command other) {
-        return copy(copy -> copy.command = other);
+        return ContainerSpecCopy.of(this).command(other).build();
     }
 
     public ContainerSpec withMounts(List<MountSpec> others) {
-        return copy(copy -> copy.mounts = others);
+        return ContainerSpecCopy.of(this).mounts(others).build();
     }
 
     public ContainerSpec withLabels(SortedMap<String, String> others) {
-        return copy(copy -> copy.labels = others);
+        return ContainerSpecCopy.of(this).labels(others).build();
     }
 
     public ContainerSpec withImage(String other) {
-        return copy(copy -> copy.image = other);
+        return ContainerSpecCopy.of(this).image(other).build();
     }
 
     public ContainerSpec withFiles(List<FileReference> secretFiles, List<FileReference> configFiles) {
-        return copy(copy -> {
-            copy.secrets = secretFiles;
-            copy.configs = configFiles;
-        });
+        return ContainerSpecCopy.of(this)
+                .secrets(secretFiles)
+                .configs(configFiles)
+                .build();
     }
 
     public ContainerSpec withPrivileges(Privileges other) {
-        return copy(copy -> copy.privileges = other);
+        return ContainerSpecCopy.of(this).privileges(other).build();
     }
 
     public ContainerSpec withAccess(NodeAccess other) {
-        return copy(copy -> copy.access = other);
+        return ContainerSpecCopy.of(this).access(other).build();
     }
 
     public ContainerSpec withHealthcheck(Healthcheck other) {
-        return copy(copy -> copy.healthcheck = Optional.of(other));
-    }
-
-    private ContainerSpec copy(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return copy.build();
-    }
-
-    /** A mutable copy of the components, so that each copy method names only what it changes. */
-    private final class Copy {
-        String image = image();
-        Command command = command();
-        Naming naming = naming();
-        SortedMap<String, String> labels = labels();
-        List<MountSpec> mounts = mounts();
-        List<FileReference> secrets = secrets();
-        List<FileReference> configs = configs();
-        Optional<Healthcheck> healthcheck = healthcheck();
-        Optional<String> stopSignal = stopSignal();
-        Duration stopGrace = stopGrace();
-        Privileges privileges = privileges();
-        NodeAccess access = access();
-        Optional<LogDriver> logDriver = logDriver();
-        PullPolicy pull = pull();
-
-        ContainerSpec build() {
-            return new ContainerSpec(
-                    image,
-                    command,
-                    naming,
-                    labels,
-                    mounts,
-                    secrets,
-                    configs,
-                    healthcheck,
-                    stopSignal,
-                    stopGrace,
-                    privileges,
-                    access,
-                    logDriver,
-                    pull);
-        }
+        return ContainerSpecCopy.of(this).healthcheck(Optional.of(other)).build();
     }
 }

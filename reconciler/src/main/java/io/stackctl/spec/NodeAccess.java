@@ -1,5 +1,6 @@
 package io.stackctl.spec;
 
+import io.stackctl.spec.copy.NodeAccessCopy;
 import java.util.List;
 import java.util.Optional;
 
@@ -87,19 +88,10 @@ public record NodeAccess(
     }
 
     public NodeAccess with(Namespaces others) {
-        return new NodeAccess(
-                devices, deviceRules, sharedMemoryBytes, others, cgroupParent, runtime, deviceRequests, swappiness);
+        return NodeAccessCopy.of(this).namespaces(others).build();
     }
 
     public NodeAccess withSwappiness(long other) {
-        return new NodeAccess(
-                devices,
-                deviceRules,
-                sharedMemoryBytes,
-                namespaces,
-                cgroupParent,
-                runtime,
-                deviceRequests,
-                Optional.of(other));
+        return NodeAccessCopy.of(this).swappiness(Optional.of(other)).build();
     }
 }

@@ -1,5 +1,6 @@
 package io.stackctl.spec;
 
+import io.stackctl.spec.copy.PrivilegesCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,28 +46,10 @@ public record Privileges(
     }
 
     public Privileges withPrivileged(boolean other) {
-        return new Privileges(
-                capabilitiesAdded,
-                capabilitiesDropped,
-                sysctls,
-                ulimits,
-                readOnlyRoot,
-                other,
-                securityOptions,
-                oomScoreAdjustment,
-                isolation);
+        return PrivilegesCopy.of(this).privileged(other).build();
     }
 
     public Privileges withOomScoreAdjustment(int other) {
-        return new Privileges(
-                capabilitiesAdded,
-                capabilitiesDropped,
-                sysctls,
-                ulimits,
-                readOnlyRoot,
-                privileged,
-                securityOptions,
-                Optional.of(other),
-                isolation);
+        return PrivilegesCopy.of(this).oomScoreAdjustment(Optional.of(other)).build();
     }
 }

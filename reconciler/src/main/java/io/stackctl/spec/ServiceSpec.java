@@ -1,10 +1,10 @@
 package io.stackctl.spec;
 
+import io.stackctl.spec.copy.ServiceSpecCopy;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.function.Consumer;
 
 /**
  * The desired configuration of one service. All defaults are filled in when it is created.
@@ -168,100 +168,50 @@ public record ServiceSpec(
     }
 
     public ServiceSpec withLabels(SortedMap<String, String> others) {
-        return copy(copy -> copy.labels = others);
+        return ServiceSpecCopy.of(this).labels(others).build();
     }
 
     public ServiceSpec withRestart(Restart other) {
-        return copy(copy -> copy.restart = other);
+        return ServiceSpecCopy.of(this).restart(other).build();
     }
 
     public ServiceSpec withContainer(ContainerSpec other) {
-        return copy(copy -> copy.container = other);
+        return ServiceSpecCopy.of(this).container(other).build();
     }
 
     public ServiceSpec withMode(Mode other) {
-        return copy(copy -> copy.mode = other);
+        return ServiceSpecCopy.of(this).mode(other).build();
     }
 
     public ServiceSpec withPlacement(Placement other) {
-        return copy(copy -> copy.placement = other);
+        return ServiceSpecCopy.of(this).placement(other).build();
     }
 
     public ServiceSpec withNetworks(List<NetworkAttachment> others) {
-        return copy(copy -> copy.networks = others);
+        return ServiceSpecCopy.of(this).networks(others).build();
     }
 
     public ServiceSpec withForceUpdate(long counter) {
-        return copy(copy -> copy.forceUpdate = counter);
+        return ServiceSpecCopy.of(this).forceUpdate(counter).build();
     }
 
     public ServiceSpec withDependencies(Optional<Dependencies> other) {
-        return copy(copy -> copy.dependencies = other);
+        return ServiceSpecCopy.of(this).dependencies(other).build();
     }
 
     public ServiceSpec withPace(Pace other) {
-        return copy(copy -> copy.pace = other);
+        return ServiceSpecCopy.of(this).pace(other).build();
     }
 
     public ServiceSpec withPreDeploy(List<String> command) {
-        return copy(copy -> copy.preDeploy = command);
+        return ServiceSpecCopy.of(this).preDeploy(command).build();
     }
 
     public ServiceSpec withSchedule(Optional<Schedule> other) {
-        return copy(copy -> copy.schedule = other);
+        return ServiceSpecCopy.of(this).schedule(other).build();
     }
 
     public ServiceSpec withSubmitted(SubmittedForm form) {
-        return copy(copy -> copy.submitted = form);
-    }
-
-    private ServiceSpec copy(Consumer<Copy> change) {
-        var copy = new Copy();
-        change.accept(copy);
-        return copy.build();
-    }
-
-    /** A mutable copy of the components, so that each copy method names only what it changes. */
-    private final class Copy {
-        String name = name();
-        SortedMap<String, String> labels = labels();
-        ContainerSpec container = container();
-        Mode mode = mode();
-        Resources resources = resources();
-        Restart restart = restart();
-        Rollout update = update();
-        Rollout rollback = rollback();
-        Placement placement = placement();
-        List<NetworkAttachment> networks = networks();
-        List<PortSpec> ports = ports();
-        EndpointMode endpointMode = endpointMode();
-        Pace pace = pace();
-        Optional<Dependencies> dependencies = dependencies();
-        long forceUpdate = forceUpdate();
-        List<String> preDeploy = preDeploy();
-        Optional<Schedule> schedule = schedule();
-        SubmittedForm submitted = submitted();
-
-        ServiceSpec build() {
-            return new ServiceSpec(
-                    name,
-                    labels,
-                    container,
-                    mode,
-                    resources,
-                    restart,
-                    update,
-                    rollback,
-                    placement,
-                    networks,
-                    ports,
-                    endpointMode,
-                    pace,
-                    dependencies,
-                    forceUpdate,
-                    preDeploy,
-                    schedule,
-                    submitted);
-        }
+        return ServiceSpecCopy.of(this).submitted(form).build();
     }
 }

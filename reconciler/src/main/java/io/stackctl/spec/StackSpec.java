@@ -1,5 +1,6 @@
 package io.stackctl.spec;
 
+import io.stackctl.spec.copy.StackSpecCopy;
 import java.util.List;
 
 /**
@@ -27,20 +28,14 @@ public record StackSpec(
     }
 
     public StackSpec withServices(List<ServiceSpec> other) {
-        return new StackSpec(
-                name, other, networks, secrets, configs, externalNetworks, externalSecrets, externalConfigs);
+        return StackSpecCopy.of(this).services(other).build();
     }
 
     /** Returns a copy with different stack-owned secrets and configs. */
     public StackSpec withContents(List<SecretSpec> otherSecrets, List<ConfigSpec> otherConfigs) {
-        return new StackSpec(
-                name,
-                services,
-                networks,
-                otherSecrets,
-                otherConfigs,
-                externalNetworks,
-                externalSecrets,
-                externalConfigs);
+        return StackSpecCopy.of(this)
+                .secrets(otherSecrets)
+                .configs(otherConfigs)
+                .build();
     }
 }

@@ -1,5 +1,7 @@
 package io.stackctl.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.alwaysTrue;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
@@ -108,7 +110,12 @@ class DirectionTest {
 
     @Test
     void packagesFormNoCycle() {
-        slices().matching("io.stackctl.(**)").should().beFreeOfCycles().check(Modules.CLASSES);
+        slices().matching("io.stackctl.(**)")
+                .should()
+                .beFreeOfCycles()
+                // A generated builder is part of its record, and RecordCopiesTest lets no other class use it.
+                .ignoreDependency(alwaysTrue(), resideInAnyPackage(Modules.RECORD_COPIES))
+                .check(Modules.CLASSES);
     }
 
     private static void forbid(String[] from, String[] to) {

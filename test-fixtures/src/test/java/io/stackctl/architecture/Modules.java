@@ -31,6 +31,9 @@ final class Modules {
         "io.stackctl.template.."
     };
 
+    /** The generated builders of the records' copy methods. */
+    static final String[] RECORD_COPIES = {"io.stackctl.spec.copy", "io.stackctl.cluster.copy"};
+
     static final String[] COMPOSE_MODEL = {
         "io.stackctl.yaml..", "io.stackctl.diagnostic..", "io.stackctl.compose..", "io.stackctl.convert.."
     };

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 
 /** Checks that every field that a user can set is read by code that acts on it, and is not silently ignored. */
 class UnreadFieldsTest {
-    /** Packages that only transport, compare or display a spec. */
+    /** Packages that only copy, transport, compare or display a spec, with their subpackages. */
     private static final List<String> CARRIERS = List.of(
             "io.stackctl.spec",
             "io.stackctl.inspect",
