@@ -23,7 +23,7 @@ final class ColocationPlanner {
         }
         var after = VolumeCheck.withoutPruned(draft, draft.state().with(draft.changes));
         var scheduler = new VolumeScheduler(after);
-        // A service that is replaced takes along those that join it, so each round can add another.
+        // Replacing a service also replaces those that share its namespaces, so each round can add another.
         for (int round = 0; round < draft.planned.size(); round++) {
             var dependent = dependentService(draft, after, scheduler);
             if (dependent.isEmpty()) {

@@ -78,8 +78,10 @@ final class VolumeCheck {
                         .flatMap(Optional::stream)
                         .filter(volume -> !volume.nodes().isEmpty() && !volume.isOn(nodes.first()))
                         .findFirst();
-                boolean leavesCopy = created.contains(pinningVolume) && allowedNow instanceof VolumeAffinity.Nodes.Only;
-                if (conflicting.isPresent() && (allowedNow instanceof VolumeAffinity.Nodes.Split || leavesCopy)) {
+                boolean abandonsWritableCopy =
+                        created.contains(pinningVolume) && allowedNow instanceof VolumeAffinity.Nodes.Only;
+                if (conflicting.isPresent()
+                        && (allowedNow instanceof VolumeAffinity.Nodes.Split || abandonsWritableCopy)) {
                     var reason = new Unplaceable.NodeReason(
                             VolumeReasons.name(after, nodes.first()),
                             separationMessage(after, spec, pinningVolume, conflicting.get()));

@@ -51,7 +51,7 @@ record SpecScopes(Grant grant, ClusterState before) {
         return Optional.of(new DeployScope(grant.stacks(), grant.allowances())).filter(_ -> !grant.isAdmin());
     }
 
-    /** Scaling or restarting is not checked by the policy, so it can only widen a scope. It neither adds nor lifts one. */
+    /** Scaling or restarting is not checked by the policy, so it can only widen a scope. It never creates or removes a scope. */
     private Optional<DeployScope> scope(SpecKey key, ServiceSpec spec) {
         if (!SpecPolicy.alreadyRuns(before, key, spec)) {
             return callerScope().or(spec.submitted()::scope);
@@ -62,7 +62,7 @@ record SpecScopes(Grant grant, ClusterState before) {
                 .map(old -> callerScope().filter(_ -> covers(old)).orElse(old));
     }
 
-    /** A pattern that matches the text of another pattern matches all its names, because only a wildcard matches a wildcard. */
+    /** Patterns are matched as text: {@code shop*} covers {@code shop-*}, because only a wildcard matches a wildcard. */
     private boolean covers(DeployScope scope) {
         var policy = new SpecPolicy(grant);
         return scope.stacks().stream().allMatch(grant::covers)

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 /**
  * The inputs of a tick that only the leader knows and that are never stored: the time, and each node's progress.
  *
- * @param now never before {@link io.stackctl.cluster.ClusterState#withRevision()}
+ * @param now never before {@link io.stackctl.cluster.ClusterState#at()}
  * @param since when this leader was elected
  * @param nodes the nodes that have a session; a missing node has not been in contact since the election
  * @param timetable evaluates the cron schedules of services

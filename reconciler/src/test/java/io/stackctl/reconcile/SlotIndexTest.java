@@ -24,25 +24,25 @@ class SlotIndexTest {
         var there = new ArrayList<Task>();
         var table = TaskTable.EMPTY;
         var service = Tasks.task(1, "n1", Phase.NEW).service();
-        var roster = SlotIndex.of(table.of(service));
+        var index = SlotIndex.of(table.of(service));
         for (int change = 0; change < CHANGES; change++) {
             int kind = there.isEmpty() ? 0 : random.nextInt(3);
             if (kind == 2) {
                 var gone = there.remove(random.nextInt(there.size()));
                 table = table.without(gone.key());
-                roster.remove(gone);
+                index.remove(gone);
             } else {
                 var task = kind == 1
                         ? there.remove(random.nextInt(there.size())).wanting(Desired.REMOVE)
                         : born(change, random);
                 there.add(task);
                 table = table.with(task);
-                roster.put(task);
+                index.put(task);
             }
             var again = SlotIndex.of(table.of(service));
-            assertThat(roster.places()).isEqualTo(again.places());
+            assertThat(index.places()).isEqualTo(again.places());
             assertThat(again.places())
-                    .allSatisfy(place -> assertThat(roster.place(place.slot())).contains(place));
+                    .allSatisfy(place -> assertThat(index.place(place.slot())).contains(place));
         }
     }
 

@@ -1,7 +1,5 @@
 package io.stackctl.e2e;
 
-import org.junit.jupiter.api.Timeout;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.stackctl.fixtures.lab.Host;
@@ -17,12 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -47,7 +47,8 @@ class ComposeParityTest {
                 cleanups.forEach(cleanup -> softly.assertThatCode(cleanup::run).doesNotThrowAnyException()));
     }
 
-    @Test @Timeout(value = 30, unit = TimeUnit.MINUTES)
+    @Test
+    @Timeout(value = 30, unit = TimeUnit.MINUTES)
     void projectsBehaveAsUnderComposeForTheirWholeLife() throws IOException {
         var shapes = ProjectShape.all().stream()
                 .filter(shape -> selected("parity.shapes", shape.name()))

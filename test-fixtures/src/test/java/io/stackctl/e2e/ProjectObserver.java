@@ -1,6 +1,5 @@
 package io.stackctl.e2e;
 
-import java.time.Duration;
 import com.github.dockerjava.api.command.InspectContainerResponse.ContainerState;
 import com.github.dockerjava.api.exception.DockerException;
 import com.github.dockerjava.api.exception.NotFoundException;
@@ -8,6 +7,7 @@ import io.stackctl.e2e.LifeStep.Action;
 import io.stackctl.fixtures.Commands;
 import io.stackctl.fixtures.lab.Host;
 import io.stackctl.node.agent.Exec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,8 +29,8 @@ record ProjectObserver(ProjectRunner runner, ProjectShape shape, JsonNode servic
 
     private static final int ATTEMPTS = 3;
 
-/** Traefik inspects every container before it routes, which is slow while all projects start at once. */
-private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(90);
+    /** Traefik inspects every container before it routes, which is slow while all projects start at once. */
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(90);
 
     /** A probe is repeated until it succeeds, because a running program may not be listening yet. */
     private static final String FUNCTIONS = """
@@ -180,7 +180,8 @@ private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(90);
                 .asString("")
                 .equals("host");
         var host = hostNetwork ? instance.host() : runner.lab().hosts().getFirst();
-        var script = new StringBuilder("STEP=%d HOST=%s PROBE_SECONDS=%d\n%s".formatted(step.number(), host.address(), PROBE_TIMEOUT.toSeconds(), FUNCTIONS));
+        var script = new StringBuilder("STEP=%d HOST=%s PROBE_SECONDS=%d\n%s"
+                .formatted(step.number(), host.address(), PROBE_TIMEOUT.toSeconds(), FUNCTIONS));
         section.text()
                 .lines()
                 .map(line -> line.split(": ", 2))

@@ -64,11 +64,11 @@ final class DesiredStateApplier implements AutoCloseable {
         this.disk = disk;
         this.onApplied = onApplied;
         this.sync = new SyncStatus(worker.leases()::now);
-        this.thread = Thread.ofVirtual().name("follower").unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("state-applier").unstarted(this::run);
     }
 
     void start() {
-        worker.readiness().require();
+        worker.readiness().blockTasksUntilApplied();
         worker.onNetworkLoss(this::setUpNetworksAgain);
         thread.start();
     }

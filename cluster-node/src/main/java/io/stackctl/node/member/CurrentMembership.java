@@ -100,7 +100,7 @@ public final class CurrentMembership implements AutoCloseable {
             locked = Optional.of(LockedNode.of(config, engines, identity));
             services.reject(suspension.get().text());
             LOG.error("{}", suspension.get().text());
-        } else if (UnlockKeyCredential.isMissing(config, keys)) {
+        } else if (!UnlockKeyCredential.tryUnlock(config, keys)) {
             locked = Optional.of(LockedNode.of(config, engines, identity));
             services.rejectAsLocked();
             LOG.warn("this manager is locked and will not start any tasks; run stackctl swarm unlock and enter the "
@@ -278,7 +278,7 @@ public final class CurrentMembership implements AutoCloseable {
         return reopenOrExit(node::close, node.identity(), "cannot resume this node's swarm membership");
     }
 
-    /** Continues at the addresses of the new identity. */
+    /** Resumes after this node's address has changed. */
     public void resumeAt(NodeIdentity next) throws StoreException {
         if (suspension.isPresent()) {
             services.rejectAsStarting();

@@ -27,17 +27,17 @@ final class UnlockKeyCredential {
     private UnlockKeyCredential() {}
 
     /**
-     * Tries to unlock the node's data, and returns true if it stays locked because the key is missing or wrong. Only
+     * Tries to unlock the node's data, and returns false if it stays locked because the key is missing or wrong. Only
      * managers can be locked: a node that was demoted to worker has no encrypted data left.
      */
-    static boolean isMissing(NodeConfig config, DataKeys keys) throws StoreException {
+    static boolean tryUnlock(NodeConfig config, DataKeys keys) throws StoreException {
         if (!keys.locked()) {
-            return false;
+            return true;
         }
         try {
             var role = Membership.certificates(config, keys).role();
             if (role.equals(Optional.of(Node.Role.WORKER))) {
-                return false;
+                return true;
             }
         } catch (IOException | TrustException e) {
             throw new StoreException("cannot read the certificate of this node: " + e.getMessage(), e);
@@ -49,7 +49,7 @@ final class UnlockKeyCredential {
                     "the unlock key in {} does not match the key that this manager was locked with",
                     config.credentials().get());
         }
-        return !unlocked;
+        return unlocked;
     }
 
     /** Returns empty if there is no key file. Also returns empty, and logs the reason, if the file is unusable. */

@@ -40,9 +40,9 @@ import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.control.session.AgentService;
 import io.stackctl.node.control.session.AgentSession;
-import io.stackctl.node.control.session.AssignmentSlots;
 import io.stackctl.node.control.session.CommandBroker;
 import io.stackctl.node.control.session.LogBroker;
+import io.stackctl.node.control.session.UpdatePermits;
 import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.node.trust.Authority;
@@ -182,10 +182,10 @@ public final class ControlPlaneFixture implements AutoCloseable {
 
     /** Returns the manager side of a session with the node. The test plays the agent. */
     public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces) {
-        return session(outbox, takesPieces, AssignmentSlots.forThisHost());
+        return session(outbox, takesPieces, UpdatePermits.forThisHost());
     }
 
-    public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces, AssignmentSlots slots) {
+    public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces, UpdatePermits slots) {
         return new AgentSession(
                 new AgentSession.Peer(NODE, true, "192.0.2.1", takesPieces, true, true, LogFormat.HIGHEST),
                 1,

@@ -1,10 +1,10 @@
 package io.stackctl.node.agent;
 
-import java.time.Duration;
 import com.github.dockerjava.api.DockerClient;
 import com.github.dockerjava.api.async.ResultCallback;
 import com.github.dockerjava.api.model.Frame;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a shell script in a container. */
@@ -12,9 +12,11 @@ public final class Exec {
     private Exec() {}
 
     /** Waits for the script to exit, and returns its stdout and stderr. */
-    public static String run(DockerClient client, String container, String script) { return run(client, container, script, Duration.ofSeconds(30)); }
+    public static String run(DockerClient client, String container, String script) {
+        return run(client, container, script, Duration.ofSeconds(30));
+    }
 
-public static String run(DockerClient client, String container, String script, Duration limit) {
+    public static String run(DockerClient client, String container, String script, Duration limit) {
         var exec = client.execCreateCmd(container)
                 .withCmd("/bin/sh", "-c", script)
                 .withAttachStdout(true)

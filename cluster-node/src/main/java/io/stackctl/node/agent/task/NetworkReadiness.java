@@ -23,7 +23,7 @@ public final class NetworkReadiness {
     private Set<NetworkId> networks = Set.of();
 
     /** Makes tasks wait for {@link #applied}. A worker without a data plane has nothing to wait for. */
-    public synchronized void require() {
+    public synchronized void blockTasksUntilApplied() {
         required = true;
     }
 

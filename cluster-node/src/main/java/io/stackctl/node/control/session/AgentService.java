@@ -71,7 +71,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
     private final NodeProber prober;
     private final ConcurrentMap<NodeId, AgentSession> sessions = new ConcurrentHashMap<>();
     private final ConcurrentMap<NodeId, NodeClockMessage> clocks = new ConcurrentHashMap<>();
-    private final AssignmentSlots slots = AssignmentSlots.forThisHost();
+    private final UpdatePermits permits = UpdatePermits.forThisHost();
     private final AtomicLong sessionNumbers = new AtomicLong();
     private final DuplicateNodes duplicates = new DuplicateNodes(System::nanoTime);
     private final ConnectivityCheck connectivityCheck = new ConnectivityCheck(this::probe, new RandomIds());
@@ -258,7 +258,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     hello.getAcceptsHostQueries(),
                     description.formats());
             var opened = new AgentSession(
-                    peer, sessionNumbers.incrementAndGet(), publisher, loop, slots, outbox, peers::voterIncarnation);
+                    peer, sessionNumbers.incrementAndGet(), publisher, loop, permits, outbox, peers::voterIncarnation);
             session = Optional.of(opened);
             Optional.ofNullable(sessions.put(node, opened)).ifPresent(AgentSession::end);
             var address = address(hello.getAddress(), stored.get().status().address());

@@ -52,7 +52,7 @@ public final class AgentSession {
     private final long number;
     private final Publisher publisher;
     private final ControlLoop loop;
-    private final AssignmentSlots slots;
+    private final UpdatePermits permits;
     private final Outbox<ManagerMessage> outbox;
     private final boolean remote;
     private final String source;
@@ -106,7 +106,7 @@ public final class AgentSession {
             long number,
             Publisher publisher,
             ControlLoop loop,
-            AssignmentSlots slots,
+            UpdatePermits permits,
             Outbox<ManagerMessage> outbox,
             Function<NodeId, Optional<Integer>> voterIncarnation) {
         this.membershipFeed = new MembershipFeed(voterIncarnation);
@@ -121,7 +121,7 @@ public final class AgentSession {
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
-        this.slots = slots;
+        this.permits = permits;
         this.outbox = outbox;
         this.term = loop.leaderTerm();
         this.heartbeatInterval = new HeartbeatInterval(desiredHeartbeat(publisher.nodeStates()));
@@ -358,7 +358,7 @@ public final class AgentSession {
 
     /** Returns false if the session has ended. */
     private boolean sendRevision(Pictures seen) throws InterruptedException {
-        if (!publisher.hasNodeStates() || mayBeReplaced(seen)) {
+        if (!publisher.hasNodeStates() || leasedTasksMayBeReplaced(seen)) {
             examined = seen.state().revision();
             return true;
         }
@@ -368,7 +368,7 @@ public final class AgentSession {
         }
         Pictures latest;
         Optional<Assignments> update;
-        try (var ticket = slots.request()) {
+        try (var ticket = permits.request()) {
             if (!awaitSlot(ticket)) {
                 return false;
             }
@@ -401,7 +401,7 @@ public final class AgentSession {
      * Until the node's return is committed, a transaction that replaces its leased tasks may be on its way. Their
      * assignments must wait, or the node would start one of them.
      */
-    private boolean mayBeReplaced(Pictures nodeStates) {
+    private boolean leasedTasksMayBeReplaced(Pictures nodeStates) {
         return nodeStates
                         .state()
                         .nodes()
@@ -412,7 +412,7 @@ public final class AgentSession {
     }
 
     /** Returns false if the session has ended. A long wait is reported, or the node would be marked out of sync for it. */
-    private boolean awaitSlot(AssignmentSlots.Ticket ticket) throws InterruptedException {
+    private boolean awaitSlot(UpdatePermits.Ticket ticket) throws InterruptedException {
         long since = System.nanoTime();
         while (!ticket.await(untilNextCheck())) {
             if (!isOpen()) {

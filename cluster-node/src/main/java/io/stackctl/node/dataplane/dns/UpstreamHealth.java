@@ -58,7 +58,7 @@ final class UpstreamHealth {
             return Optional.empty();
         }
         if (!everResponded) {
-            // Only further queries of tasks keep the result undecided.
+            // Reset, so that the next check throws only if more queries fail.
             unresponsive.clear();
             throw new IOException("the host's DNS servers have not responded since the daemon started");
         }

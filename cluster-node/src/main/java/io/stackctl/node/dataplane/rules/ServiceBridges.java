@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Assigns each network's virtual IPs to its bridge, so that traffic to a virtual IP reaches this node, where the table
+ * Assigns each network's virtual IPs to its bridge, so that traffic to a virtual IP reaches this node, where nftables
  * routes it to a task.
  */
 final class ServiceBridges {

@@ -103,7 +103,7 @@ final class AgentSessionTest {
 
     @Test
     void aSessionThatWaitsForASlotSendsHeartbeatsAndThenTheLatestState() {
-        var slots = new AssignmentSlots(1);
+        var slots = new UpdatePermits(1);
         var peer = new Peer(Integer.MAX_VALUE);
         var session = world.session(new Outbox<>(peer), true, slots);
         var thread = Thread.ofVirtual().unstarted(session::run);
@@ -122,7 +122,7 @@ final class AgentSessionTest {
 
     @Test
     void aSessionThatEndsWhileWaitingGivesUpItsPlace() throws Exception {
-        var slots = new AssignmentSlots(1);
+        var slots = new UpdatePermits(1);
         var peer = new Peer(Integer.MAX_VALUE);
         var session = world.session(new Outbox<>(peer), true, slots);
         try (var _ = slots.request()) {

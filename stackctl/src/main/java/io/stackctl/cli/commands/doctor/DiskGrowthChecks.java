@@ -10,7 +10,7 @@ public final class DiskGrowthChecks {
 
     private DiskGrowthChecks() {}
 
-    /** A setting is empty until all managers have it. */
+    /** A setting is empty until every manager's version supports it. */
     public static List<Finding> of(Optional<Boolean> logRotation, Optional<Boolean> imageCleanup) {
         var findings = new ArrayList<Finding>();
         if (!logRotation.orElse(true)) {

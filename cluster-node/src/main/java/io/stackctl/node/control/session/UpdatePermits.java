@@ -12,24 +12,24 @@ import java.util.concurrent.TimeUnit;
  * heartbeat.
  */
 /** Limits how many sessions compute an update at once. The others wait in order. */
-public final class AssignmentSlots {
+public final class UpdatePermits {
     private final Deque<Ticket> waiting = new ArrayDeque<>();
     private int free;
 
-    AssignmentSlots(int slots) {
-        this.free = slots;
+    UpdatePermits(int permits) {
+        this.free = permits;
     }
 
     /** Leaves half of the CPUs to the rest of the manager. */
-    public static AssignmentSlots forThisHost() {
-        return new AssignmentSlots(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+    public static UpdatePermits forThisHost() {
+        return new UpdatePermits(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
     }
 
-    /** A place in the queue, and later a slot. Closing it gives up either. */
+    /** A place in the queue, and later a permit. Closing it gives up either. */
     final class Ticket implements AutoCloseable {
         private final CountDownLatch granted = new CountDownLatch(1);
 
-        /** Returns whether the ticket has a slot. */
+        /** Returns whether the ticket has a permit. */
         boolean await(Duration timeout) throws InterruptedException {
             return granted.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
         }
