@@ -128,6 +128,8 @@ public final class FakeCluster implements AutoCloseable {
     /** The number of Exec calls, all of which fail. */
     final AtomicInteger execCalls = new AtomicInteger();
 
+    volatile boolean execHangs;
+
     final FakeDisaster disaster = new FakeDisaster();
     final FakeBackups backups = new FakeBackups();
 
@@ -201,7 +203,19 @@ public final class FakeCluster implements AutoCloseable {
         @Override
         public StreamObserver<ExecInput> exec(StreamObserver<ExecOutput> to) {
             execCalls.incrementAndGet();
-            return super.exec(to);
+            return super.exec(
+                    execHangs
+                            ? new StreamObserver<>() {
+                                @Override
+                                public void onNext(ExecOutput output) {}
+
+                                @Override
+                                public void onError(Throwable failure) {}
+
+                                @Override
+                                public void onCompleted() {}
+                            }
+                            : to);
         }
     }
 

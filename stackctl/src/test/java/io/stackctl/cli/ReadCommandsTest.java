@@ -330,4 +330,12 @@ class ReadCommandsTest {
             top.join();
         }
     }
+
+    @Test
+    void topNamesANodeThatSendsNoSamples() {
+        cluster.execHangs = true;
+
+        assertThat(CommandRun.of(cluster, "top", "--no-stream", "demo_agent").err())
+                .contains("did not report its usage in time");
+    }
 }

@@ -90,6 +90,9 @@ public final class TopCommand implements Callable<Integer> {
             while (!samples.isComplete() && System.nanoTime() - deadline < 0) {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
+            if (!live) {
+                samples.failIncomplete();
+            }
             while (true) {
                 var hostnames = hostnames(client);
                 var text = listing.print(UsageRows.of(services, grouping, samples, hostnames));

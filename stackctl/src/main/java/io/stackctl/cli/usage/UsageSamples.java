@@ -82,6 +82,17 @@ public final class UsageSamples implements AutoCloseable {
         });
     }
 
+    /** Reports the nodes that have not sent two samples as failed, so that their tasks are not omitted silently. */
+    void failIncomplete() {
+        for (var node : nodes.values()) {
+            synchronized (node) {
+                if (!node.hasTwoSamples && node.problem.isEmpty()) {
+                    node.problem = Optional.of("the node did not report its usage in time, so its tasks are not shown");
+                }
+            }
+        }
+    }
+
     /** Returns the nodes that send no samples, with the reason. */
     public Map<NodeId, String> failures() {
         var failures = new TreeMap<NodeId, String>();
