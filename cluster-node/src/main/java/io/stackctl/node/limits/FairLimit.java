@@ -3,13 +3,13 @@ package io.stackctl.node.limits;
 import io.stackctl.spec.Namespace;
 import io.stackctl.spec.ServiceSpec;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.SequencedMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -23,14 +23,24 @@ import java.util.function.BooleanSupplier;
 public final class FairLimit {
     private static final int SHARES = 8;
 
+    private static final Comparator<Permit> ORDER = Comparator.<Permit, Priority>comparing(permit -> permit.priority)
+            .thenComparingLong(permit -> permit.number);
+
+    /** Orders the waiters of one stack. It gives no advantage over other stacks. */
+    public enum Priority {
+        HIGH,
+        NORMAL
+    }
+
     private final int limit;
     private final int share;
     private final Map<String, Integer> held = new HashMap<>();
 
     /** The stack that was served longest ago comes first. */
-    private final SequencedMap<String, Deque<Permit>> waiting = new LinkedHashMap<>();
+    private final SequencedMap<String, Queue<Permit>> waiting = new LinkedHashMap<>();
 
     private int total;
+    private long issued;
 
     public FairLimit(int limit) {
         this.limit = limit;
@@ -45,11 +55,14 @@ public final class FairLimit {
     /** One unit of the limit. Closing it is idempotent. */
     public final class Permit implements AutoCloseable {
         private final String stack;
+        private final Priority priority;
+        private final long number = issued++;
         private final CountDownLatch granted = new CountDownLatch(1);
         private boolean closed;
 
-        private Permit(String stack) {
+        private Permit(String stack, Priority priority) {
             this.stack = stack;
+            this.priority = priority;
         }
 
         @Override
@@ -63,7 +76,7 @@ public final class FairLimit {
         if (!admits(stack)) {
             return Optional.empty();
         }
-        var permit = new Permit(stack);
+        var permit = new Permit(stack, Priority.NORMAL);
         grant(permit);
         return Optional.of(permit);
     }
@@ -75,7 +88,12 @@ public final class FairLimit {
     /** Waits for a permit. Calls {@code keepWaiting} on this thread at each interval, and returns empty if it declines. */
     public Optional<Permit> acquire(String stack, Duration interval, BooleanSupplier keepWaiting)
             throws InterruptedException {
-        var permit = enqueue(stack);
+        return acquire(stack, Priority.NORMAL, interval, keepWaiting);
+    }
+
+    public Optional<Permit> acquire(String stack, Priority priority, Duration interval, BooleanSupplier keepWaiting)
+            throws InterruptedException {
+        var permit = enqueue(stack, priority);
         boolean acquired = false;
         try {
             do {
@@ -93,9 +111,9 @@ public final class FairLimit {
         return total;
     }
 
-    private synchronized Permit enqueue(String stack) {
-        var permit = new Permit(stack);
-        waiting.computeIfAbsent(stack, _ -> new ArrayDeque<>()).addLast(permit);
+    private synchronized Permit enqueue(String stack, Priority priority) {
+        var permit = new Permit(stack, priority);
+        waiting.computeIfAbsent(stack, _ -> new PriorityQueue<>(ORDER)).add(permit);
         dispatch();
         return permit;
     }
@@ -127,7 +145,7 @@ public final class FairLimit {
             if (!admits(stack)) {
                 return;
             }
-            grant(queue.removeFirst());
+            grant(queue.remove());
             waiting.remove(stack);
             if (!queue.isEmpty()) {
                 waiting.putLast(stack, queue);

@@ -21,8 +21,13 @@ class FairLimitTest {
 
     /** Returns once the stack is in the queue. */
     private static FutureTask<FairLimit.Permit> queue(FairLimit limit, String stack) throws InterruptedException {
+        return queue(limit, stack, FairLimit.Priority.NORMAL);
+    }
+
+    private static FutureTask<FairLimit.Permit> queue(FairLimit limit, String stack, FairLimit.Priority priority)
+            throws InterruptedException {
         var waits = new CountDownLatch(1);
-        var permit = new FutureTask<>(() -> limit.acquire(stack, OFTEN, () -> {
+        var permit = new FutureTask<>(() -> limit.acquire(stack, priority, OFTEN, () -> {
                     waits.countDown();
                     return true;
                 })
@@ -61,6 +66,23 @@ class FairLimitTest {
         ofSmall.close();
         large.get();
         assertThat(limit.inUse()).isEqualTo(4);
+    }
+
+    @Test
+    void waitersWithHighPriorityComeFirstInTheirOrderOfArrival() throws Exception {
+        var limit = new FairLimit(1);
+        var held = limit.acquire("stack");
+        var normal = queue(limit, "stack");
+        var first = queue(limit, "stack", FairLimit.Priority.HIGH);
+        var second = queue(limit, "stack", FairLimit.Priority.HIGH);
+
+        held.close();
+        first.get().close();
+        var permit = second.get();
+
+        assertThat(normal).isNotDone();
+        permit.close();
+        normal.get();
     }
 
     @Test

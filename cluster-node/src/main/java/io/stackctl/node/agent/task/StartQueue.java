@@ -39,8 +39,10 @@ final class StartQueue {
 
     /** Reports a long wait, and clears the reason of any wait once it is the task's turn. Returns empty if the task is told to stop meanwhile. */
     Optional<FairLimit.Permit> await(TaskAssignment task) throws InterruptedException {
+        // Otherwise the first container of a large service would start only after all others were created.
+        var priority = tracker.phase() == Phase.STARTING ? FairLimit.Priority.HIGH : FairLimit.Priority.NORMAL;
         var permit = context.startLimit()
-                .acquire(FairLimit.stackOf(task.spec()), AgentLimits.START_WAIT_REPORT_DELAY, () -> {
+                .acquire(FairLimit.stackOf(task.spec()), priority, AgentLimits.START_WAIT_REPORT_DELAY, () -> {
                     tracker.setMessage(WAITING);
                     return !inbox.instructions().mustStop();
                 });

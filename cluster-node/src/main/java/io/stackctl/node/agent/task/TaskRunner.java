@@ -41,6 +41,7 @@ public final class TaskRunner implements Runnable {
     private final StartQueue queue;
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
+    private final boolean fresh;
     private boolean adopted;
     /** How long to wait for a signal before checking again anyway. */
     private Optional<Duration> recheckDelay = Optional.empty();
@@ -73,6 +74,7 @@ public final class TaskRunner implements Runnable {
         this.key = instructions.assignment().key();
         this.context = context;
         this.onRemoved = onRemoved;
+        this.fresh = fresh;
         this.inbox = new Inbox(instructions);
         this.preparation = new Preparation(context, inbox::signal);
         this.backoff = context.retry().backoff();
@@ -171,7 +173,7 @@ public final class TaskRunner implements Runnable {
 
     /** Adopts the container that an earlier run of the daemon created, and resumes the task from its current state. */
     private void adopt(Instructions instructions) throws RuntimeFailure {
-        var found = inspect(instructions);
+        var found = fresh ? Optional.<ContainerState>empty() : inspect(instructions);
         adopted = true;
         var recorded = tracker.status();
         if (found.isPresent()) {

@@ -17,6 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -30,6 +32,7 @@ public final class Images {
     private final PulledImages pulled = new PulledImages();
     private final ImageUsers users = new ImageUsers();
     private final AtomicLong nameGeneration = new AtomicLong();
+    private final Map<String, CompletableFuture<Boolean>> lookups = new ConcurrentHashMap<>();
     /** Guarded by itself. */
     private final Map<PullKey, SharedPull> running = new HashMap<>();
     /** When the registry was last checked for each local image. Guarded by {@link #running}. */
@@ -147,9 +150,22 @@ public final class Images {
         return nameGeneration.get();
     }
 
-    /** Returns whether the image exists locally. */
+    /** Returns whether the image exists locally. The tasks of a new service share one lookup. */
     public boolean present(String reference) throws RuntimeFailure {
-        return runtime.hasImage(reference);
+        var own = new CompletableFuture<Boolean>();
+        var other = lookups.putIfAbsent(reference, own);
+        if (other != null) {
+            // That lookup may have failed, or have begun before this caller's pull ended.
+            return other.join() || runtime.hasImage(reference);
+        }
+        boolean found = false;
+        try {
+            found = runtime.hasImage(reference);
+            return found;
+        } finally {
+            lookups.remove(reference);
+            own.complete(found);
+        }
     }
 
     /**

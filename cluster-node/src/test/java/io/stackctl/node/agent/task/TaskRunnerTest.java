@@ -14,6 +14,7 @@ import io.stackctl.node.docker.ContainerState.Condition;
 import io.stackctl.node.docker.ContainerState.Health;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
+import io.stackctl.node.limits.AgentLimits;
 import io.stackctl.spec.Command;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.MountSpec;
@@ -24,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -265,6 +267,36 @@ class TaskRunnerTest {
         bench.engine.comeBack();
 
         bench.await("t1", Phase.FAILED);
+    }
+
+    @Test
+    void aCreatedContainerStartsBeforeTheRestOfItsServiceIsCreated() {
+        int tasks = 4 * AgentLimits.MAX_STARTS_IN_FLIGHT;
+        var desired = nodeState(1);
+        for (int number = 0; number < tasks; number++) {
+            desired.with(task("t" + number));
+        }
+        bench.engine.hold(Verb.CREATE);
+        bench.follow(desired);
+        // The others report their wait, so they are all in the queue.
+        Await.until(
+                "the other tasks wait",
+                WorkerFixture.LIMIT,
+                () -> waiting(tasks, Phase.PREPARING) == tasks - AgentLimits.MAX_STARTS_IN_FLIGHT);
+
+        bench.engine.releaseOne(Verb.CREATE);
+        Await.until("the start waits", WorkerFixture.LIMIT, () -> waiting(tasks, Phase.STARTING) == 1);
+        bench.engine.releaseOne(Verb.CREATE);
+
+        Await.until("a container has started", WorkerFixture.LIMIT, () -> bench.engine.calls(Verb.START) > 0);
+    }
+
+    private long waiting(int tasks, Phase phase) {
+        return IntStream.range(0, tasks)
+                .mapToObj(number -> bench.status("t" + number))
+                .flatMap(Optional::stream)
+                .filter(status -> status.phase() == phase && status.message().equals(StartQueue.WAITING))
+                .count();
     }
 
     @Test
