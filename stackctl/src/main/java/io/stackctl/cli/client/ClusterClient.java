@@ -330,8 +330,17 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     public Responses.Nodes nodes() throws ClusterException, InterruptedException {
+        return nodes(ListNodesRequest.getDefaultInstance());
+    }
+
+    /** Asks for the managers only. An older cluster still responds with all nodes. */
+    public Responses.Nodes managers() throws ClusterException, InterruptedException {
+        return nodes(ListNodesRequest.newBuilder().setManagersOnly(true).build());
+    }
+
+    private Responses.Nodes nodes(ListNodesRequest request) throws ClusterException, InterruptedException {
         return Calls.retried(() -> {
-            var reply = control(Limits.CALL_TIMEOUT).listNodes(ListNodesRequest.getDefaultInstance());
+            var reply = control(Limits.CALL_TIMEOUT).listNodes(request);
             return new Responses.Nodes(
                     ResponseMessages.nodes(reply.getNodesList()),
                     reply.getSelf(),

@@ -147,7 +147,7 @@ public final class StackInput {
     private static DeployedBinds fetchDeployedBinds(CommandContext context, String stack, ComposeFile file)
             throws CommandException, ClusterException, InterruptedException {
         try (var client = context.connect()) {
-            int format = client.nodes().nodes().stream()
+            int format = client.managers().nodes().stream()
                     .filter(node -> node.role() == Node.Role.MANAGER)
                     .mapToInt(node -> node.description().formats())
                     // A manager that has not described itself yet has no format.
