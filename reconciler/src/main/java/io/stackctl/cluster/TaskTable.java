@@ -5,10 +5,35 @@ import java.util.stream.Stream;
 
 /**
  * All tasks, grouped by service. A service's task table stays the same object until a transaction changes it, so a
- * reader can skip an unchanged service with one identity comparison.
+ * reader can skip an unchanged service with one identity comparison. The counts are derived from {@code byService}, and
+ * spare a deploy a pass over all tasks. They cover only tasks that have not ended, and omit zeros.
+ *
+ * @param wantedByNode the number of wanted tasks on each node
+ * @param addressesByNetwork the number of addresses that the tasks of each service hold on each network
  */
-public record TaskTable(Table<ServiceId, Table<TaskId, Task>> byService) {
-    public static final TaskTable EMPTY = new TaskTable(Table.empty());
+public record TaskTable(
+        Table<ServiceId, Table<TaskId, Task>> byService,
+        Table<NodeId, Integer> wantedByNode,
+        Table<NetworkId, Table<ServiceId, Integer>> addressesByNetwork) {
+    public static final TaskTable EMPTY = new TaskTable(Table.empty(), Table.empty(), Table.empty());
+
+    public TaskTable(Table<ServiceId, Table<TaskId, Task>> byService) {
+        this(byService, counted(byService));
+    }
+
+    private TaskTable(Table<ServiceId, Table<TaskId, Task>> byService, TaskTable counts) {
+        this(byService, counts.wantedByNode, counts.addressesByNetwork);
+    }
+
+    private static TaskTable counted(Table<ServiceId, Table<TaskId, Task>> byService) {
+        var counts = EMPTY;
+        for (var tasks : byService) {
+            for (var task : tasks) {
+                counts = counts.counting(task, 1);
+            }
+        }
+        return counts;
+    }
 
     public Optional<Task> get(TaskKey key) {
         return of(key.service()).get(key.task());
@@ -30,12 +55,46 @@ public record TaskTable(Table<ServiceId, Table<TaskId, Task>> byService) {
     }
 
     public TaskTable with(Task task) {
-        return new TaskTable(byService.with(task.service(), of(task.service()).with(task.id(), task)));
+        var tasks = of(task.service());
+        var old = tasks.get(task.id());
+        var counts = old.isEmpty()
+                ? counting(task, 1)
+                : countsAlike(old.get(), task) ? this : counting(old.get(), -1).counting(task, 1);
+        return new TaskTable(byService.with(task.service(), tasks.with(task.id(), task)), counts);
     }
 
     public TaskTable without(TaskKey key) {
         var remaining = of(key.service()).without(key.task());
         return new TaskTable(
-                remaining.isEmpty() ? byService.without(key.service()) : byService.with(key.service(), remaining));
+                remaining.isEmpty() ? byService.without(key.service()) : byService.with(key.service(), remaining),
+                get(key).map(old -> counting(old, -1)).orElse(this));
+    }
+
+    private static boolean countsAlike(Task one, Task other) {
+        return one.alive() == other.alive()
+                && one.wanted() == other.wanted()
+                && one.node().equals(other.node())
+                && one.addresses().equals(other.addresses());
+    }
+
+    /** Changes only the counts. */
+    private TaskTable counting(Task task, int change) {
+        if (!task.alive()) {
+            return this;
+        }
+        var networks = addressesByNetwork;
+        for (var address : task.addresses()) {
+            var services = plus(networks.get(address.network()).orElse(Table.empty()), task.service(), change);
+            networks = services.isEmpty()
+                    ? networks.without(address.network())
+                    : networks.with(address.network(), services);
+        }
+        var nodes = task.node().filter(_ -> task.wanted()).map(node -> plus(wantedByNode, node, change));
+        return new TaskTable(byService, nodes.orElse(wantedByNode), networks);
+    }
+
+    private static <K extends Comparable<K>> Table<K, Integer> plus(Table<K, Integer> counts, K key, int change) {
+        int sum = counts.get(key).orElse(0) + change;
+        return sum == 0 ? counts.without(key) : counts.with(key, sum);
     }
 }

@@ -3,6 +3,7 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Network;
 import io.stackctl.cluster.NetworkId;
+import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.Task;
 import io.stackctl.spec.Ipv4Address;
 import io.stackctl.spec.NetworkSpec;
@@ -42,7 +43,7 @@ final class AddressUsage {
      */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
 
-    /** Loads the networks that are not tracked yet, in one pass over all tasks. */
+    /** Loads the networks that are not tracked yet, in one pass over all services and the tasks on these networks. */
     void load(ClusterState state, Collection<NetworkId> networks) {
         var toLoad = new TreeSet<>(networks);
         toLoad.removeAll(used.keySet());
@@ -67,8 +68,15 @@ final class AddressUsage {
             collectFixed(state.spec(service), names, reserved);
         }
         state.specs().forEach(spec -> collectFixed(spec, names, avoided));
-        for (var tasks : state.tasks().byService()) {
-            for (var task : tasks) {
+        var holders = new TreeSet<ServiceId>();
+        for (var id : toLoad) {
+            state.tasks()
+                    .addressesByNetwork()
+                    .get(id)
+                    .ifPresent(services -> services.keys().forEach(holders::add));
+        }
+        for (var service : holders) {
+            for (var task : state.tasks().of(service)) {
                 if (task.alive()) {
                     load(state, toLoad, task);
                 }

@@ -60,7 +60,7 @@ final class Placer implements Stage {
         }
     }
 
-    /** Loading the addresses of a network visits every task of the cluster, so all networks are loaded together. */
+    /** Loading the addresses of a network visits every service of the cluster, so all networks are loaded together. */
     private static SortedSet<NetworkId> mayNeedGateways(Draft draft, List<Candidate> candidates) {
         var networks = new TreeSet<NetworkId>();
         candidates.forEach(

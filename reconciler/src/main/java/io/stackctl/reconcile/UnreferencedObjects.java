@@ -70,7 +70,6 @@ final class UnreferencedObjects {
 
     /** Deletes networks that are being removed once their last task has ended, and the gateways of removed nodes. */
     static void removeNetworks(Draft draft) {
-        var inUse = new TreeSet<NetworkId>();
         boolean examined = false;
         // Hashed, because there is about one gateway per task.
         var nodes = new LinkedHashSet<NodeId>();
@@ -83,13 +82,11 @@ final class UnreferencedObjects {
             boolean ownerRemoved =
                     network.stack().isPresent() && stack.map(Stack::removing).orElse(true);
             if (network.removing() || ownerRemoved) {
-                if (!examined) {
-                    collect(draft, inUse);
-                    examined = true;
-                }
+                examined = true;
+                boolean inUse = draft.state().tasks().addressesByNetwork().contains(network.id());
                 boolean ownerHasServices =
                         stack.isPresent() && hasServices(draft, stack.get().id());
-                if (!inUse.contains(network.id()) && !(ownerRemoved && ownerHasServices)) {
+                if (!inUse && !(ownerRemoved && ownerHasServices)) {
                     remove(draft, network.id());
                 }
             } else if (!nodes.containsAll(network.gateways().keySet())) {
@@ -110,16 +107,6 @@ final class UnreferencedObjects {
             }
         }
         draft.put(new Change.RemoveNetwork(network));
-    }
-
-    private static void collect(Draft draft, SortedSet<NetworkId> inUse) {
-        for (var tasks : draft.state().tasks().byService()) {
-            for (var task : tasks) {
-                if (task.alive()) {
-                    task.addresses().forEach(address -> inUse.add(address.network()));
-                }
-            }
-        }
     }
 
     private static void dropGateways(Draft draft, Network network) {

@@ -57,6 +57,10 @@ public final class NodeLoad {
         return tasks;
     }
 
+    void setTasks(int wanted) {
+        tasks = wanted;
+    }
+
     /** Orders nodes by their number of tasks, then by ID. */
     int compareLoad(NodeLoad other) {
         return tasks != other.tasks ? Integer.compare(tasks, other.tasks) : Integer.compare(index, other.index);

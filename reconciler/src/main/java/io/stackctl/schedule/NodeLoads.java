@@ -71,16 +71,18 @@ public final class NodeLoads {
         return !impaired.isEmpty();
     }
 
-    /** Computes the current loads in one pass over all tasks. {@code now} determines which failures are recent. */
+    /** Computes the current loads. {@code now} determines which failures are recent. */
     public static NodeLoads of(ClusterState state, Instant now) {
         var loads = new NodeLoads(new Demands(state), state.nodes(), state.tasks(), now);
-        for (var serviceTasks : state.tasks().byService()) {
-            for (var task : serviceTasks) {
+        for (var service : loads.demands.servicesThatOccupyNodes()) {
+            for (var task : state.tasks().of(service)) {
                 if (task.alive()) {
                     loads.nodeOf(task).ifPresent(load -> load.reserve(loads.demand(task.spec()), task.wanted()));
                 }
             }
         }
+        loads.nodes.forEach(load ->
+                load.setTasks(state.tasks().wantedByNode().get(load.node().id()).orElse(0)));
         return loads;
     }
 

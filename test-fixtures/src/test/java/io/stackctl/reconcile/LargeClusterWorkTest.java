@@ -10,13 +10,16 @@ import io.stackctl.cluster.Limits;
 import io.stackctl.cluster.NetworkIndex;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
+import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.SpecKey;
 import io.stackctl.cluster.SpecVersion;
+import io.stackctl.cluster.Status;
 import io.stackctl.cluster.Transaction;
 import io.stackctl.cluster.Workload;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.fixtures.SpecBuilder;
+import io.stackctl.schedule.NodeLoads;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.Mode;
 import io.stackctl.spec.Subnet;
@@ -110,6 +113,33 @@ class LargeClusterWorkTest {
 
     private static List<ServiceId> services(int... indexes) {
         return IntStream.of(indexes).mapToObj(LargeCluster::serviceId).toList();
+    }
+
+    @Test
+    void theTaskCountsFollowTasksThatEndOrAreRemoved() {
+        var tasks = state.tasks().of(LargeCluster.serviceId(0)).values().toList();
+        var network = tasks.getFirst().addresses().getFirst().network();
+        var ended = tasks.getFirst()
+                .hearing(Status.of(Phase.FAILED, Instant.EPOCH, ""))
+                .orElseThrow();
+
+        var halved = state.with(new Change.PutTask(ended));
+        var gone = halved.with(new Change.RemoveTask(tasks.getLast().key()));
+
+        assertThat(NodeLoads.of(state, Instant.EPOCH).nodes()).allMatch(load -> load.tasks() == 1);
+        assertThat(NodeLoads.of(gone, Instant.EPOCH).nodes())
+                .filteredOn(load -> load.tasks() == 0)
+                .extracting(load -> load.node().id())
+                .containsExactlyInAnyOrder(
+                        ended.node().orElseThrow(), tasks.getLast().node().orElseThrow());
+        assertThat(halved.tasks()
+                        .addressesByNetwork()
+                        .get(network)
+                        .orElseThrow()
+                        .get(ended.service()))
+                .contains(1);
+        assertThat(gone.tasks().addressesByNetwork().get(network).orElseThrow().get(ended.service()))
+                .isEmpty();
     }
 
     @Test
