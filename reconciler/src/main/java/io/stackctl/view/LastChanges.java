@@ -37,8 +37,13 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
                         after.state().networks(),
                         (id, network) -> {
                             changedNetworks.add(id);
-                            // A range adds the network to a node that did not have it.
+                            // Gaining or losing a range changes which networks a node has.
                             changedNodes.addAll(network.ranges().keySet());
+                            before.state()
+                                    .networks()
+                                    .get(id)
+                                    .ifPresent(old ->
+                                            changedNodes.addAll(old.ranges().keySet()));
                         },
                         removed::add);
         if (!removed.isEmpty() || affectsAllNodes(before, after)) {

@@ -21,6 +21,7 @@ import io.stackctl.wire.proto.Heartbeat;
 import io.stackctl.wire.proto.Hello;
 import io.stackctl.wire.proto.NodeDescriptionMessage;
 import io.stackctl.wire.proto.Reports;
+import io.stackctl.wire.proto.ResumePoint;
 import io.stackctl.wire.proto.TaskAssignmentMessage;
 import io.stackctl.wire.proto.TaskReport;
 import io.stackctl.wire.retry.Backoff;
@@ -57,6 +58,7 @@ final class SimulatedNode implements AutoCloseable {
     /** Like the agent, the node sends a heartbeat only if it has sent nothing else. */
     private volatile long sentAt = System.nanoTime();
 
+    private ResumePoint resumePoint = ResumePoint.getDefaultInstance();
     private long reports;
     private boolean hasPermit;
 
@@ -77,7 +79,7 @@ final class SimulatedNode implements AutoCloseable {
         thread.start();
     }
 
-    /** The number of sessions in which the node has received its complete desired state. */
+    /** The number of sessions in which the node has received or resumed its desired state. */
     int sessions() {
         return sessions.get();
     }
@@ -122,7 +124,8 @@ final class SimulatedNode implements AutoCloseable {
                 .setNodeId(id.value())
                 .setIncarnation(1)
                 .setDescription(description)
-                .setTakesPieces(true);
+                .setTakesPieces(true)
+                .setResumePoint(resumePoint);
         // An agent greets in the oldest format, and describes itself fully once it knows the cluster's format.
         send(
                 session,
@@ -192,7 +195,8 @@ final class SimulatedNode implements AutoCloseable {
                 AgentMessage.newBuilder()
                         .setApplied(AppliedRevision.newBuilder().setRevision(assignments.getRevision()))
                         .build());
-        if (assignments.getComplete()) {
+        resumePoint = assignments.getResumePoint();
+        if (assignments.getComplete() || assignments.getResumed()) {
             sessions.incrementAndGet();
         }
     }

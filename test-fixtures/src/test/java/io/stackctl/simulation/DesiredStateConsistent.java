@@ -4,6 +4,7 @@ import io.stackctl.cluster.Change;
 import io.stackctl.cluster.NetworkId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.TaskKey;
+import io.stackctl.cluster.TaskTable;
 import io.stackctl.view.Comparisons;
 import io.stackctl.view.DnsZone;
 import io.stackctl.view.Frontend;
@@ -47,7 +48,10 @@ final class DesiredStateConsistent implements Invariant {
         compare(world);
     }
 
-    /** A session skips a revision that does not concern its node. Checks one node per transaction, in turn. */
+    /**
+     * A session skips a revision that does not concern its node. A new leader that lets a node resume knows only the
+     * node's networks after that revision. Checks one node per transaction, in turn.
+     */
     private void checkLastChanges(World world, Optional<Pictures> before, Pictures after) {
         var nodes = world.state.nodes().keys().toList();
         if (before.isEmpty() || nodes.isEmpty()) {
@@ -55,13 +59,19 @@ final class DesiredStateConsistent implements Invariant {
         }
         var node = nodes.get(transactions % nodes.size());
         var known = before.get().picture(node);
-        if (!LastChanges.everything(known.revision()).next(before.get(), after).concern(known)) {
-            var delta = PictureDelta.inDetail(known, after.picture(node));
+        var current = after.picture(node);
+        var assumed = new NodePicture(
+                known.revision(), node, current.tasks(), current.networks(), current.zones(), List.of());
+        var changes = LastChanges.everything(known.revision()).next(before.get(), after);
+        if (!changes.concern(known) || !changes.concern(assumed)) {
+            var delta = PictureDelta.inDetail(known, current);
             Violation.unless(delta.isEmpty(), "node %s would miss the change %s", node, delta);
         }
     }
 
     private void compare(World world) {
+        var tasks = world.state.tasks();
+        Violation.unless(tasks.equals(new TaskTable(tasks.byService())), "the task counts differ from a recount");
         var again = Pictures.of(world.state);
         for (var node : world.state.nodes()) {
             var is = followed.orElse(again).picture(node.id());

@@ -65,6 +65,10 @@ public final class Agent implements AutoCloseable {
     private final Thread sessionThread;
     private final Thread describeThread;
     private volatile Optional<AgentSession> current = Optional.empty();
+
+    /** Kept only in memory, like the secrets that belong to it. Used only by the session thread. */
+    private Optional<AgentSession.Resumable> resumable = Optional.empty();
+
     /** The latest revision found on disk when the daemon started. */
     private volatile Revision savedRevision = Revision.ZERO;
 
@@ -295,7 +299,8 @@ public final class Agent implements AutoCloseable {
                     settings.incarnation(),
                     settings.address(),
                     description(),
-                    applied.compareTo(savedRevision) > 0 ? applied : savedRevision);
+                    applied.compareTo(savedRevision) > 0 ? applied : savedRevision,
+                    resumable);
             current = Optional.of(session);
             // Also send anything that changed since the Hello message.
             session.revisionApplied(applied);
@@ -309,6 +314,7 @@ public final class Agent implements AutoCloseable {
             }
             return String.valueOf(broken.getMessage());
         } finally {
+            current.ifPresent(ended -> resumable = ended.resumable());
             current = Optional.empty();
             worker.leases().sessionEnded();
             clients.sessionEnded();

@@ -35,6 +35,7 @@ import io.stackctl.wire.proto.Heartbeat;
 import io.stackctl.wire.proto.Hello;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.Reports;
+import io.stackctl.wire.proto.ResumePoint;
 import io.stackctl.wire.proto.Welcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -91,6 +92,12 @@ final class AgentSession {
 
     private Runnable onApplied = () -> {};
 
+    /** What the next session can resume from. Used only by the receiving thread. */
+    private Optional<Resumable> resumable = Optional.empty();
+
+    /** A desired state that the node has in full, and the point by which managers know it. */
+    record Resumable(ResumePoint point, NodePicture nodeState) {}
+
     private long heartbeatNumber;
     private Optional<Long> lastHeartbeatAt = Optional.empty();
 
@@ -115,8 +122,10 @@ final class AgentSession {
         this.clock = clock;
     }
 
-    void sendHello(int incarnation, String address, Node.Description node, Revision revision)
+    void sendHello(
+            int incarnation, String address, Node.Description node, Revision revision, Optional<Resumable> previous)
             throws LinkBroken, InterruptedException {
+        resumable = previous;
         sentDescription = Optional.of(node);
         helloSentAt = Instant.now();
         send(AgentMessage.newBuilder()
@@ -129,8 +138,13 @@ final class AgentSession {
                         .setAddress(address)
                         .setTakesPieces(true)
                         .setTakesCommands(true)
-                        .setAcceptsHostQueries(true))
+                        .setAcceptsHostQueries(true)
+                        .setResumePoint(previous.map(Resumable::point).orElse(ResumePoint.getDefaultInstance())))
                 .build());
+    }
+
+    Optional<Resumable> resumable() {
+        return resumable;
     }
 
     synchronized void revisionApplied(Revision revision) {
@@ -268,6 +282,12 @@ final class AgentSession {
     }
 
     private void apply(Assignments message) throws LinkBroken {
+        if (message.getResumed() && sequence == 0) {
+            nodeState = resumable.map(Resumable::nodeState);
+        }
+        // Whatever goes wrong from here on, the next session gets the complete state.
+        resumable = Optional.empty();
+        boolean whole = message.getComplete() || message.getResumed();
         boolean inOrder = message.getSequence() == sequence + 1;
         if (!message.getComplete() && (nodeState.isEmpty() || !inOrder)) {
             throw new LinkBroken("received assignments out of order: " + message.getSequence() + " after " + sequence);
@@ -289,12 +309,15 @@ final class AgentSession {
                         Bytes.of(content.getContent().toByteArray()));
             }
             var next = DesiredNodeStateCodec.fromMessage(message, owner.node(), nodeState);
-            if (message.getComplete() || message.getLoginsChanged()) {
+            if (whole || message.getLoginsChanged()) {
                 worker.setRegistryCredentials(RegistryCredentialCache.read(message.getLoginsList()));
             }
             nodeState = Optional.of(next);
-            worker.apply(next, contents, message.getComplete());
+            worker.apply(next, contents, whole);
             applier.apply(next);
+            if (message.hasResumePoint()) {
+                resumable = Optional.of(new Resumable(message.getResumePoint(), next));
+            }
             if (worker.hasLeasedTasks()) {
                 wakeUp.raise();
             }

@@ -17,10 +17,14 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.view.AssignedFile.ContentKey;
 import io.stackctl.view.AssignedFile.Kind;
 import io.stackctl.view.NodePicture;
+import io.stackctl.view.PictureDelta;
+import io.stackctl.wire.DesiredNodeStateCodec;
 import io.stackctl.wire.proto.AgentMessage;
 import io.stackctl.wire.proto.ContentKindMessage;
 import io.stackctl.wire.proto.ContentPiece;
+import io.stackctl.wire.proto.Hello;
 import io.stackctl.wire.proto.PhaseMessage;
+import io.stackctl.wire.proto.ResumePoint;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -111,6 +115,54 @@ class AgentTest {
 
         bench.await("t1", Phase.RUNNING);
         bench.await("t2", Phase.RUNNING);
+    }
+
+    @Test
+    void aNewSessionResumesFromTheLastPointAndKeepsItsTasks() throws IOException {
+        agent.start();
+        assertThat(hello(1).hasResumePoint()).isTrue();
+        var point = ResumePoint.newBuilder().setRevision(1).build();
+        var first = nodeState(1).with(task("t1")).build();
+        manager.send(DesiredNodeStateCodec.toMessage(first).setResumePoint(point));
+        bench.await("t1", Phase.RUNNING);
+
+        manager.endSession();
+        assertThat(hello(2).getResumePoint()).isEqualTo(point);
+        var second = nodeState(2).with(task("t1")).with(task("t2")).build();
+        manager.send(DesiredNodeStateCodec.toMessage(PictureDelta.between(first, second))
+                .setRevision(2)
+                .setResumed(true));
+
+        bench.await("t2", Phase.RUNNING);
+        assertThat(bench.status("t1").orElseThrow().phase()).isEqualTo(Phase.RUNNING);
+        manager.endSession();
+        assertThat(hello(3).getResumePoint())
+                .as("the last assignments had no point")
+                .isEqualTo(ResumePoint.getDefaultInstance());
+    }
+
+    @Test
+    void resumedAssignmentsAreRefusedByAnAgentThatOfferedNoPoint() throws IOException {
+        agent.start();
+        hello(1);
+        var delta = PictureDelta.between(
+                nodeState(1).build(), nodeState(2).with(task("t1")).build());
+
+        manager.send(DesiredNodeStateCodec.toMessage(delta).setRevision(2).setResumed(true));
+
+        hello(2);
+        assertThat(bench.status("t1")).isEmpty();
+    }
+
+    private Hello hello(int session) {
+        return Await.value(
+                "the agent greets",
+                LIMIT,
+                () -> manager.received.stream()
+                        .filter(AgentMessage::hasHello)
+                        .map(AgentMessage::getHello)
+                        .skip(session - 1L)
+                        .findFirst());
     }
 
     @Test

@@ -73,7 +73,7 @@ final class FakeManager implements ManagerLink {
         sequence++;
     }
 
-    private void send(Assignments.Builder assignments) {
+    void send(Assignments.Builder assignments) {
         sequence++;
         send(ManagerMessage.newBuilder()
                 .setAssignments(assignments.setSequence(sequence))

@@ -236,10 +236,11 @@ public final class ControlPlaneFixture implements AutoCloseable {
     }
 
     /** Loses and regains leadership, which discards the leader's in-memory state. */
-    void changeLeader() throws InterruptedException {
+    public void changeLeader() throws InterruptedException {
+        long term = loop.leaderTerm().orElseThrow();
         store.follow();
         store.lead();
-        loop.awaitLeading(LIMIT);
+        Await.until("the next term has begun", LIMIT, () -> loop.leaderTerm().orElse(0) > term);
         join();
         loop.post(new Message.RevisionApplied(NODE, state()::revision));
     }

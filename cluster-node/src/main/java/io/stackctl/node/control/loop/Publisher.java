@@ -49,6 +49,7 @@ public final class Publisher implements Store.Listener {
     private volatile EnteringTasks entering = EnteringTasks.NONE;
     private volatile boolean closed;
     private final ContainedNodeStates containedStates;
+    private final TermStartState termStart = new TermStartState();
 
     /** False while {@link #nodeStates} holds only the state: in safe mode, or after a bug that belongs to no service. */
     private volatile boolean hasNodeStates;
@@ -84,6 +85,10 @@ public final class Publisher implements Store.Listener {
     /** Whether the node's desired state may have changed since {@code known}. Check this after reading {@link #nodeStates}. */
     public boolean changedSince(NodePicture known) {
         return lastChanges.concern(known);
+    }
+
+    public TermStartState termStart() {
+        return termStart;
     }
 
     /** The managers' addresses in the latest state. Computed once for all sessions. */
@@ -162,6 +167,7 @@ public final class Publisher implements Store.Listener {
 
     @Override
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
+        termStart.applied(after);
         if (hasNodeStates) {
             entering = entering.next(after, transaction.changes());
             var next = containedStates.next(nodeStates, after, transaction.changes());
@@ -178,6 +184,7 @@ public final class Publisher implements Store.Listener {
     @Override
     public void restored(ClusterState state) {
         entering = EnteringTasks.NONE;
+        termStart.restored();
         publish(state, loop.inSafeMode() ? Optional.empty() : containedStates.compute(state));
     }
 
@@ -188,6 +195,9 @@ public final class Publisher implements Store.Listener {
             quarantines().startLeading();
             if (hasNodeStates) {
                 containedStates.reportFailing(state());
+                if (quarantines().workloads().isEmpty()) {
+                    termStart.termStarted(nodeStates, lastChanges);
+                }
             } else {
                 // The cause may have been removed since: a manager replays old entries when it starts.
                 publish(state(), containedStates.compute(state()));
@@ -199,6 +209,7 @@ public final class Publisher implements Store.Listener {
     @Override
     public void leaderStop() {
         leading = false;
+        termStart.termEnded();
         quarantines().stopLeading();
         post(new Message.LeaderStopped());
     }

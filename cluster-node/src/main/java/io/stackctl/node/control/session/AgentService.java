@@ -259,6 +259,9 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     description.formats());
             var opened = new AgentSession(
                     peer, sessionNumbers.incrementAndGet(), publisher, loop, permits, outbox, peers::voterIncarnation);
+            if (hello.hasResumePoint()) {
+                opened.resumeFrom(hello.getResumePoint());
+            }
             session = Optional.of(opened);
             Optional.ofNullable(sessions.put(node, opened)).ifPresent(AgentSession::end);
             var address = address(hello.getAddress(), stored.get().status().address());

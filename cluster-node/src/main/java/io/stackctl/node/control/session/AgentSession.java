@@ -22,6 +22,7 @@ import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.Heartbeat;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.ReportsAccepted;
+import io.stackctl.wire.proto.ResumePoint;
 import io.stackctl.wire.proto.Welcome;
 import java.time.Duration;
 import java.time.Instant;
@@ -63,6 +64,9 @@ public final class AgentSession {
     private Revision examined = Revision.ZERO;
     /** The last desired state that was computed, if the node has been sent all of it. */
     private Optional<NodePicture> computed = Optional.empty();
+
+    /** The agent's offer, until the first update is computed. */
+    private Optional<ResumePoint> resumePoint = Optional.empty();
 
     private final SessionPause pause = new SessionPause();
 
@@ -125,6 +129,11 @@ public final class AgentSession {
         this.outbox = outbox;
         this.term = loop.leaderTerm();
         this.heartbeatInterval = new HeartbeatInterval(desiredHeartbeat(publisher.nodeStates()));
+    }
+
+    /** Offers the point from which the agent can resume. Call this before {@link #run}. */
+    void resumeFrom(ResumePoint point) {
+        resumePoint = Optional.of(point);
     }
 
     NodeId node() {
@@ -441,6 +450,9 @@ public final class AgentSession {
 
     private Optional<Assignments> nextAssignments(Pictures nodeStates) {
         computed = Optional.empty();
+        var offered = resumePoint;
+        resumePoint = Optional.empty();
+        offered.ifPresent(point -> assignments.resumeFrom(publisher.termStart().find(node, point)));
         var nodeState = nodeStates.picture(node);
         var update = assignments.next(nodeState, nodeStates.state());
         computed = Optional.of(nodeState).filter(_ -> assignments.isComplete());

@@ -5,6 +5,7 @@ import io.stackctl.cluster.ServiceId;
 import io.stackctl.cluster.ServiceLogins;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.containment.Quarantines;
+import io.stackctl.node.control.loop.TermStartState;
 import io.stackctl.node.store.LogFormat;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.AssignedFile;
@@ -40,6 +41,7 @@ final class AssignmentFeed {
     private SortedMap<ServiceId, ServiceLogins> sentLogins = Immutable.emptyMap();
     private long sequence;
     private boolean complete;
+    private boolean sendsResumePoints;
     private final AssignmentGuard guard;
 
     /** Secrets and configs that the node needs but that could not be decrypted. Every revision retries them. */
@@ -59,6 +61,12 @@ final class AssignmentFeed {
         this.contents = new ContentChunks(acceptsChunks);
     }
 
+    /** For an agent that can resume. {@code known} is the state that it has; call this before the first message. */
+    void resumeFrom(Optional<NodePicture> known) {
+        sendsResumePoints = true;
+        lastSent = known;
+    }
+
     /** Whether the last message, or the last check that needed none, covered all that the node needs. */
     boolean isComplete() {
         return complete;
@@ -75,9 +83,16 @@ final class AssignmentFeed {
                 () -> {
                     var message = next(nodeState, logins, withheld, state);
                     complete = true;
-                    return message;
+                    return message.map(assignments -> withResumePoint(assignments, state));
                 },
                 _ -> withoutFailingParts(nodeState, logins, state));
+    }
+
+    private Assignments withResumePoint(Assignments message, ClusterState state) {
+        return TermStartState.pointOf(state)
+                .filter(_ -> sendsResumePoints && !hasChunks())
+                .map(point -> message.toBuilder().setResumePoint(point).build())
+                .orElse(message);
     }
 
     private Optional<Assignments> withoutFailingParts(
@@ -95,7 +110,12 @@ final class AssignmentFeed {
             ClusterState state) {
         var delta = lastSent.map(before -> delta(before, nodeState));
         boolean credentialsUnchanged = logins.equals(sentLogins);
-        if (delta.isPresent() && delta.get().isEmpty() && credentialsUnchanged && undecryptable.equals(withheld)) {
+        boolean unchanged = delta.filter(PictureDelta::isEmpty).isPresent()
+                && credentialsUnchanged
+                && undecryptable.equals(withheld);
+        // Even without changes, the first message confirms the state to the agent.
+        boolean resumed = sequence == 0 && delta.isPresent();
+        if (unchanged && !resumed) {
             return Optional.empty();
         }
         var message = delta.map(changes -> DesiredNodeStateCodec.toMessage(changes, knownTransit(), comparisons))
@@ -109,6 +129,7 @@ final class AssignmentFeed {
         contents.add(message, unsent, referenced, state);
         message.setPrecedence(state.precedence())
                 .setSequence(sequence + 1)
+                .setResumed(resumed)
                 .setRevision(nodeState.revision().value());
         var built = formats < LogFormat.HIGHEST ? FieldFormats.without(message.build(), formats) : message.build();
         sequence++;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.grpc.stub.ServerCallStreamObserver;
+import io.stackctl.cluster.Serving;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.SpecBuilder;
 import io.stackctl.node.control.ControlPlaneFixture;
@@ -14,11 +15,13 @@ import io.stackctl.spec.FileReference;
 import io.stackctl.spec.Immutable;
 import io.stackctl.spec.StackSpec;
 import io.stackctl.wire.SpecCodec;
+import io.stackctl.wire.proto.Assignments;
 import io.stackctl.wire.proto.ContentPiece;
 import io.stackctl.wire.proto.DeployRequest;
 import io.stackctl.wire.proto.ManagerMessage;
 import io.stackctl.wire.proto.NamedContentMessage;
 import io.stackctl.wire.proto.ResolveImageMessage;
+import io.stackctl.wire.proto.ResumePoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -136,6 +139,88 @@ final class AgentSessionTest {
             assertThat(next.await(Duration.ZERO)).isTrue();
             assertThat(another.await(Duration.ZERO)).isFalse();
         }
+    }
+
+    @Test
+    void aNodeResumesWithANewLeaderAndIsSentNothingThatItHas() throws Exception {
+        deploySettled("small");
+        var complete = firstAssignments(Optional.of(ResumePoint.getDefaultInstance()));
+        assertThat(complete.getComplete()).isTrue();
+        assertThat(complete.getContentsCount()).isOne();
+        world.changeLeader();
+
+        var resumed = firstAssignments(Optional.of(complete.getResumePoint()));
+
+        assertThat(resumed.getResumed()).isTrue();
+        assertThat(resumed.getComplete()).isFalse();
+        assertThat(resumed.getTasksList()).isEmpty();
+        assertThat(resumed.getContentsList()).isEmpty();
+    }
+
+    @Test
+    void aNodeThatResumesIsSentWhatChangedSinceTheElection() throws Exception {
+        var point =
+                firstAssignments(Optional.of(ResumePoint.getDefaultInstance())).getResumePoint();
+        world.changeLeader();
+        deploySettled("small");
+
+        var resumed = firstAssignments(Optional.of(point));
+
+        assertThat(resumed.getResumed()).isTrue();
+        assertThat(resumed.getTasksCount()).isOne();
+        assertThat(resumed.getContents(0).getContent().toStringUtf8()).isEqualTo("small");
+    }
+
+    @Test
+    void aNodeThatMissedAChangeBeforeTheElectionIsSentEverything() throws Exception {
+        var point =
+                firstAssignments(Optional.of(ResumePoint.getDefaultInstance())).getResumePoint();
+        deploySettled("small");
+        world.changeLeader();
+
+        assertThat(firstAssignments(Optional.of(point)).getComplete()).isTrue();
+    }
+
+    @Test
+    void aPointFromAnotherBuildOrHistoryIsNotTrusted() throws Exception {
+        var point =
+                firstAssignments(Optional.of(ResumePoint.getDefaultInstance())).getResumePoint();
+        world.changeLeader();
+
+        assertThat(firstAssignments(Optional.of(point)).getResumed()).isTrue();
+        assertThat(List.of(
+                        point.toBuilder().setOrigin("0.9.0/0"),
+                        point.toBuilder().setAt(1),
+                        point.toBuilder().setRevision(-1),
+                        point.toBuilder().setRevision(point.getRevision() + 1_000)))
+                .allMatch(other -> firstAssignments(Optional.of(other.build())).getComplete());
+    }
+
+    @Test
+    void noPointIsSentToAnOlderAgentOrWhileContentIsInTransit() {
+        assertThat(firstAssignments(Optional.empty()).hasResumePoint()).isFalse();
+        deploy(content());
+        assertThat(firstAssignments(Optional.of(ResumePoint.getDefaultInstance()))
+                        .hasResumePoint())
+                .isFalse();
+    }
+
+    private void deploySettled(String content) {
+        deploy(ByteString.copyFromUtf8(content));
+        world.until(
+                "the task serves",
+                state -> state.tasks().values().allMatch(task -> task.serving() instanceof Serving.In));
+    }
+
+    private Assignments firstAssignments(Optional<ResumePoint> offered) {
+        var peer = new Peer(Integer.MAX_VALUE);
+        var session = world.session(new Outbox<>(peer), true);
+        offered.ifPresent(session::resumeFrom);
+        var thread = Thread.ofVirtual().start(session::run);
+        var first = awaitMessage(session, peer, ManagerMessage::hasAssignments);
+        session.end();
+        thread.interrupt();
+        return first.getAssignments();
     }
 
     private static ManagerMessage awaitMessage(AgentSession session, Peer peer, Predicate<ManagerMessage> wanted) {
