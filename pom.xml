@@ -35,7 +35,6 @@
     <immutables.version>2.11.6</immutables.version>
     <jackson.version>3.2.4</jackson.version>
     <jackson2.version>2.20.1</jackson2.version>
-    <jmh.version>1.37</jmh.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jraft.version>1.4.1</jraft.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -131,8 +130,6 @@
 
       <dependency><groupId>org.assertj</groupId><artifactId>assertj-core</artifactId><version>${assertj.version}</version></dependency>
       <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><version>${archunit.version}</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><version>${jmh.version}</version></dependency>
-      <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></dependency>
     </dependencies>
   </dependencyManagement>
 

@@ -1,29 +1,29 @@
 package io.stackctl.benchmark;
 
+import static io.stackctl.benchmark.Benchmark.STACKCTL;
+
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.e2e.BusyDatabases;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Measures backups and restores of a busy PostgreSQL. Run it with {@code docs/benchmarks/run-backups}. */
+/** Measures backups and restores of a busy PostgreSQL. */
 final class BackupMeasurements {
     private static final int SCALE = 30;
     private static final int BACKUPS = 4;
 
     private BackupMeasurements() {}
 
-    /** The argument is the results file. */
-    public static void main(String[] arguments) throws IOException {
-        var figures = new Figures();
+    static void measure(ResultTable table) throws IOException {
         try (var databases = new BusyDatabases()) {
             databases.start(SCALE);
             for (int i = 0; i < BACKUPS; i++) {
-                figures.add(i == 0 ? "first backup" : "incremental backup", time(databases::backUp));
+                table.add(
+                        i == 0 ? "First `backup now`" : "Incremental `backup now`", STACKCTL, time(databases::backUp));
             }
-            figures.add("restore until healthy", time(databases::restore));
+            table.add("`backup restore --as`, until PostgreSQL is healthy", STACKCTL, time(databases::restore));
             databases.checkCopy();
             for (var json :
                     JsonMapper.shared().readTree(databases.restic("snapshots", "--json", "--tag", "stack=live"))) {
@@ -35,12 +35,10 @@ final class BackupMeasurements {
                                         .map(JsonNode::asString)
                                         .toList())
                         .orElseThrow();
-                figures.add("pause", snapshot.pause());
-                figures.add("size", "MiB", snapshot.size() / 1048576.0);
+                table.add("Pause of the container", STACKCTL, snapshot.pause());
+                table.add("Size of the volumes", STACKCTL, "MiB", snapshot.size() / 1048576.0);
             }
         }
-        figures.write(Path.of(arguments[0]));
-        System.exit(0);
     }
 
     private static Duration time(Runnable action) {

@@ -1,24 +1,22 @@
 package io.stackctl.benchmark;
 
+import static io.stackctl.benchmark.Benchmark.STACKCTL;
+
 import io.stackctl.e2e.LabCluster;
 import io.stackctl.e2e.Member;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
-import java.nio.file.Path;
+import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 
-/**
- * Measures a lab cluster of three managers and two workers. The CLI runs in this process, so the figures exclude JVM
- * startup. Run it with {@code docs/benchmarks/run-cluster}; the results are in {@code docs/benchmarks.md}.
- */
+/** Measures a lab cluster of three managers and two workers. The CLI runs in this process, so its startup is excluded. */
 final class ClusterMeasurements {
+    static final String LEADER_LOSS = "From loss of the leader to the next accepted write";
+    static final String WORKER_LOSS = "From loss of a worker to its five tasks running elsewhere";
+    static final String WRITES = "Writes per second with three managers, ";
+    static final int ROUNDS = 3;
+
     private static final Duration LIMIT = LabCluster.LIMIT;
-    private static final List<String> PARTS = List.of("leader", "host", "cut", "join", "memory", "peer");
-    private static final int ELECTIONS = 20;
-    private static final int LOSSES = 5;
-    private static final int JOINS = 6;
-    private static final int TASKS = 100;
 
     /** Runs all tasks on the labeled nodes. */
     private static final String LABELED = """
@@ -32,49 +30,28 @@ final class ClusterMeasurements {
             """.formatted(TestImages.IDLE);
 
     private final LabCluster cluster;
-    private final Figures figures;
+    private final ResultTable table;
 
-    private ClusterMeasurements(LabCluster cluster, Figures figures) {
+    private ClusterMeasurements(LabCluster cluster, ResultTable table) {
         this.cluster = cluster;
-        this.figures = figures;
+        this.table = table;
     }
 
-    /** Arguments: the results file, then the parts to run (default: all). */
-    public static void main(String[] arguments) throws Exception {
-        var parts = arguments.length > 1 ? List.of(arguments).subList(1, arguments.length) : PARTS;
-        var figures = new Figures();
-        var ours = parts.stream().filter(part -> !part.equals("peer")).toList();
-        if (!ours.isEmpty()) {
-            try (var cluster = LabCluster.found(3, 2)) {
-                var measurements = new ClusterMeasurements(cluster, figures);
-                for (var part : ours) {
-                    cluster.restore();
-                    measurements.measure(part);
-                    figures.write(Path.of(arguments[0]));
-                }
-            }
-        }
-        if (parts.contains("peer")) {
-            SwarmClusterMeasurements.measure(figures);
-            figures.write(Path.of(arguments[0]));
-        }
-        System.exit(0);
-    }
-
-    private void measure(String part) throws Exception {
-        switch (part) {
-            case "leader" -> elections();
-            case "host" -> losses("worker host killed", lost -> lost.host().powerOff());
-            case "cut" ->
-                losses("worker cut off", lost -> cluster.lab().fabric().cut(lost.host()));
-            case "join" -> joins();
-            case "memory" -> memory();
-            default -> throw new IllegalArgumentException("no such part: " + part + "; there are " + PARTS);
+    static void measure(ResultTable table) throws Exception {
+        try (var cluster = LabCluster.found(3, 2)) {
+            var measurements = new ClusterMeasurements(cluster, table);
+            // A daemon picks the smaller AOT cache of workers at startup.
+            cluster.member(4).restartDaemon();
+            cluster.awaitWhole();
+            measurements.losses();
+            measurements.memory();
+            measurements.elections();
+            measurements.writes();
         }
     }
 
     private void elections() {
-        for (int round = 0; round < ELECTIONS; round++) {
+        for (int round = 0; round < ROUNDS; round++) {
             var leader = cluster.leader();
             var other = cluster.managersBut(leader).getFirst();
             var name = "election-" + round;
@@ -84,7 +61,7 @@ final class ClusterMeasurements {
                     "a write is accepted",
                     LIMIT,
                     () -> other.runWith("x", "config", "create", name, "-").code() == 0);
-            figures.add("leader kill -9 to the next accepted write", since(begin));
+            table.addSince(LEADER_LOSS, STACKCTL, begin);
             leader.startDaemon();
             leader.awaitDaemon();
             // The node shows as ready throughout. Until it rejoins, killing the next leader would lose the quorum.
@@ -96,12 +73,8 @@ final class ClusterMeasurements {
         }
     }
 
-    private interface Loss {
-        void of(Member member);
-    }
-
-    private void losses(String name, Loss loss) throws Exception {
-        for (int round = 0; round < LOSSES; round++) {
+    private void losses() throws Exception {
+        for (int round = 0; round < ROUNDS; round++) {
             var leader = cluster.leader();
             var from = cluster.member(5);
             var to = cluster.member(4);
@@ -111,9 +84,8 @@ final class ClusterMeasurements {
             // Uses events, because polling for containers would slow down the engine being measured.
             try (var starts = new ContainerStarts(to.host().engine().address(), 5)) {
                 long begin = System.nanoTime();
-                loss.of(from);
-                figures.add(name + ": five tasks run elsewhere", starts.await(begin));
-                figures.add(name + ": first create to the last start", starts.sinceFirstCreate());
+                from.host().powerOff();
+                table.add(WORKER_LOSS, STACKCTL, starts.await(begin));
             }
             leader.good("node", "update", "--label-rm", "pool", id(to));
             cluster.restore();
@@ -128,54 +100,21 @@ final class ClusterMeasurements {
         return cluster.node(cluster.leader(), member).id();
     }
 
-    private void joins() {
-        var worker = cluster.member(5);
-        for (int round = 0; round < JOINS; round++) {
-            var leader = cluster.leader();
-            var former = id(worker);
-            worker.good("swarm", "leave", "--force");
-            leader.good("node", "rm", "--force", former);
-            Await.until(
-                    "the worker has left the cluster",
-                    LIMIT,
-                    () -> worker.listens() && !cluster.nodes(leader).containsKey("host5"));
-            long begin = System.nanoTime();
-            cluster.join(cluster.member(1), worker);
-            figures.add("join a worker, to the end of the command", since(begin));
-            Await.until(
-                    "the worker is ready",
-                    LIMIT,
-                    () -> cluster.node(leader, worker).ready());
-            figures.add("join a worker, to ready in `node ls`", since(begin));
+    private void writes() throws Exception {
+        var socket = cluster.leader().socket().resolveSibling("docker.sock");
+        for (int round = 0; round < ROUNDS; round++) {
+            for (int clients : ConfigWriter.CLIENTS) {
+                table.add(WRITES + ConfigWriter.describe(clients), STACKCTL, "", ConfigWriter.rate(socket, clients));
+            }
         }
     }
 
-    private void memory() throws Exception {
-        // A daemon picks the worker AOT cache at startup. One worker is measured with that cache, the other as it was
-        // when it joined.
-        cluster.member(5).restartDaemonWith();
-        cluster.awaitWhole();
-        memory("idle");
-        cluster.deployed(cluster.leader(), "demo", """
-                services:
-                  web:
-                    image: %s
-                    deploy: {replicas: %d, update_config: {monitor: 1s}}
-                    stop_grace_period: 1s
-                """.formatted(TestImages.IDLE, TASKS));
-        memory(TASKS + " tasks");
+    private void memory() throws IOException {
+        table.add("Resident memory of the leader's daemon", STACKCTL, "MiB", resident(cluster.leader()));
+        table.add("Resident memory of a worker's daemon", STACKCTL, "MiB", resident(cluster.member(4)));
     }
 
-    private void memory(String state) throws Exception {
-        for (var member : cluster.members()) {
-            var role =
-                    member == cluster.leader() ? "leader" : cluster.managers().contains(member) ? "manager" : "worker";
-            new DaemonMemory(member.daemon().pid())
-                    .into(figures, state + ", " + role + (member == cluster.member(5) ? " after a restart" : ""));
-        }
-    }
-
-    private static Duration since(long begin) {
-        return Duration.ofNanos(System.nanoTime() - begin);
+    private static double resident(Member member) throws IOException {
+        return Benchmark.mebibytes(member.daemon().pid(), "VmRSS");
     }
 }

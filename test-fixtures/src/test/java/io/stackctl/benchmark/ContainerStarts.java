@@ -13,7 +13,7 @@ final class ContainerStarts implements AutoCloseable {
 
     private final CountDownLatch missing;
     private final Process events;
-    private volatile long firstCreate;
+    private volatile long firstStart;
     private volatile long lastStart;
 
     /** {@code engine} is the engine's address. */
@@ -25,9 +25,9 @@ final class ContainerStarts implements AutoCloseable {
                         engine,
                         "events",
                         "--since",
-                        String.valueOf(Instant.now().getEpochSecond()),
+                        Instant.now().toString(),
                         "--filter",
-                        "type=container",
+                        "event=start",
                         "--format",
                         "{{.Status}}")
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
@@ -37,23 +37,21 @@ final class ContainerStarts implements AutoCloseable {
 
     private void listen() {
         try {
-            events.inputReader().lines().forEach(this::count);
+            events.inputReader().lines().forEach(_ -> count());
         } catch (UncheckedIOException closed) {
             return; // The events process was stopped.
         }
     }
 
-    private void count(String action) {
-        long now = System.nanoTime();
-        if (action.equals("create") && firstCreate == 0) {
-            firstCreate = now;
+    private void count() {
+        lastStart = System.nanoTime();
+        if (firstStart == 0) {
+            firstStart = lastStart;
         }
-        if (action.equals("start")) {
-            lastStart = now;
-            missing.countDown();
-        }
+        missing.countDown();
     }
 
+    /** Returns the time from {@code begin}, a {@link System#nanoTime} value, to the last start. */
     Duration await(long begin) throws InterruptedException {
         if (!missing.await(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
             throw new IllegalStateException(missing.getCount() + " containers did not start");
@@ -61,8 +59,8 @@ final class ContainerStarts implements AutoCloseable {
         return Duration.ofNanos(lastStart - begin);
     }
 
-    Duration sinceFirstCreate() {
-        return Duration.ofNanos(lastStart - firstCreate);
+    Duration untilFirst(long begin) {
+        return Duration.ofNanos(firstStart - begin);
     }
 
     @Override

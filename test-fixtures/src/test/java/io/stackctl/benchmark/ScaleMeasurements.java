@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -15,14 +14,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
-/**
- * Measures three manager processes with a {@link SimulatedFleet}. Run it with {@code docs/benchmarks/run-scale}; the
- * results are in {@code docs/benchmarks.md}.
- */
+/** Measures three manager processes with a {@link SimulatedFleet}. */
 final class ScaleMeasurements {
     private static final Duration LIMIT = Duration.ofMinutes(15);
     private static final int TASKS_PER_NODE = 50;
@@ -30,7 +24,6 @@ final class ScaleMeasurements {
     private static final int REPLICAS = 50;
     private static final int DEPLOYS_IN_FLIGHT = 2;
     private static final int ROUNDS = 5;
-    private static final Pattern PEAK_MEMORY = Pattern.compile("VmHWM:\\s+(\\d+) kB");
 
     static final String ROLLING = """
             services:
@@ -64,24 +57,18 @@ final class ScaleMeasurements {
         this.leader = managers.getFirst();
     }
 
-    /** Arguments: the results file, then the numbers of nodes, each a multiple of 20 (default: 200 and 2000). */
-    public static void main(String[] arguments) throws Exception {
-        var sizes = arguments.length > 1
-                ? Stream.of(arguments).skip(1).map(Integer::parseInt).toList()
-                : List.of(200, 2_000);
+    /** {@code arguments} are numbers of nodes, each a multiple of 20 (default: 200 and 2000). */
+    static void measure(ResultTable table, List<String> arguments) throws Exception {
+        var sizes = arguments.isEmpty()
+                ? List.of(200, 2_000)
+                : arguments.stream().map(Integer::parseInt).toList();
         if (sizes.stream().anyMatch(nodes -> nodes < 40 || nodes * TASKS_PER_NODE % STACK_TASKS != 0)) {
             throw new IllegalArgumentException(
                     "the number of nodes must be a multiple of 20, and at least 40: " + sizes);
         }
-        var table = new ResultTable();
-        try {
-            for (int nodes : sizes) {
-                measure(table, nodes);
-            }
-        } finally {
-            table.finish(Path.of(arguments[0]));
+        for (int nodes : sizes) {
+            measure(table, nodes);
         }
-        System.exit(0);
     }
 
     private static void measure(ResultTable table, int nodes) throws Exception {
@@ -260,7 +247,7 @@ final class ScaleMeasurements {
                 .findFirst();
     }
 
-    /** Records the duration of the step, and the CPU time of the busiest manager. */
+    /** Records the duration of the step, and prints the CPU time of the busiest manager. */
     private Duration phase(String name, Step step) throws Exception {
         var before = new HashMap<Long, Duration>();
         managers.forEach(manager -> before.put(manager.pid(), cpuTime(manager.pid())));
@@ -269,14 +256,13 @@ final class ScaleMeasurements {
         step.run();
         var took = since(begin);
         table.add(name, column, took);
-        table.add(
-                name + ": manager CPU",
-                column,
-                managers.stream()
-                        .map(manager -> cpuTime(manager.pid()).minus(before.getOrDefault(manager.pid(), Duration.ZERO)))
-                        .max(Duration::compareTo)
-                        .orElseThrow());
-        System.out.printf("sent to nodes: %,d MiB%n", (fleet.totals().bytes().sum() - bytes) >> 20);
+        var busiest = managers.stream()
+                .map(manager -> cpuTime(manager.pid()).minus(before.getOrDefault(manager.pid(), Duration.ZERO)))
+                .max(Duration::compareTo)
+                .orElseThrow();
+        System.out.printf(
+                "CPU time of the busiest manager: %s; sent to nodes: %,d MiB%n",
+                busiest, (fleet.totals().bytes().sum() - bytes) >> 20);
         return took;
     }
 
@@ -287,14 +273,7 @@ final class ScaleMeasurements {
     }
 
     private static double peakMemory(Installation manager) throws IOException {
-        var status = Files.readString(Path.of("/proc/" + manager.pid() + "/status"));
-        return Long.parseLong(PEAK_MEMORY
-                        .matcher(status)
-                        .results()
-                        .findFirst()
-                        .orElseThrow()
-                        .group(1))
-                / 1024.0;
+        return Benchmark.mebibytes(manager.pid(), "VmHWM");
     }
 
     private Duration deploy(String stack, String compose) throws IOException {

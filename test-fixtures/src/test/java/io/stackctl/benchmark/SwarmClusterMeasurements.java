@@ -1,12 +1,18 @@
 package io.stackctl.benchmark;
 
+import static io.stackctl.benchmark.Benchmark.SWARM;
+import static io.stackctl.benchmark.ClusterMeasurements.ROUNDS;
+
 import io.stackctl.e2e.LabCluster;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.engine.TestImages;
 import io.stackctl.fixtures.lab.Host;
 import io.stackctl.fixtures.lab.Lab;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,29 +22,27 @@ import java.util.concurrent.TimeUnit;
 final class SwarmClusterMeasurements implements AutoCloseable {
     private static final Duration LIMIT = LabCluster.LIMIT;
     private static final int MANAGERS = 3;
-    private static final int ROUNDS = 3;
     private static final int TASKS = 5;
 
     private final Lab lab;
-    private final Figures figures;
+    private final ResultTable table;
 
-    private SwarmClusterMeasurements(Lab lab, Figures figures) {
+    private SwarmClusterMeasurements(Lab lab, ResultTable table) {
         this.lab = lab;
-        this.figures = figures;
+        this.table = table;
     }
 
-    static void measure(Figures figures) throws Exception {
+    static void measure(ResultTable table) throws Exception {
         // Swarm mode is incompatible with live-restore.
-        try (var cluster = new SwarmClusterMeasurements(Lab.start(MANAGERS + 2, List.of()), figures)) {
+        try (var cluster = new SwarmClusterMeasurements(Lab.start(MANAGERS + 2, List.of()), table)) {
             cluster.found();
             for (int round = 0; round < ROUNDS; round++) {
-                cluster.loss("worker host killed", round, Host::powerOff);
-                cluster.loss(
-                        "worker cut off", round, host -> cluster.lab.fabric().cut(host));
+                cluster.loss(round);
             }
             for (int round = 0; round < ROUNDS; round++) {
                 cluster.election(round);
             }
+            cluster.writes();
         }
     }
 
@@ -82,11 +86,17 @@ final class SwarmClusterMeasurements implements AutoCloseable {
         }
     }
 
-    private interface Loss {
-        void of(Host host);
+    private void writes() throws Exception {
+        var socket = Path.of(URI.create(leader().engine().address()).getPath());
+        for (int round = 0; round < ROUNDS; round++) {
+            for (int clients : ConfigWriter.CLIENTS) {
+                var row = ClusterMeasurements.WRITES + ConfigWriter.describe(clients);
+                table.add(row, SWARM, "", ConfigWriter.rate(socket, clients));
+            }
+        }
     }
 
-    private void loss(String name, int round, Loss loss) throws Exception {
+    private void loss(int round) throws Exception {
         var service = "web" + round;
         docker(host(1), "node", "update", "--label-add", "pool=a", "host5");
         docker(
@@ -104,18 +114,16 @@ final class SwarmClusterMeasurements implements AutoCloseable {
                 TestImages.IDLE);
         Await.until("the swarm's tasks run", LIMIT, () -> containers(host(5)) == TASKS);
         docker(host(1), "node", "update", "--label-add", "pool=a", "host4");
-        long begin = System.nanoTime();
-        loss.of(host(5));
-        Await.until("the swarm's tasks run elsewhere", LIMIT, () -> containers(host(4)) == TASKS);
-        figures.add("peer, " + name + ": five tasks run elsewhere", Duration.ofNanos(System.nanoTime() - begin));
+        try (var starts = new ContainerStarts(host(4).engine().address(), TASKS)) {
+            long begin = System.nanoTime();
+            host(5).powerOff();
+            table.add(ClusterMeasurements.WORKER_LOSS, SWARM, starts.await(begin));
+        }
         docker(host(1), "service", "rm", service);
         docker(host(1), "node", "update", "--label-rm", "pool", "host4");
-        lab.fabric().heal();
-        if (!host(5).isOn()) {
-            host(5).powerOn();
-            host(5).engine().start();
-            host(5).engine().awaitResponse();
-        }
+        host(5).powerOn();
+        host(5).engine().start();
+        host(5).engine().awaitResponse();
         awaitReady();
         Await.until("the swarm's tasks are gone", LIMIT, () -> containers(host(4)) + containers(host(5)) == 0);
     }
@@ -131,17 +139,18 @@ final class SwarmClusterMeasurements implements AutoCloseable {
                 .filter(host -> host != leader)
                 .findFirst()
                 .orElseThrow();
+        var content = Files.writeString(other.directory().resolve("content"), "x");
         leader.engine().kill();
         long begin = System.nanoTime();
         Await.until("the swarm accepts a write", LIMIT, () -> {
             try {
-                docker(other, "network", "create", "--driver", "overlay", "election-" + round);
+                docker(other, "config", "create", "election-" + round + "-" + System.nanoTime(), content.toString());
                 return true;
             } catch (IOException | IllegalStateException notYet) {
                 return false;
             }
         });
-        figures.add("peer, leader kill -9 to the next accepted write", Duration.ofNanos(System.nanoTime() - begin));
+        table.addSince(ClusterMeasurements.LEADER_LOSS, SWARM, begin);
         leader.engine().start();
         leader.engine().awaitResponse();
         awaitReady();

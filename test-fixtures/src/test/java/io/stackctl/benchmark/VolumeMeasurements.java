@@ -4,36 +4,27 @@ import io.stackctl.e2e.LabCluster;
 import io.stackctl.e2e.Member;
 import io.stackctl.fixtures.Await;
 import io.stackctl.fixtures.Commands;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Compares {@code volume move} with {@code tar | tar} over plain TCP between the same two lab hosts. Run it with
- * {@code docs/benchmarks/run-volumes}.
- */
+/** Compares {@code volume move} with {@code tar | tar} over plain TCP between the same two lab hosts. */
 final class VolumeMeasurements {
-    private static final int MEGABYTES = 2048;
-    private static final int ROUNDS = 2;
+    private static final int MEGABYTES = 1024;
+    private static final int ROUNDS = 3;
 
     private final LabCluster cluster;
-    private final Figures figures = new Figures();
+    private final ResultTable table;
 
-    private VolumeMeasurements(LabCluster cluster) {
+    private VolumeMeasurements(LabCluster cluster, ResultTable table) {
         this.cluster = cluster;
+        this.table = table;
     }
 
-    /** The argument is the results file. */
-    public static void main(String[] arguments) throws IOException {
+    static void measure(ResultTable table) {
         try (var cluster = LabCluster.found(1, 2)) {
-            var measurements = new VolumeMeasurements(cluster);
-            measurements.measure();
-            measurements.figures.write(Path.of(arguments[0]));
+            new VolumeMeasurements(cluster, table).measure();
         }
-        System.exit(0);
     }
 
     private void measure() {
@@ -46,29 +37,24 @@ final class VolumeMeasurements {
         // The size of PostgreSQL's WAL segments.
         source.host().run("cd %s; head -c %dM /dev/urandom | split -b 16M; sync".formatted(data(source), MEGABYTES));
         cluster.member(1).good("volume", "move", "--use-existing", "big", source.name());
-        memory("before");
         for (int round = 0; round < ROUNDS; round++) {
-            for (var target : List.of(cluster.member(1), cluster.member(3))) {
-                var route = target == cluster.member(1) ? "worker to leader" : "worker to worker";
-                tar(route, source, target);
-                move(route, source, target);
-            }
-            memory("after " + (round + 1) * 2 + " moves");
+            tar(source, cluster.member(3));
+            move(source, cluster.member(3));
         }
     }
 
-    private void move(String route, Member source, Member target) {
+    private void move(Member source, Member target) {
         var manager = cluster.member(1);
         long begin = System.nanoTime();
         manager.good("volume", "move", "big", target.name());
-        speed(route + ": volume move", begin);
+        speed("`volume move`", begin);
         manager.good("volume", "move", "--use-existing", "big", source.name());
         manager.good("volume", "rm", "--node", target.name(), "big");
         target.host().run("sync");
     }
 
     /** Both programs get the socket itself, so no other process copies the data. */
-    private void tar(String route, Member source, Member target) {
+    private void tar(Member source, Member target) {
         var copy = target.host().directory().resolve("copy");
         target.host().run("mkdir " + copy);
         var receiver = target.host()
@@ -93,29 +79,13 @@ final class VolumeMeasurements {
                 .run("bash -c 'tar -C %s -cf - . > /dev/tcp/%s/9000'"
                         .formatted(data(source), target.host().address()));
         Await.until("tar has exited", LabCluster.LIMIT, () -> !receiver.alive());
-        speed(route + ": tar | tar", begin);
         target.host().run("sync -f " + copy);
-        speed(route + ": tar | tar, then sync", begin);
+        speed("`tar` over TCP, then `sync`", begin);
         target.host().run("[ $(du -sm %1$s | cut -f1) -ge %2$d ]; rm -r %1$s; sync".formatted(copy, MEGABYTES));
     }
 
     private void speed(String name, long begin) {
-        figures.add(name, "MiB/s", MEGABYTES * 1e9 / (System.nanoTime() - begin));
-    }
-
-    private void memory(String when) {
-        for (var member : cluster.members()) {
-            try {
-                Files.readAllLines(Path.of("/proc/" + member.daemon().pid() + "/status")).stream()
-                        .filter(line -> line.startsWith("VmHWM:"))
-                        .forEach(line -> figures.add(
-                                "peak memory of " + member.name() + " " + when,
-                                "MiB",
-                                Long.parseLong(line.replaceAll("\\D", "")) / 1024.0));
-            } catch (IOException failure) {
-                throw new UncheckedIOException(failure);
-            }
-        }
+        table.add("Copying a volume between two workers", name, "MiB/s", MEGABYTES * 1e9 / (System.nanoTime() - begin));
     }
 
     private static Path data(Member member) {

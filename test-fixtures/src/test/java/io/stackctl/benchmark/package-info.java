@@ -1,7 +1,4 @@
-/**
- * Benchmarks, which the scripts in {@code docs/benchmarks} run. A {@code *Benchmark} measures pure functions with JMH; the
- * others measure real daemons and engines, with the fixtures of the end-to-end tests.
- */
+/** The benchmarks of {@code docs/benchmarks/run}. They measure real daemons and engines, with the fixtures of the end-to-end tests. */
 @NullMarked
 package io.stackctl.benchmark;
 

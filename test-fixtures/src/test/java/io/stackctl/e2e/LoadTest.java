@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** No request fails while a service changes. {@code docs/benchmarks/run-updates} runs a longer version. */
+/** No request fails while a service changes. {@code docs/benchmarks/run requests} runs a longer version. */
 @Tag("e2e")
 class LoadTest {
     private static final int REQUESTS = 1_000;

@@ -1,0 +1,54 @@
+package io.stackctl.benchmark;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Runs one benchmark for {@code docs/benchmarks/run}. */
+final class Benchmark {
+    static final String STACKCTL = "stackctl";
+    static final String SWARM = "Swarm mode";
+
+    private Benchmark() {}
+
+    /** Arguments: the commit, or an empty string to store no results; the benchmark's name; its parts or sizes. */
+    public static void main(String[] arguments) {
+        var table = new ResultTable(arguments[0]);
+        var name = arguments[1];
+        var parts = List.of(arguments).subList(2, arguments.length);
+        int exitCode = 0;
+        try {
+            switch (name) {
+                case "engine" -> EngineComparison.measure(table, parts);
+                case "cluster" -> {
+                    ClusterMeasurements.measure(table);
+                    SwarmClusterMeasurements.measure(table);
+                }
+                case "requests" -> RequestMeasurements.measure(table);
+                case "scale" -> ScaleMeasurements.measure(table, parts);
+                case "volumes" -> VolumeMeasurements.measure(table);
+                case "backups" -> BackupMeasurements.measure(table);
+                default -> throw new IllegalArgumentException("no such benchmark: " + name);
+            }
+            if (!table.commit().isEmpty() && parts.isEmpty()) {
+                table.write(ResultPages.file(name));
+            }
+        } catch (Exception | AssertionError failure) {
+            failure.printStackTrace();
+            exitCode = 1;
+        }
+        System.out.print("\n" + table.markdown());
+        // The fixtures leave threads running, and clean up in shutdown hooks.
+        System.exit(exitCode);
+    }
+
+    /** Reads a memory figure of a process, such as {@code VmRSS}. */
+    static double mebibytes(long pid, String field) throws IOException {
+        var line = Files.readAllLines(Path.of("/proc/" + pid + "/status")).stream()
+                .filter(entry -> entry.startsWith(field + ":"))
+                .findFirst()
+                .orElseThrow();
+        return Long.parseLong(line.replaceAll("\\D", "")) / 1024.0;
+    }
+}

@@ -1,0 +1,59 @@
+package io.stackctl.benchmark;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Generates the tables of figures in the manual from the results files. A table ends at {@code <!-- end -->}. After
+ * {@code <!-- results of NAME -->} it has every row of that benchmark. After {@code <!-- rows of NAME... -->} it keeps
+ * the rows that it has, and takes their figures from those benchmarks.
+ */
+final class ResultPages {
+    private static final Path HOME = Path.of("..");
+    static final List<Path> PAGES = List.of(HOME.resolve("docs/benchmarks.md"), HOME.resolve("README.md"));
+
+    private static final Pattern TABLE =
+            Pattern.compile("(<!-- (results|rows) of ([a-z ]+) -->\n)(.*?)(?=<!-- end -->)", Pattern.DOTALL);
+    private static final Pattern ROW = Pattern.compile("(?m)^\\| (?!Measurement|---)(.+?) \\|");
+
+    private ResultPages() {}
+
+    static Path file(String benchmark) {
+        return HOME.resolve("docs/benchmarks/" + benchmark + ".json");
+    }
+
+    public static void main(String[] arguments) throws IOException {
+        for (var page : PAGES) {
+            Files.writeString(page, generate(Files.readString(page)));
+        }
+    }
+
+    static String generate(String page) {
+        return TABLE.matcher(page).replaceAll(block -> Matcher.quoteReplacement(block.group(1) + table(block)));
+    }
+
+    private static String table(MatchResult block) {
+        if (block.group(2).equals("results")) {
+            var results = ResultTable.read(file(block.group(3)));
+            return results.markdown() + "\nMeasured at commit " + results.commit() + ".\n";
+        }
+        var cells = new ArrayList<ResultTable.Cell>();
+        for (var benchmark : block.group(3).split(" ", -1)) {
+            cells.addAll(ResultTable.read(file(benchmark)).cells());
+        }
+        var selected = new ResultTable("");
+        ROW.matcher(block.group(4)).results().map(row -> row.group(1)).forEach(row -> {
+            var found = cells.stream().filter(cell -> cell.row().equals(row)).toList();
+            if (!selected.cells().addAll(found)) {
+                throw new IllegalStateException("no results file of " + block.group(3) + " has the row: " + row);
+            }
+        });
+        return selected.markdown() + "\n";
+    }
+}

@@ -1,0 +1,36 @@
+package io.stackctl.benchmark;
+
+import io.stackctl.e2e.SwarmBaseline;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+record SwarmOrchestrator(SwarmBaseline swarm, Path file) implements Orchestrator {
+    @Override
+    public String name() {
+        return Benchmark.SWARM;
+    }
+
+    @Override
+    public void deploy(Workload workload) throws IOException {
+        Files.writeString(file, workload.composeFile());
+        swarm.docker("stack", "deploy", "--detach=false", "--resolve-image", "never", "-c", file.toString(), "demo");
+    }
+
+    @Override
+    public void listTasks() throws IOException {
+        swarm.docker("stack", "ps", "demo");
+    }
+
+    @Override
+    public void checkFile() throws IOException {
+        swarm.docker("stack", "config", "-c", file.toString());
+    }
+
+    @Override
+    public void remove() throws IOException {
+        swarm.docker("stack", "rm", "demo");
+        swarm.awaitNothing();
+        swarm.awaitNoNetwork("demo_default");
+    }
+}
