@@ -184,7 +184,7 @@ public final class Publisher implements Store.Listener {
     @Override
     public void restored(ClusterState state) {
         entering = EnteringTasks.NONE;
-        termStart.restored();
+        termStart.restored(state);
         publish(state, loop.inSafeMode() ? Optional.empty() : containedStates.compute(state));
     }
 
@@ -195,7 +195,8 @@ public final class Publisher implements Store.Listener {
             quarantines().startLeading();
             if (hasNodeStates) {
                 containedStates.reportFailing(state());
-                if (quarantines().workloads().isEmpty()) {
+                // The substitutes for a quarantined workload differ between managers.
+                if (quarantines().workloads().isEmpty() && state().quarantines().isEmpty()) {
                     termStart.termStarted(nodeStates, lastChanges);
                 }
             } else {

@@ -10,7 +10,7 @@ import io.stackctl.wire.Build;
 import io.stackctl.wire.Nanos;
 import io.stackctl.wire.proto.ResumePoint;
 import java.time.Duration;
-import java.time.Instant;
+import java.util.Arrays;
 import java.util.Optional;
 
 /*
@@ -22,44 +22,60 @@ public final class TermStartState {
     /** Keeping an old state costs memory, and the nodes that were up have reconnected by then. */
     private static final Duration RETENTION = Duration.ofMinutes(10);
 
-    private record Start(Pictures nodeStates, LastChanges changes, Instant historySince, long nanoTime) {}
+    /** A node whose last update is more revisions ago than this gets its complete state. */
+    private static final int REMEMBERED_REVISIONS = 16_384;
+
+    /** Another build may derive other desired states. */
+    private static final String ORIGIN = Build.CURRENT.toString();
+
+    /**
+     * The times of the latest revisions, indexed by revision. A restore or a recovery from loss of quorum reuses
+     * revisions, so only the time shows that a point belongs to this history.
+     */
+    private final long[] times = new long[REMEMBERED_REVISIONS];
 
     private volatile Optional<Start> start = Optional.empty();
 
-    /**
-     * The time of the first transaction since the state was loaded. Two restores of one backup reuse the same revisions,
-     * so an earlier point may belong to another history.
-     */
-    private Optional<Instant> historySince = Optional.empty();
+    private static final class Start {
+        final Pictures nodeStates;
+        final LastChanges changes;
+        final long[] times;
+        final long nanoTime = System.nanoTime();
 
-    /** Returns empty while a quarantine may have replaced parts of the desired node states, on this manager only. */
-    public static Optional<ResumePoint> pointOf(ClusterState state) {
-        return state.quarantines().isEmpty()
-                ? Optional.of(ResumePoint.newBuilder()
-                        .setOrigin(origin(state))
-                        .setRevision(state.revision().value())
-                        .setAt(Nanos.of(state.at()))
-                        .build())
-                : Optional.empty();
+        Start(Pictures nodeStates, LastChanges changes, long[] times) {
+            this.nodeStates = nodeStates;
+            this.changes = changes;
+            this.times = times.clone();
+        }
+
+        boolean follows(ResumePoint point) {
+            long age = nodeStates.state().revision().value() - point.getRevision();
+            return point.getOrigin().equals(ORIGIN)
+                    && point.getRevision() > 0
+                    && age >= 0
+                    && age < REMEMBERED_REVISIONS
+                    && times[index(point.getRevision())] == point.getAt();
+        }
     }
 
-    /** Another build may derive other desired states, and a recovery from loss of quorum reuses revisions. */
-    private static String origin(ClusterState state) {
-        return Build.CURRENT + "/" + (state.precedence() - state.revision().value());
+    public static ResumePoint pointOf(ClusterState state) {
+        return ResumePoint.newBuilder()
+                .setOrigin(ORIGIN)
+                .setRevision(state.revision().value())
+                .setAt(Nanos.of(state.at()))
+                .build();
     }
 
     /** Returns the desired state that the node received at that point, if this manager is sure of it. */
     public Optional<NodePicture> find(NodeId node, ResumePoint point) {
-        return start.filter(known -> {
-                    var state = known.nodeStates().state();
-                    return point.getOrigin().equals(origin(state))
-                            && point.getAt() >= Nanos.of(known.historySince())
-                            && point.getRevision() >= 0
-                            && point.getRevision() <= state.revision().value();
-                })
-                .flatMap(known -> Optional.of(known.nodeStates().picture(node))
+        return start.filter(known -> known.follows(point))
+                .flatMap(known -> Optional.of(known.nodeStates.picture(node))
                         .filter(nodeState ->
-                                !known.changes().concern(atRevision(nodeState, new Revision(point.getRevision())))));
+                                !known.changes.concern(atRevision(nodeState, new Revision(point.getRevision())))));
+    }
+
+    private static int index(long revision) {
+        return Math.floorMod(revision, REMEMBERED_REVISIONS);
     }
 
     private static NodePicture atRevision(NodePicture nodeState, Revision revision) {
@@ -73,9 +89,7 @@ public final class TermStartState {
     }
 
     void termStarted(Pictures nodeStates, LastChanges changes) {
-        start = historySince
-                .filter(_ -> nodeStates.state().quarantines().isEmpty())
-                .map(since -> new Start(nodeStates, changes, since, System.nanoTime()));
+        start = Optional.of(new Start(nodeStates, changes, times));
     }
 
     void termEnded() {
@@ -83,14 +97,13 @@ public final class TermStartState {
     }
 
     void applied(ClusterState after) {
-        if (historySince.isEmpty()) {
-            historySince = Optional.of(after.at());
-        }
-        start = start.filter(known -> System.nanoTime() - known.nanoTime() < RETENTION.toNanos());
+        times[index(after.revision().value())] = Nanos.of(after.at());
+        start = start.filter(known -> System.nanoTime() - known.nanoTime < RETENTION.toNanos());
     }
 
-    void restored() {
-        historySince = Optional.empty();
+    void restored(ClusterState state) {
         start = Optional.empty();
+        Arrays.fill(times, 0);
+        applied(state);
     }
 }

@@ -43,6 +43,7 @@ final class AssignmentFeed {
     private boolean complete;
     private boolean sendsResumePoints;
     private final AssignmentGuard guard;
+    private final Quarantines quarantines;
 
     /** Secrets and configs that the node needs but that could not be decrypted. Every revision retries them. */
     private SortedSet<AssignedFile.ContentKey> withheld = new TreeSet<>();
@@ -56,6 +57,7 @@ final class AssignmentFeed {
      */
     AssignmentFeed(boolean acceptsChunks, int formats, Comparisons comparisons, Quarantines quarantines) {
         this.guard = new AssignmentGuard(quarantines);
+        this.quarantines = quarantines;
         this.comparisons = comparisons;
         this.formats = formats;
         this.contents = new ContentChunks(acceptsChunks);
@@ -89,10 +91,13 @@ final class AssignmentFeed {
     }
 
     private Assignments withResumePoint(Assignments message, ClusterState state) {
-        return TermStartState.pointOf(state)
-                .filter(_ -> sendsResumePoints && !hasChunks())
-                .map(point -> message.toBuilder().setResumePoint(point).build())
-                .orElse(message);
+        boolean resumable =
+                sendsResumePoints && !hasChunks() && quarantines.workloads().isEmpty();
+        return resumable
+                ? message.toBuilder()
+                        .setResumePoint(TermStartState.pointOf(state))
+                        .build()
+                : message;
     }
 
     private Optional<Assignments> withoutFailingParts(

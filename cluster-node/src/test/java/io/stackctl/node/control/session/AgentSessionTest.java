@@ -190,7 +190,8 @@ final class AgentSessionTest {
         assertThat(firstAssignments(Optional.of(point)).getResumed()).isTrue();
         assertThat(List.of(
                         point.toBuilder().setOrigin("0.9.0/0"),
-                        point.toBuilder().setAt(1),
+                        point.toBuilder().setAt(point.getAt() - 1),
+                        point.toBuilder().setAt(point.getAt() + 1),
                         point.toBuilder().setRevision(-1),
                         point.toBuilder().setRevision(point.getRevision() + 1_000)))
                 .allMatch(other -> firstAssignments(Optional.of(other.build())).getComplete());
