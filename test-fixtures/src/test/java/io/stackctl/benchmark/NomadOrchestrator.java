@@ -18,8 +18,26 @@ final class NomadOrchestrator implements Orchestrator, AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String NETWORK = "nomad_default";
 
+    private final TestEngine engine;
+    private final Path job;
+    private final int port = FreePorts.next();
+    private final Process agent;
+    private boolean hasNetwork;
+
+    NomadOrchestrator(TestEngine engine, Path directory) throws IOException {
+        this.engine = engine;
+        this.job = directory.resolve("demo.hcl");
+        var configuration = Files.writeString(directory.resolve("agent.hcl"), configuration(directory));
+        this.agent = command("agent", "-config", configuration.toString())
+                .redirectOutput(directory.resolve("agent.log").toFile())
+                .start();
+        Runtime.getRuntime().addShutdownHook(new Thread(agent::destroyForcibly));
+        Await.until("Nomad is ready; its log is in " + directory, LIMIT, this::isReady);
+    }
+
     /** By default, the agent would contact cloud metadata services, Consul, Vault and an update server. */
-    private static final String CONFIGURATION = """
+    private String configuration(Path directory) {
+        return """
             data_dir = "%s"
             bind_addr = "127.0.0.1"
             disable_update_check = true
@@ -57,10 +75,12 @@ final class NomadOrchestrator implements Orchestrator, AutoCloseable {
                 gc { image = false }
               }
             }
-            """;
+            """.formatted(directory.resolve("data"), port, FreePorts.next(), FreePorts.next(), engine.host());
+    }
 
     /** Like the other tools, the job leaves logs to the engine and continues an update once the new tasks run. */
-    private static final String JOB = """
+    private static String job(Workload workload) {
+        return """
             job "demo" {
               group "web" {
                 count = %d
@@ -84,26 +104,8 @@ final class NomadOrchestrator implements Orchestrator, AutoCloseable {
                 }
               }
             }
-            """;
-
-    private final TestEngine engine;
-    private final Path job;
-    private final int port = FreePorts.next();
-    private final Process agent;
-    private boolean hasNetwork;
-
-    NomadOrchestrator(TestEngine engine, Path directory) throws IOException {
-        this.engine = engine;
-        this.job = directory.resolve("demo.hcl");
-        var configuration = Files.writeString(
-                directory.resolve("agent.hcl"),
-                CONFIGURATION.formatted(
-                        directory.resolve("data"), port, FreePorts.next(), FreePorts.next(), engine.host()));
-        this.agent = command("agent", "-config", configuration.toString())
-                .redirectOutput(directory.resolve("agent.log").toFile())
-                .start();
-        Runtime.getRuntime().addShutdownHook(new Thread(agent::destroyForcibly));
-        Await.until("Nomad is ready; its log is in " + directory, LIMIT, this::isReady);
+            """.formatted(
+                workload.replicas(), TestImages.IDLE, workload.ownNetwork() ? NETWORK : "bridge", workload.version());
     }
 
     private boolean isReady() {
@@ -125,8 +127,7 @@ final class NomadOrchestrator implements Orchestrator, AutoCloseable {
             engine.client().createNetworkCmd().withName(NETWORK).exec();
             hasNetwork = true;
         }
-        var network = workload.ownNetwork() ? NETWORK : "bridge";
-        Files.writeString(job, JOB.formatted(workload.replicas(), TestImages.IDLE, network, workload.version()));
+        Files.writeString(job, job(workload));
         run("job", "run", job.toString());
     }
 
