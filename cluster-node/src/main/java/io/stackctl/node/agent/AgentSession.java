@@ -342,14 +342,14 @@ final class AgentSession {
         try {
             while (true) {
                 wakeUp.await(heartbeatInterval);
-                boolean sent = sendPending();
-                if (isStopping()) {
+                var last = sendPending();
+                if (last.filter(AgentMessage::hasGoodbye).isPresent()) {
                     // The manager closes the session after the Goodbye. Closing it here would discard messages in
                     // flight.
                     session.finish();
                     return;
                 }
-                if (!sent) {
+                if (last.isEmpty()) {
                     send(AgentMessage.newBuilder()
                             .setHeartbeat(Heartbeat.getDefaultInstance())
                             .build());
@@ -363,21 +363,17 @@ final class AgentSession {
         }
     }
 
-    private synchronized boolean isStopping() {
-        return goodbye.isPresent();
-    }
-
-    /** Sends all pending messages and returns whether there were any. */
-    private boolean sendPending() throws LinkBroken, InterruptedException {
-        boolean sent = false;
+    /** Sends all pending messages, and returns the last of them. */
+    private Optional<AgentMessage> sendPending() throws LinkBroken, InterruptedException {
+        var last = Optional.<AgentMessage>empty();
         for (var message = next(); message.isPresent(); message = next()) {
             send(message.get());
-            sent = true;
+            last = message;
             if (message.get().hasGoodbye()) {
-                return true;
+                break;
             }
         }
-        return sent;
+        return last;
     }
 
     /** Returns the most urgent pending message. */
