@@ -31,7 +31,8 @@ final class Benchmark {
                 case "backups" -> BackupMeasurements.measure(table);
                 default -> throw new IllegalArgumentException("no such benchmark: " + name);
             }
-            if (!table.commit().isEmpty() && parts.isEmpty()) {
+            // The sizes of the scale benchmark are its columns, so any selection is a complete table.
+            if (!table.commit().isEmpty() && (parts.isEmpty() || name.equals("scale"))) {
                 table.write(ResultPages.file(name));
             }
         } catch (Exception | AssertionError failure) {
