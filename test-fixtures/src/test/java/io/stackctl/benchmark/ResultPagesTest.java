@@ -1,0 +1,43 @@
+package io.stackctl.benchmark;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ResultPagesTest {
+    @Test
+    void thePagesShowTheFiguresOfTheResultsFiles() throws IOException {
+        for (var page : ResultPages.PAGES) {
+            var text = Files.readString(page);
+            assertThat(text).as("%s", page).contains("<!-- end -->").isEqualTo(ResultPages.generate(text));
+        }
+    }
+
+    @Test
+    void aRowThatNoBenchmarkMeasuresIsAnError() {
+        assertThatThrownBy(() -> ResultPages.generate("<!-- rows of cluster -->\n| Invented | 1 s |\n<!-- end -->"))
+                .hasMessageEndingWith("has the row: Invented");
+    }
+
+    @Test
+    void aStoredTableShowsMediansAndLeavesUnmeasuredCellsEmpty(@TempDir Path directory) throws IOException {
+        var table = new ResultTable("abc");
+        for (int millis : new int[] {9_000, 1_000, 2_000}) {
+            table.add("Deploy", "one", Duration.ofMillis(millis));
+        }
+        table.add("Writes", "two", "", 1_200);
+        table.add("Writes", "two", "", 1_300);
+        table.write(directory.resolve("results.json"));
+
+        var stored = ResultTable.read(directory.resolve("results.json"));
+
+        assertThat(stored.commit()).isEqualTo("abc");
+        assertThat(stored.markdown()).endsWith("| Deploy | 2.0 s | |\n| Writes | | 1,250 |\n");
+    }
+}
