@@ -19,8 +19,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 public final class CommandTree {
     /** Global options that take the next argument as their value. */
-    private static final Set<String> OPTIONS_WITH_VALUE =
-            Set.of("-H", "--host", "--context", "--color", "--certificate");
+    static final Set<String> OPTIONS_WITH_VALUE = Set.of("-H", "--host", "--context", "--color", "--certificate");
 
     private CommandTree() {}
 

@@ -6,6 +6,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -30,12 +31,19 @@ final class FastParser {
     }
 
     /** Returns the command with its options and arguments set; empty if picocli must parse the line. */
-    static Optional<Callable<?>> command(CommandContext context, Path indexFile, String... line) {
+    static Optional<Callable<?>> command(CommandContext context, Path indexFile, String... arguments) {
+        int start = 0;
+        while (start + 1 < arguments.length && CommandTree.OPTIONS_WITH_VALUE.contains(arguments[start])) {
+            start += 2;
+        }
+        var line = Arrays.copyOfRange(arguments, start, arguments.length);
         var entry = CommandIndexEntry.of(indexFile, line);
         if (entry.isEmpty()) {
             return Optional.empty();
         }
-        var rest = List.of(line).subList(entry.get().count(), line.length);
+        // Global options mean the same before and after the command's name.
+        var rest = new ArrayList<>(List.of(arguments));
+        rest.subList(start, start + entry.get().count()).clear();
         var type = entry.get().type();
         Optional<Callable<?>> command = type.isPresent()
                 ? Optional.of(instantiate(type.get(), context))

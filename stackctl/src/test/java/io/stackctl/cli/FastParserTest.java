@@ -86,6 +86,8 @@ class FastParserTest {
                 var all = new ArrayList<>(List.of(name.split(" ", -1)));
                 all.addAll(arguments);
                 sameAsParser(all);
+                all.addAll(0, List.of("--host", "tcp://a", "--certificate", "client.pem"));
+                sameAsParser(all);
             }
             for (var option : options) {
                 var line = new ArrayList<>(words);
@@ -107,6 +109,14 @@ class FastParserTest {
         assertThat(isPlain("deploy", "-c", "docker-compose.yml", "demo", "--detach"))
                 .isTrue();
         assertThat(isPlain("node", "ls", "--filter=role=manager")).isTrue();
+    }
+
+    @Test
+    void globalOptionsMayPrecedeTheCommand() {
+        sameAsParser(List.of("--context", "ls", "ps", "demo"));
+        sameAsParser(List.of("-H", "unix:///a", "node", "ls", "-H", "unix:///b"));
+        assertThat(isPlain("--host")).isFalse();
+        assertThat(isPlain("--host", "ls")).isFalse();
     }
 
     @Test
