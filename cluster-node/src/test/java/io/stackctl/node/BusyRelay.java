@@ -6,23 +6,33 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 
-/** Resets the first connections, as a manager does whose handshake queue is too long, and forwards the later ones. */
-final class ResettingRelay implements AutoCloseable {
+/** Fails the first connections as a busy manager does, and forwards the later ones. */
+final class BusyRelay implements AutoCloseable {
     private final ServerSocket port = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
 
-    ResettingRelay(PeerAddress target, int resets) throws IOException {
-        Thread.ofVirtual().start(() -> serve(target, resets));
+    enum Failure {
+        /** The manager's handshake queue is too long. */
+        RESET,
+        /** The manager gets too little CPU time to complete the handshake. */
+        SILENCE
+    }
+
+    BusyRelay(PeerAddress target, Failure failure, int failures) throws IOException {
+        Thread.ofVirtual().start(() -> serve(target, failure, failures));
     }
 
     PeerAddress address() {
         return new PeerAddress("127.0.0.1", port.getLocalPort());
     }
 
-    private void serve(PeerAddress target, int resets) {
+    private void serve(PeerAddress target, Failure failure, int failures) {
         try {
-            for (int count = 0; count < resets; count++) {
+            for (int count = 0; count < failures; count++) {
                 try (var client = port.accept()) {
-                    var _ = client.getInputStream().read();
+                    var _ = switch (failure) {
+                        case RESET -> client.getInputStream().read();
+                        case SILENCE -> client.getInputStream().readAllBytes().length;
+                    };
                     client.setSoLinger(true, 0);
                 }
             }

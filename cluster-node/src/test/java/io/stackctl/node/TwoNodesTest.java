@@ -257,19 +257,26 @@ class TwoNodesTest {
 
     @Test
     void aJoinIsRetriedIfABusyManagerResetsTheConnection() throws Exception {
-        var joined = joinAfterResets(2);
+        var joined = joinAfter(BusyRelay.Failure.RESET, 2);
+
+        assertThat(node(joined.credentials().certificate().node()).role()).isEqualTo(Node.Role.WORKER);
+    }
+
+    @Test
+    void aJoinIsRetriedIfABusyManagerIsTooSlowForTheHandshake() throws Exception {
+        var joined = joinAfter(BusyRelay.Failure.SILENCE, 1);
 
         assertThat(node(joined.credentials().certificate().node()).role()).isEqualTo(Node.Role.WORKER);
     }
 
     @Test
     void aJoinGivesUpOnAnAddressThatKeepsResettingTheConnection() {
-        assertThatThrownBy(() -> joinAfterResets(TrustLimits.MAX_JOIN_RESETS))
+        assertThatThrownBy(() -> joinAfter(BusyRelay.Failure.RESET, TrustLimits.MAX_JOIN_RESETS))
                 .hasMessageStartingWith("cannot reach manager 127.0.0.1:");
     }
 
-    private JoinClient.Joined joinAfterResets(int resets) throws Exception {
-        try (var relay = new ResettingRelay(address, resets)) {
+    private JoinClient.Joined joinAfter(BusyRelay.Failure failure, int failures) throws Exception {
+        try (var relay = new BusyRelay(address, failure, failures)) {
             var parameters = new JoinClient.JoinParameters(
                     "request-busy",
                     token(Node.Role.WORKER),

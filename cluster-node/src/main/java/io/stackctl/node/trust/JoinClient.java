@@ -5,6 +5,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.netty.channel.unix.Errors;
+import io.netty.handler.ssl.SslHandshakeTimeoutException;
 import io.stackctl.node.io.EventLoops;
 import io.stackctl.wire.ProblemTrailer;
 import io.stackctl.wire.proto.CertificateAuthorityGrpc;
@@ -156,7 +157,9 @@ public final class JoinClient {
             root = root(manager);
         } catch (StatusRuntimeException failure) {
             var error = unreachable(manager, failure);
-            return wasReset(failure) ? new JoinResponse.RetryLater(error) : new JoinResponse.Unreachable(error);
+            return wasReset(failure) || wasSlow(failure)
+                    ? new JoinResponse.RetryLater(error)
+                    : new JoinResponse.Unreachable(error);
         }
         parameters.token().checkRoot(root.pem);
         if (root.skew.breaksTrust()) {
@@ -188,6 +191,12 @@ public final class JoinClient {
         return (cause instanceof Errors.NativeIoException error
                         && error.expectedErr() == Errors.ERRNO_ECONNRESET_NEGATIVE)
                 || (cause instanceof SocketException && "Connection reset".equals(cause.getMessage()));
+    }
+
+    /** The manager accepted the connection: otherwise the shorter {@link TrustLimits#DIAL_TIMEOUT} would have expired. */
+    private static boolean wasSlow(StatusRuntimeException failure) {
+        return failure.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED
+                || failure.getStatus().getCause() instanceof SslHandshakeTimeoutException;
     }
 
     private record Root(String pem, ClockSkew skew) {}
