@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An external load balancer uses the nodes as its servers, without knowing where the tasks run. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterBalancerTest {
     private static final Path SAMPLE = Path.of("..", "samples", "haproxy", "haproxy.cfg");
 

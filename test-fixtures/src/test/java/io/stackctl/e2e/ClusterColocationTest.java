@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Projects whose services work only on a common host, on real engines. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterColocationTest {
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();

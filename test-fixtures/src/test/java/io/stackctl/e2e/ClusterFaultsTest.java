@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests node and network failures. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterFaultsTest {
     private static final Duration LIMIT = LabCluster.LIMIT;
     private static final Duration LONGER_THAN_DOWN_TIME = Duration.ofSeconds(8);

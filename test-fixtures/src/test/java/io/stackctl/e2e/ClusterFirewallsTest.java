@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** DNS, published ports and outbound traffic work on a host whose firewall allows the traffic that the manual lists. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterFirewallsTest {
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();

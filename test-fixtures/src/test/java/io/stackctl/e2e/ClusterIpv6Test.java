@@ -15,6 +15,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tasks on different nodes reach each other over IPv6, and external clients reach them. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterIpv6Test {
     /** One task on each node. */
     private static final String STACK = """

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  * -Dload.updates=10}.
  */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 @Isolated("five nodes need the whole host")
 class ClusterLoadTest {
     private static final long REQUESTS = Long.getLong("load.requests", 10_000);

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests cluster-wide maintenance and recovery while containers keep running. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterMaintenanceTest {
     private static final String PASSPHRASE = "correct horse battery staple\n";
 

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests how individual hosts and their firewalls affect a cluster's connections. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterNetworkTest {
     /** One task on each of the last two nodes. */
     private static final String WEB = """

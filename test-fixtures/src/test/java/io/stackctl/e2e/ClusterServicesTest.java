@@ -28,6 +28,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** Tests services that are spread over the nodes of a cluster. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterServicesTest {
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Tests interactive commands on services whose tasks run on another node, including while the leader fails. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ClusterTaskAccessTest {
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @Tag("e2e")
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 @Isolated("five nodes need the whole host")
 class ClusterTest {
     static final String FIVE = """

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** After nodes recover from a failure, every name and port routes to running tasks and none to removed ones. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 class ConnectivityAfterFailureTest {
     @RegisterExtension
     private static final SharedLab LAB = new SharedLab();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** Network misconfigurations between nodes are detected and reported with the affected node's name. */
 @Tag("cluster")
+@Tag(SharedLab.TAG)
 @Isolated("five nodes need the whole host")
 class NodeConnectivityTest {
     @RegisterExtension

@@ -1,5 +1,7 @@
 package io.stackctl.e2e;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +16,9 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * cluster is repaired and emptied before each test, which is itself a test, and replaced if that fails.
  */
 final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTestExecutionCallback, AfterAllCallback {
+    /** {@code ./verify} runs the classes with this tag in one process, because even an idle lab needs a quarter of a core. */
+    static final String TAG = "shared-lab";
+
     private static final int MANAGERS = 3;
     private static final int WORKERS = 2;
 
@@ -45,6 +50,7 @@ final class SharedLab implements BeforeAllCallback, BeforeEachCallback, AfterTes
 
     @Override
     public void beforeAll(ExtensionContext context) {
+        assertThat(context.getTags()).as("the tags of a class that uses the shared lab").contains(TAG);
         holder = context.getRoot()
                 .getStore(ExtensionContext.Namespace.GLOBAL)
                 .getOrComputeIfAbsent(Holder.class, _ -> new Holder(), Holder.class);
