@@ -81,13 +81,13 @@ final class ComposeInput {
                 ? withProjectName(envResult.environment(), stack)
                 : envResult.environment();
         this.baseEnvironment = envResult.environment();
-        // Reading .env is a surprise only to users of docker stack.
+        // Omit the diagnostic that .env was read for a project: only users of docker stack do not expect it.
         this.environmentDiagnostics = new Diagnostics(envResult.diagnostics().all().stream()
                 .filter(found -> !project || found.code() != Code.DOT_ENV_READ)
                 .toList());
     }
 
-    /** Compose always sets this variable. */
+    /** Sets COMPOSE_PROJECT_NAME, as Compose always does. */
     private Environment withProjectName(Environment base, Optional<String> stack) {
         var variables = new TreeMap<>(base.variables());
         var name = stack.or(() -> base.get(PROJECT_NAME_VARIABLE))
@@ -180,7 +180,7 @@ final class ComposeInput {
                 .orElse(converted.diagnostics());
     }
 
-    /** After {@link #check}, a line for what each bind would become in a first deploy. */
+    /** After {@link #check}, returns a line for each bind mount that describes how a first deploy would provide it. */
     List<String> checkedBinds() {
         return checkedBinds;
     }
@@ -193,7 +193,10 @@ final class ComposeInput {
                 .normalize();
     }
 
-    /** Replaces the binds of a project with what the nodes can mount, and groups the services that share a host. */
+    /**
+     * Replaces a project's bind mounts with mounts that are available on the nodes, and groups the services that share
+     * a host.
+     */
     ProjectBinds.Result resolveBinds(ComposeFile file, StackSpec spec, DeployedBinds deployed) throws CommandException {
         var binds = ProjectBinds.resolve(file, spec, directory(), deployed);
         var stack = requireValid(binds.stack(), binds.diagnostics());

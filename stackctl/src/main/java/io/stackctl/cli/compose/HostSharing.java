@@ -20,18 +20,21 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds the services of a project that work only on a common host, and marks them to be placed together. */
+/** Finds the services of a project that must run on the same host, and labels them to be placed together. */
 final class HostSharing {
     /** Labels that stackctl sets or that only describe a container. No program discovers containers by them. */
     private static final List<String> PASSIVE_LABELS =
             List.of("com.docker.", "io.stackctl.", "org.opencontainers.", "org.label-schema.");
 
-    /** {@code service} needs the node of {@code others}. */
+    /** {@code service} must run on the same node as {@code others}. */
     private record Link(ServiceSpec service, List<ServiceSpec> others, String reason) {}
 
     private final StackSpec stack;
 
-    /** A global service is on every node, and a service with the label has chosen its own peers. */
+    /**
+     * The services to group automatically. Excludes global services, which run on every node, and services that list
+     * their peers in {@link Colocation#LABEL}.
+     */
     private final List<ServiceSpec> candidates;
 
     private final List<Link> links = new ArrayList<>();
@@ -195,8 +198,8 @@ final class HostSharing {
     }
 
     /**
-     * The scheduler keeps a volume's services together by itself. They join a member's group all the same, or one of
-     * them could be placed first and create the volume on another node.
+     * Adds the services that share a volume with a group member to that group. The scheduler already colocates services
+     * that share a volume, but one outside the group could be placed first and create the volume on another node.
      */
     private void linkVolumes() {
         var users = new TreeMap<String, List<ServiceSpec>>();

@@ -90,7 +90,8 @@ public final class LocalProject {
             return Optional.empty();
         }
         var prefix = stack.get() + "_";
-        // A dot is part of a task's name, or of a service's name in the file, which is deployed with a hyphen.
+        // A dot belongs either to a task name (db.2) or to a service name in the compose file, whose dots become
+        // hyphens when it is deployed.
         var dotted = prefix + name.replace('.', '-');
         var plain = prefix + beforeDot(name);
         var deployed = client.services(Optional.empty(), List.of(dotted, plain)).services().stream()

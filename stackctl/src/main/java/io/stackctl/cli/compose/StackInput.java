@@ -66,7 +66,7 @@ public final class StackInput {
     private final SortedMap<String, SourceLocation> locations = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
 
-    /** The files that were read, if their images are built. */
+    /** The merged compose file; present only if its images are to be built. */
     private Optional<ComposeFile> fileToBuild = Optional.empty();
 
     private List<LargeUpload> largeUploads = List.of();
@@ -135,7 +135,9 @@ public final class StackInput {
                 settings.renewingAnonymousVolumes(renewAnonymousVolumes));
     }
 
-    /** Any service may have anonymous volumes, because only the nodes see those of its image. */
+    /**
+     * Applies to every service except jobs, because only the nodes can see which anonymous volumes an image declares.
+     */
     private static StackSpec keepingAnonymousVolumes(StackSpec stack) {
         return stack.withServices(stack.services().stream()
                 .map(service -> service.mode().job()
@@ -150,13 +152,13 @@ public final class StackInput {
             int format = client.managers().nodes().stream()
                     .filter(node -> node.role() == Node.Role.MANAGER)
                     .mapToInt(node -> node.description().formats())
-                    // A manager that has not described itself yet has no format.
+                    // The format is 0 for a manager that has not reported its node description yet.
                     .filter(formats -> formats > 0)
                     .min()
                     .orElse(ArchiveConfigs.SYNC_FORMAT);
             boolean keepsWrites = format >= ArchiveConfigs.SYNC_FORMAT;
             var volumes = new TreeMap<String, Map<String, String>>();
-            // Managers from before projects may be unable to list volumes.
+            // Managers that are too old to support --project may be unable to list volumes.
             if (!ProjectBinds.hasBinds(file) || format < ArchiveConfigs.FORMAT) {
                 return new DeployedBinds(volumes, List.of(), keepsWrites);
             }

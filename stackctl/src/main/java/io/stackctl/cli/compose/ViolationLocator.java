@@ -9,9 +9,15 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds where the compose files contain a setting that the manager refused. The manager sees only the spec, so it cannot know. */
+/**
+ * Finds where the compose files contain a setting that the manager refused. The manager sees only the spec, so it
+ * cannot report the location.
+ */
 record ViolationLocator(String stack, Yaml.Mapping tree) {
-    /** Returns the entry, or else its key, or else the object. Empty if the files do not define the object. */
+    /**
+     * Returns the most precise location found: the refused item, the setting's key, or the object that has the setting,
+     * such as a service. Empty if the files do not define the object.
+     */
     Optional<Span> locate(Violation violation) {
         return objects(violation.section(), violation.name())
                 .findFirst()

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 
-/** Asks before data is deleted or given up. */
+/** Prompts for confirmation before a destructive action. */
 public final class Confirmation {
     private static final int MAX_RESPONSE_BYTES = 64;
 

@@ -3,8 +3,8 @@ package io.stackctl.cli.framework;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
- * Prints what continues in the cluster when the user interrupts a wait. The JVM itself turns SIGINT into exit code 130;
- * the message is printed from a shutdown hook.
+ * Runs a callback when the user interrupts a wait, usually to print that the operation continues in the cluster. The
+ * JVM itself turns SIGINT into exit code 130; the callback runs in a shutdown hook.
  */
 public final class Interruption implements AutoCloseable {
     private final AtomicBoolean finished = new AtomicBoolean();

@@ -1,8 +1,8 @@
 package io.stackctl.cli.framework;
 
 /**
- * A top-level command whose argument defaults to the stack of the Compose project in the working directory. Below
- * {@code stack} and {@code service}, the argument stays required, as in Docker.
+ * A top-level command whose argument defaults to the stack of the Compose project in the working directory. As a
+ * subcommand of {@code stack} or {@code service}, the argument stays required, as in Docker.
  */
 public interface ProjectCommand {
     /** Called before the command runs without its argument. Returns false if there is no project. */

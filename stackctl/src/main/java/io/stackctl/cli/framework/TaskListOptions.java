@@ -52,7 +52,7 @@ public final class TaskListOptions {
                     ? filters.replace("node", NodeNames.SELF, client.nodes().self())
                     : filters;
             var rows = TaskRows.of(tasks, resolvedFilters, options);
-            // With every output format: the listed states are not being acted on.
+            // Warn about quarantines in every output format, because the cluster is not reconciling the listed tasks.
             ServiceState.quarantines(tasks.services())
                     .forEach(quarantine -> context.printNotice("WARNING: " + quarantine.explanation()));
             if (output instanceof Output.Table(var template) && template.isEmpty() && !quiet.quiet) {

@@ -33,7 +33,7 @@ final class TerminalDetection {
                     FunctionDescriptor.of(ValueLayout.JAVA_INT, ValueLayout.JAVA_INT));
             return (int) isatty.invokeExact(descriptor) == 1;
         } catch (Throwable unsupported) {
-            // Plain output works everywhere.
+            // Assume no terminal, because plain output works everywhere.
             return false;
         }
     }

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Uploads images from the user's engine to the managers. In every method, {@code name} is the name that the cluster shows,
- * and {@code local} has one image of the engine for each platform.
- * Of a local image with several platforms, those of {@code nodes} are used.
+ * Uploads images from the user's engine to the managers. In every method, {@code name} is the name that the cluster
+ * shows, and {@code localImages} names one image in the engine for each platform. If a local image has several
+ * platforms, only the platforms of {@code nodes} are used.
  */
 public final class ImagePush {
     private final CommandContext context;

@@ -46,8 +46,9 @@ final class LocalImage implements Closeable {
     }
 
     /**
-     * Adds each platform of the image that the nodes need to {@code images}, or else the engine's own choice. The containerd image store
-     * keeps several platforms under one name, and prefers the client's.
+     * Adds to {@code images} each platform of the image that the nodes need or, if there is none, the platform that the
+     * engine selects by default. The containerd image store keeps several platforms under one name, and prefers the
+     * client's.
      */
     static void find(
             LocalEngine engine, String name, NodePlatforms nodes, TransferLine progress, List<LocalImage> images)
@@ -114,7 +115,7 @@ final class LocalImage implements Closeable {
         progress.step("Reading image " + name + " from the local Docker Engine");
         var file = temporaryFile();
         try {
-            // By ID, because a concurrent build may move the name.
+            // Save by ID, because a concurrent build may move the tag to another image.
             var arguments = new ArrayList<>(List.of("image", "save"));
             arguments.addAll(platformFlags);
             arguments.addAll(List.of("--", description.path("Id").asString("")));

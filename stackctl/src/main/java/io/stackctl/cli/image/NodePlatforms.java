@@ -7,7 +7,7 @@ import java.util.List;
 
 /** The platforms of some nodes. {@code names} are sorted, and spelled as for Docker's {@code --platform}. */
 public record NodePlatforms(List<String> names) {
-    /** For an image that was built for the platform that it is needed for. */
+    /** Places no restriction on platforms. Used for an image that was already built for the required platform. */
     public static final NodePlatforms ANY = new NodePlatforms(List.of());
 
     public static NodePlatforms of(List<Node> nodes) {
@@ -48,7 +48,7 @@ public record NodePlatforms(List<String> names) {
                                 node -> image.stream().anyMatch(platform -> ImageVariants.runs(platform, parse(node))));
     }
 
-    /** Says why no node runs the image. */
+    /** Describes why no node can run the image. */
     public String mismatch(List<Platform> image) {
         return "is for "
                 + String.join(

@@ -21,10 +21,13 @@ public final class Limits {
     /** How long to wait for a stack's first status, even if the user's timeout is shorter. */
     public static final Duration FIRST_STATUS_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The maximum number of different failures per service that one wait prints with logs and counts. */
+    /** The maximum number of distinct failure causes per service that a waiting command counts and prints with logs. */
     public static final int MAX_FAILURES_PER_SERVICE = 3;
 
-    /** The maximum number of failed tasks that one wait remembers, to explain a status message that names one. */
+    /**
+     * The maximum number of failed tasks that a waiting command remembers, so that it can replace a task ID in a status
+     * message with the cause of the failure.
+     */
     public static final int MAX_FAILED_TASKS = 10_000;
 
     /** The timeout for fetching a failed task's log. */

@@ -7,7 +7,7 @@ import java.util.Optional;
  * An event between two statuses of a stack that gets its own line of output.
  *
  * @param service the service's short name; empty if the event concerns the whole stack
- * @param brief the text without a reason that the command's last message repeats
+ * @param brief the text without the failure reason, if the command's final message will report that reason
  * @param failed the task that failed, if the event is a failure
  */
 public record ProgressEvent(String service, String text, String brief, Optional<Task> failed) {

@@ -243,7 +243,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     .reduce(last.status().at(), BinaryOperator.minBy(Comparator.naturalOrder()));
         }
 
-        /** A task that exits with code 0 and is restarted counts too. */
+        /**
+         * Returns the slot's newest task that failed or completed. A task that exits with code 0 and is restarted
+         * counts too.
+         */
         private Optional<Task> predecessor(Task task) {
             return newest(other ->
                     other.slot().equals(task.slot()) && (other.phase().failure() || other.phase() == Phase.COMPLETE));
@@ -341,7 +344,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     : lastChange(node -> task.node().equals(Optional.of(node.id())));
         }
 
-        /** For a problem that has no time of its own, and must have begun with a change of the service or of one of these nodes. */
+        /**
+         * Estimates the start of a problem that has no timestamp, as the time of the latest change to the service or to
+         * an involved node.
+         */
         private Instant lastChange(Predicate<Node> involved) {
             return nodes.stream()
                     .filter(involved)

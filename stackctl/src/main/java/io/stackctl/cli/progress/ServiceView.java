@@ -4,7 +4,7 @@ package io.stackctl.cli.progress;
  * One service's line in the view of a stack.
  *
  * @param done how many of the {@code desired} slots have converged
- * @param count the replica count that {@code services} shows too, or the completed tasks once all have completed
+ * @param count the replica count as in {@code stackctl services}, or the completed tasks once all have completed
  * @param progress how far an update or a job has come, such as {@code 1 updated}; empty otherwise
  * @param state the state in one or two words
  * @param detail what is missing, or what changed

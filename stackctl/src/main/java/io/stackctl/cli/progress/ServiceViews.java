@@ -171,7 +171,7 @@ final class ServiceViews {
         return replacesTasks() && replicas.outdated() > 0 ? replicas.updated() + " updated" : "";
     }
 
-    /** Scaling is a rollout too, but the tasks of the earlier version stay. */
+    /** False for scaling, which is also a rollout but keeps the tasks of the earlier version. */
     private boolean replacesTasks() {
         return switch (service.service().progress()) {
             case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.FORWARD && plannedToReplace();

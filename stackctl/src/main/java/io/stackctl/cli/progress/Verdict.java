@@ -55,7 +55,7 @@ public sealed interface Verdict {
         };
     }
 
-    /** Whether every slot of the service is serving, whatever became of its last rollout. */
+    /** Whether every slot of the service is serving, regardless of the outcome of its last rollout. */
     static Verdict ofTasks(ServiceState service, List<Node> nodes, Instant now) {
         return settled(new StackStatus(
                 Revision.ZERO, "", StackPhase.SETTLED, 0, List.of(service), nodes, now, Optional.empty()));

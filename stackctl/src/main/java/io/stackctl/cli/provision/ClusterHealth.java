@@ -64,7 +64,7 @@ final class ClusterHealth {
         return node.description().engine().isEmpty() ? Optional.of("cannot reach its Docker Engine") : Optional.empty();
     }
 
-    /** Names the services that lack replicas. Jobs are left out, because their tasks come and go. */
+    /** Names the services that lack replicas. Jobs are left out, because their tasks are expected to exit. */
     static List<String> serviceProblems(ClusterClient client) throws ClusterException, InterruptedException {
         var response = client.tasks(Optional.empty(), List.of());
         return response.services().stream()

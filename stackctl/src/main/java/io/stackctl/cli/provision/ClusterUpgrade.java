@@ -66,7 +66,8 @@ public record ClusterUpgrade(
                 context.printNotice("WARNING: " + problem + " before the upgrade, which will not wait for it"));
         for (var target : pending) {
             try {
-                // A manager serves reads only when it has caught up, so a restarted one is asked itself.
+                // A manager serves reads only when it has caught up, so the health check after a manager's restart
+                // queries that manager.
                 upgrade(target, target.isManager() ? target.host() : manager, degraded);
             } catch (CommandException | ClusterException failure) {
                 throw CommandException.error(
@@ -106,7 +107,8 @@ public record ClusterUpgrade(
                 problems.add(host, "is not a running node of this cluster");
             }
         }
-        // Read again, because an inspection waits for the installation of an interrupted run.
+        // Fetch the nodes again, because inspecting a host may have waited for an installation that an interrupted run
+        // started.
         ClusterHealth.nodeProblems(nodes(), _ -> true)
                 .forEach(problem -> problems.add(problem + "; repair it, or remove it with stackctl node rm"));
         problems.requireNone();

@@ -6,7 +6,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The output of the step {@code inspect}. A text is empty if the host has no such thing. */
+/**
+ * The output of the {@code inspect} step of {@code host.sh}. A string value is empty if the host does not report it.
+ */
 record HostFacts(List<String> lines, Instant receivedAt) {
     /** An IPv4 address of an interface. */
     record Address(String device, Ipv4Address ip, int prefix) {}

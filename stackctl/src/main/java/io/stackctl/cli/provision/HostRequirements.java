@@ -12,7 +12,10 @@ final class HostRequirements {
     private static final String MIN_ENGINE = "20.10";
     private static final String MIN_NFTABLES = "1.0";
 
-    /** Debian and Ubuntu releases with an older glibc have nftables 0.9. A new host may have no package lists to ask. */
+    /**
+     * Debian and Ubuntu releases with an older glibc have nftables 0.9. The glibc version is checked instead of the
+     * available nftables package, because a new host may have no package lists yet.
+     */
     private static final String GLIBC_WITH_NFTABLES = "2.35";
 
     private HostRequirements() {}

@@ -4,7 +4,10 @@ import java.time.Duration;
 
 /** Limits for setting up and upgrading hosts. */
 final class Limits {
-    /** One step on a host. It may wait ten minutes for a package manager's lock, and then download the engine. */
+    /**
+     * The timeout for one step of {@code host.sh}. A step may wait ten minutes for a package manager's lock, and then
+     * download the engine.
+     */
     static final Duration STEP_TIMEOUT = Duration.ofMinutes(30);
 
     /** How long a node may take to become healthy after it has joined or restarted. */
@@ -21,7 +24,7 @@ final class Limits {
     /** How much of a step's output is read. */
     static final int MAX_OUTPUT_BYTES = 1 << 20;
 
-    /** Room for the engine, the package and its temporary copy. */
+    /** The disk space needed for the engine, the package and its temporary copy. */
     static final int MIN_FREE_MEBIBYTES = 2048;
 
     /** The largest difference from the client's clock. Certificates and schedules depend on the clocks. */

@@ -43,7 +43,8 @@ public record NodeSetup(
             throws CommandException, ClusterException, InterruptedException {
         var contexts = context.contexts();
         NamedContexts.check(name);
-        // The context is saved before any host changes, which tells an interrupted run from an unrelated cluster.
+        // The context is saved before any host changes, so its presence distinguishes an interrupted run from hosts
+        // that belong to an unrelated cluster.
         boolean resumed = contexts.exists(name) && contexts.host(name).equals(addresses.getFirst());
         if (!resumed) {
             contexts.checkAvailable(name);

@@ -125,7 +125,7 @@ final class SshServer implements Server {
         try (var input = process.getOutputStream()) {
             source.transferTo(input);
         } catch (IOException _) {
-            // The exit code or the checksum reports it.
+            // A failed write shows up in the exit code or as a checksum mismatch.
         }
     }
 

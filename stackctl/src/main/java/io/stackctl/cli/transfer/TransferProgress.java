@@ -39,7 +39,9 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
         line.copied(bytes, Math.max(expected, size));
     }
 
-    /** Adds what a failure in the middle of an import or a move means for the data. */
+    /**
+     * Adds a note on the state of the volume's data to a failure that occurred in the middle of an import or a move.
+     */
     public ClusterException withRecoveryHint(ClusterException failure, String volume) {
         if (!started || committed) {
             return failure;

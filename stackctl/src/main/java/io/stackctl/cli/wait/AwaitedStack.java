@@ -67,7 +67,7 @@ public record AwaitedStack(String name, String verb) implements Awaited {
         return "stackctl ps " + name;
     }
 
-    /** Another rollback does not repair a rollback that has failed. */
+    /** Empty after a failed rollback, because another rollback would not repair it. */
     @Override
     public Optional<String> rollbackCommand(ClusterClient client) throws InterruptedException {
         try {

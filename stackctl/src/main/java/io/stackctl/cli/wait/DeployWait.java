@@ -92,7 +92,10 @@ public final class DeployWait {
         }
     }
 
-    /** A project's unhealthy task fails the release only at the timeout, so the rollback needs a period of its own. */
+    /**
+     * A project's unhealthy task fails the release only at the timeout, so the timeout restarts once to wait for the
+     * rollback.
+     */
     private boolean isProjectRollingBack() {
         return last.filter(status -> status.phase() == StackPhase.ROLLING
                         && status.stackRevision() == expected.stackRevision() + 1
@@ -145,7 +148,7 @@ public final class DeployWait {
         };
     }
 
-    /** Ends with the cause, followed by the commands to run next. */
+    /** Finishes the wait by printing the cause, followed by the commands to run next. */
     private Optional<ExitCode> failed(ExitCode code, String outcome, String reason, StackStatus status)
             throws InterruptedException {
         var tasks = status.services().stream()

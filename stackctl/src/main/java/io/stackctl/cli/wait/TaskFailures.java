@@ -57,7 +57,10 @@ final class TaskFailures {
         }
     }
 
-    /** Counts a failure, and returns whether to show it: only the first with each of a service's first few causes. */
+    /**
+     * Counts a failure, and returns whether to show it: only the first failure with each cause is shown, for up to
+     * {@link Limits#MAX_FAILURES_PER_SERVICE} causes per service.
+     */
     boolean add(String service, Task task) {
         var key = GroupKey.of(task);
         if (keysByTask.size() < Limits.MAX_FAILED_TASKS) {
@@ -110,7 +113,8 @@ final class TaskFailures {
                 .or(() -> Optional.ofNullable(unhealthy.get(id)).map(task -> new Group("", task, 1)))
                 .or(() -> tasks.stream()
                         .filter(task -> task.id().value().equals(id))
-                        // A restarted task stands in for a failed one that is no longer retained.
+                        // Skip a live task that is a restart: the message names it only in place of a failed task that
+                        // is no longer retained.
                         .filter(task -> !task.alive() || task.attempts().early() == 0)
                         .findFirst()
                         .map(task -> new Group("", task, 1)));

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 
 /** Builds the deploy request for an imported stack. */
 final class StackRequest {
-    /** Stored in the revision, where {@code --back} looks for it, so it must not change. */
+    /**
+     * Stored in the revision, where {@code import --back} looks for it to recognize imported stacks, so it must not
+     * change.
+     */
     static final String MESSAGE = "imported from a Docker swarm";
 
     private static final Bytes PLACEHOLDER = Bytes.of(new byte[] {' '});

@@ -97,7 +97,10 @@ final class DrainWait {
                         candidate.id().equals(node) && candidate.status().state() == Node.State.DOWN);
     }
 
-    /** Describes the node's remaining tasks if a volume holds back every one of them; empty while any can still move. */
+    /**
+     * Describes the node's remaining tasks if the replacement of each is waiting for a volume; empty while any task can
+     * still move.
+     */
     private List<String> pinnedTasks(NodeId node) throws ClusterException, InterruptedException {
         var lines = new ArrayList<String>();
         for (var service : client.tasks(Optional.empty(), List.of()).services()) {

@@ -76,10 +76,10 @@ public final class AddWebhookCommand implements Callable<Integer> {
         }
         try (InputStream in =
                 file.get().equals("-") ? context.terminal().in() : Files.newInputStream(Path.of(file.get()))) {
-            // Twice the limit leaves room for white space, and still shows that a URL is too long.
+            // Reading twice the maximum length allows for whitespace, and still detects a URL that is too long.
             return new String(in.readNBytes(2 * WebhookUrl.MAX_LENGTH), StandardCharsets.UTF_8);
         } catch (IOException failure) {
-            // The argument may be a URL without its scheme.
+            // Omit the file name from the message, because it may be the secret URL without its scheme.
             throw CommandException.error("cannot read the file with the URL: " + FileErrors.reason(failure));
         }
     }

@@ -196,7 +196,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
         }
     }
 
-    /** A line that needs no escape keeps its bytes, whatever their encoding. */
+    /** A line that needs no escaping keeps its bytes, whatever their encoding. */
     private byte[] escaped(byte[] bytes) {
         if (raw && !WorkflowCommands.isGitHubActions(context.environment())) {
             return bytes;

@@ -31,10 +31,13 @@ public final class PortForwardCommand implements Callable<Integer> {
     private static final String LOOPBACK = "127.0.0.1";
     private static final int MAX_PORT = 65_535;
 
-    /** The first log format whose managers forward ports. Older ones would take the request for an empty command. */
+    /**
+     * The first Raft log format whose managers support port forwarding. Older managers would treat the request as an
+     * exec with an empty command.
+     */
     private static final int MIN_FORMAT = 8;
 
-    /** Half of a node's limit on commands, so that exec still works. Further connections wait. */
+    /** Half of a node's limit on concurrent exec sessions, so that exec still works. Further connections wait. */
     private static final int MAX_CONNECTIONS = 32;
 
     private final CommandContext context;
@@ -60,7 +63,8 @@ public final class PortForwardCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             requireSupport(client);
             var name = LocalProject.service(context, client, target);
-            // This needs the same rights, so a missing role is reported now and not at the first connection.
+            // This call needs the same permissions as forwarding, so an insufficient role is reported now and not at
+            // the first connection.
             var _ = client.containers()
                     .fileKind(RunningTask.find(client, name).id().value(), "/");
             try (var listener = listen(localPort, port)) {
@@ -122,7 +126,7 @@ public final class PortForwardCommand implements Callable<Integer> {
                     socket.getOutputStream().write(bytes.toArray());
                 }
             } catch (ClusterException | CommandException failure) {
-                // A reset keeps the local program from taking a truncated response for a complete one.
+                // Send a TCP reset, so that the local program does not mistake a truncated response for a complete one.
                 socket.setSoLinger(true, 0);
                 context.printNotice(String.valueOf(failure.getMessage()));
             }

@@ -60,7 +60,7 @@ final class DeployBackups {
         }
     }
 
-    /** Empty for {@link BackupPolicy#OFF}, and for an invalid label that was written by hand. */
+    /** Empty for {@link BackupPolicy#OFF}, and for an invalid label that was set manually. */
     private static Optional<BackupPolicy> policy(String label) {
         try {
             return Optional.of(BackupPolicy.parse(label));

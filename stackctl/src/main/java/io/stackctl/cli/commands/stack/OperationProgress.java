@@ -57,8 +57,8 @@ final class OperationProgress {
                     service.stack().orElse(service.id()),
                     new Target(
                             awaited,
-                            // A stack that fails gets a new revision. Its current one may restore a canary that
-                            // outlived a canceled deploy.
+                            // Always allow rollback for a stack: a failure would show up as a new revision, and the
+                            // current revision may itself be a rollback that restored a canary after a canceled deploy.
                             allowRollback || service.stack().isPresent()
                                     ? expectation(operated, service).forRollback()
                                     : expectation(operated, service)));

@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops projects in the reverse order of their dependencies before they are removed. A removal deletes all DNS names at once, so a
- * worker could not reach its database while it shuts down.
+ * Stops projects in the reverse order of their dependencies before they are removed. A removal deletes all DNS names at
+ * once, so a service could otherwise not reach its database while it shuts down.
  */
 record OrderedStop(CommandContext context, ClusterClient client, WaitOptions options) {
     /** A stop that fails or times out does not prevent the removal, which must also work in safe mode and in quarantine. */

@@ -86,8 +86,8 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         if (volumes && wait.detach) {
             throw CommandException.error("--volumes cannot be used with --detach, because the tasks must stop first");
         }
-        // A script's unset variable looks like a missing argument, and must not remove the project that the script is
-        // in.
+        // An unset variable in a script looks like an omitted stack name, and must not delete the volumes of the
+        // project in the working directory.
         if (fromProject && volumes && yes) {
             throw CommandException.error(
                     "to delete volumes without a question, name the stack: stackctl rm --volumes --yes "

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options that say what a client may do. */
+/** The options that set a client's role and permissions. */
 public final class GrantOptions {
     @Option(
             names = "--role",

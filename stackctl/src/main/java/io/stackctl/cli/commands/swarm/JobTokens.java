@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Obtains the OIDC token of the CI job that runs the CLI. */
 final class JobTokens {
-    /** GitLab puts the token in a variable that the job names. */
+    /** On GitLab, the job's {@code id_tokens} section must put the token in this variable. */
     private static final String TOKEN_VARIABLE = "STACKCTL_ID_TOKEN";
 
     private static final String GITHUB_URL = "ACTIONS_ID_TOKEN_REQUEST_URL";
@@ -63,7 +63,7 @@ final class JobTokens {
             }
             return token.asString();
         } catch (JacksonException | IllegalArgumentException malformed) {
-            // These messages can quote a token.
+            // Do not show the exception's message, which can contain a token.
             throw new IOException("the request or its response is malformed", malformed);
         }
     }

@@ -155,7 +155,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         if (!file.isEmpty()) {
             RemovedManagersNotice.printNotice(context, restored.dropped());
         } else if (!restored.dropped().isEmpty()) {
-            // After a drill these nodes still run the original cluster, so they must not be told to leave it.
+            // After a test restore, these nodes still run the original cluster, so they must not be told to leave it.
             context.printNotice("Not part of the restored cluster: " + String.join(", ", restored.dropped()));
         }
         restored.warnings().forEach(warning -> context.printNotice("warning: " + warning));

@@ -31,7 +31,10 @@ final class RestoreWait {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
-    /** How long a task status from the backup is distrusted. By then its node has corrected it, or is down. */
+    /**
+     * How long a task status from the backup is treated as stale. After that time, the task's node has either corrected
+     * the status or been marked down.
+     */
     private static final Duration STATUS_REFRESH = Duration.ofMinutes(1);
 
     private final CommandContext context;
@@ -124,7 +127,10 @@ final class RestoreWait {
         return Optional.of(failed.isEmpty() ? ExitCode.SUCCESS : ExitCode.FAILED);
     }
 
-    /** The restored state lists the tasks that ran when the backup was taken. */
+    /**
+     * Whether the status of the running tasks is current. The restored state shows them as they were when the backup
+     * was taken.
+     */
     private boolean hasFreshStatus(ServiceState service, List<Node> nodes) {
         var alive = service.tasks().stream()
                 .filter(task -> task.alive() && task.staying())

@@ -41,7 +41,7 @@ final class Copies {
                 : exact;
     }
 
-    /** Resolves {@code self}, which only the manager that was asked knows. */
+    /** Resolves {@code self} to the ID of the connected manager, which only that manager knows. */
     static String resolveNode(ClusterClient client, String name) throws ClusterException, InterruptedException {
         return name.equals("self") ? client.nodes().self() : name;
     }

@@ -60,7 +60,7 @@ public final class VolumeRemoval {
         copies.forEach(copy -> entries.add(new Entry(volume, copy)));
     }
 
-    /** Lists the copies and asks, if there are any. */
+    /** Lists the copies and prompts for confirmation, if there are any. */
     public void confirm() throws CommandException {
         if (!entries.isEmpty()) {
             var lines = entries.stream()
@@ -86,7 +86,7 @@ public final class VolumeRemoval {
         var errors = new ArrayList<>(earlierErrors);
         for (var volume : entries.stream().map(Entry::volume).distinct().toList()) {
             int errorCount = errors.size();
-            // Current copies go first: if one is in use, the old ones are kept too.
+            // Delete current copies first: if one is in use, the old ones are kept too.
             for (var entry : entries.stream()
                     .filter(candidate -> candidate.volume().equals(volume))
                     .sorted(Comparator.comparing(candidate -> !candidate.copy().isCurrent()))
