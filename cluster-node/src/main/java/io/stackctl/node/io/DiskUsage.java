@@ -12,8 +12,8 @@ import java.lang.invoke.MethodHandle;
 import java.nio.file.Path;
 
 /**
- * The space and inodes of a file system that are available without root's reserve. Each threshold is the smaller of a
- * share and an amount, so that neither a small nor a very large disk raises a false alarm.
+ * The space and inodes of a file system that are available to users other than root. Each threshold is the smaller of a
+ * percentage and an absolute amount, so that neither a small nor a very large disk raises a false alarm.
  *
  * @param inodes 0 on a file system that allocates inodes dynamically, such as btrfs
  */

@@ -78,13 +78,13 @@ public final class AgentLimits {
     /** Maximum containers being created or started concurrently on one engine. More would slow each one down. Shared fairly between stacks. */
     public static final int MAX_STARTS_IN_FLIGHT = 4;
 
-    /** How long a task waits for its turn to be created or started before it reports that. */
+    /** How long a task waits for a permit to be created or started before its status reports the wait. */
     public static final Duration START_WAIT_REPORT_DELAY = Duration.ofSeconds(5);
 
     /** How long after its stop grace period a container that cannot be stopped is abandoned, unless it may write data. */
     public static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
-    /** How often an engine call is attempted before the task fails with its error. */
+    /** How many times an engine call is attempted before the task fails with its error. */
     public static final int MAX_ENGINE_ATTEMPTS = 5;
 
     /** Maximum characters of health check output included in a task's error. */
@@ -114,7 +114,10 @@ public final class AgentLimits {
     /** Maximum length of a reported sync error. */
     public static final int MAX_SYNC_ERROR_LENGTH = 500;
 
-    /** How long an update of DNS and load balancing waits for further networks while the engine is creating them. */
+    /**
+     * How long one pass creates missing networks before DNS and load balancing are updated. The remaining networks are
+     * left for the next pass.
+     */
     public static final Duration NETWORK_SETUP_ROUND = Duration.ofSeconds(1);
 
     /** How long a task waits for its node's DNS and load balancing. It then starts anyway, because it may not need them. */
@@ -150,7 +153,7 @@ public final class AgentLimits {
     /** How often an agent checks whether its node description has changed. */
     public static final Duration DESCRIBE_INTERVAL = Duration.ofSeconds(20);
 
-    /** How long a stopping agent waits for its goodbye to be sent. */
+    /** How long a stopping agent waits for its shutdown announcement to be sent. */
     public static final Duration GOODBYE_TIMEOUT = Duration.ofSeconds(2);
 
     /** Minimum interval between writes of task statuses to the node's disk. */
@@ -171,6 +174,6 @@ public final class AgentLimits {
     /** Time after which unacknowledged reports are sent again. */
     public static final Duration REPORT_RESEND_DELAY = Duration.ofSeconds(10);
 
-    /** A manager that does not accept an agent's greeting within this time counts as unreachable. */
+    /** A manager that does not accept an agent's first message within this time counts as unreachable. */
     public static final Duration MANAGER_DIAL_TIMEOUT = Duration.ofSeconds(3);
 }

@@ -34,7 +34,7 @@ public final class LogLimits {
     /** When following, how long a line waits for earlier lines from other tasks and nodes. */
     public static final Duration REORDER_DELAY = Duration.ofMillis(200);
 
-    /** How often the remaining lines are requested from a node after the connection to it is lost. */
+    /** How many times the remaining lines are requested from a node after the connection to it is lost. */
     public static final int MAX_ATTEMPTS = 3;
 
     /**

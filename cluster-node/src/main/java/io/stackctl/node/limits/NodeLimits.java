@@ -13,7 +13,8 @@ public final class NodeLimits {
     public static final int MAX_HOSTNAME_LENGTH = 255;
 
     /**
-     * Maximum nodes whose state changes in one turn, so that even the largest descriptions fit into one transaction.
+     * Maximum nodes whose state changes in one iteration of the control loop, so that even the largest descriptions fit
+     * into one transaction.
      */
     public static final int MAX_CHANGED_PER_TURN = 200;
 
@@ -29,7 +30,7 @@ public final class NodeLimits {
      */
     public static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(15);
 
-    /** The number of nodes from which timeouts grow. */
+    /** The number of nodes at which a cluster counts as large and gets longer timeouts. */
     public static final int LARGE_CLUSTER = 100;
 
     /** Maximum number of nodes in a cluster: the size in the scale benchmark, with room for managers and for replacing nodes. */
@@ -43,7 +44,10 @@ public final class NodeLimits {
         return Limits.HEARTBEAT_INTERVAL.multipliedBy(Math.min(MAX_HEARTBEAT_FACTOR, 1 + nodes / 500));
     }
 
-    /** The configured node-down timeout, extended where {@link #heartbeat} is. */
+    /**
+     * The configured node-down timeout, extended in clusters that are large enough for a longer {@link #heartbeat}
+     * interval.
+     */
     public static Duration downAfter(Duration configured, int nodes) {
         var interval = heartbeat(nodes);
         return interval.equals(Limits.HEARTBEAT_INTERVAL)
@@ -61,7 +65,7 @@ public final class NodeLimits {
         return atLeast(RECONNECT_TIMEOUT, Duration.ofMillis(60L * nodes));
     }
 
-    /** How long after a node connects a new leader expects further nodes. Zero in a small cluster. */
+    /** How long a new leader keeps waiting for more nodes after each node that connects. Zero in a small cluster. */
     public static Duration nextConnectionTimeout(int nodes) {
         return nodes < LARGE_CLUSTER ? Duration.ZERO : RECONNECT_TIMEOUT;
     }

@@ -23,7 +23,7 @@ public final class PollIntervals {
     /** Poll interval while waiting for another manager to become the leader. */
     public static final Duration RAFT = Duration.ofMillis(10);
 
-    /** Delay with which voters, connections and locks follow state changes. */
+    /** Delay before a state change is applied to voters, connections and locks. */
     public static final Duration STATE_CHANGE_DELAY = Duration.ofMillis(25);
 
     /** How long a node's session pauses after a revision with no changes for the node. */
@@ -32,10 +32,10 @@ public final class PollIntervals {
     /** How long a session pauses after an update, per node of the cluster. Limits all sessions together to 2,000 updates per second. */
     public static final Duration UPDATE_DELAY_PER_NODE = Duration.ofNanos(500_000);
 
-    /** The same after a revision that needed no update, which is cheaper. */
+    /** Like {@link #UPDATE_DELAY_PER_NODE}, but after a revision that needed no update, which is cheaper. */
     public static final Duration CHECK_DELAY_PER_NODE = Duration.ofNanos(200_000);
 
-    /** How often a session that waits for its turn to compute an update tells the control loop of the delay. */
+    /** How often a session that is queued to compute an update reports the delay to the control loop. */
     public static final Duration REPORTED_DELAY = Duration.ofSeconds(2);
 
     /** Maximum head start that the node of a new task gets over the nodes that will route traffic to it. */

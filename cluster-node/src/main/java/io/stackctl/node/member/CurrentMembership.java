@@ -48,7 +48,7 @@ public final class CurrentMembership implements AutoCloseable {
     private volatile Optional<Membership> membership = Optional.empty();
     private volatile Optional<LockedNode> locked = Optional.empty();
 
-    /** A suspended node is held like a locked one: it only enforces task leases. */
+    /** A suspended node is treated like a locked node: it only enforces task leases. */
     private volatile Optional<Suspension> suspension = Optional.empty();
 
     /** Work that may change the membership. */
@@ -184,7 +184,7 @@ public final class CurrentMembership implements AutoCloseable {
         return opened;
     }
 
-    /** A manager that is still creating its cluster has no certificate, and nothing to continue with. */
+    /** A manager that is still creating its cluster has no certificate, so it cannot continue as an agent. */
     private boolean mayStandBy(Membership member) {
         return member.manager().isPresent() && member.credentials().isPresent() && standby.diskIsFull();
     }

@@ -18,7 +18,7 @@ record ManagerStandby(Path dataDirectory) {
                 + " is full; delete files there, and it resumes by itself";
     }
 
-    /** Whether a failure of the store is attributed to the disk. A disk that cannot be measured is another failure. */
+    /** Whether a failure of the store is attributed to the disk. False if the free space cannot be read. */
     boolean diskIsFull() {
         try {
             var usage = DiskUsage.of(dataDirectory);

@@ -248,7 +248,9 @@ public final class Membership implements AutoCloseable {
                 .orElse(true);
     }
 
-    /** The advertised host, which is empty on a node that joined without one, then those of the managers. */
+    /**
+     * Returns this node's advertised host, which is empty if it joined without one, followed by the managers' hosts.
+     */
     private List<String> clusterHosts() {
         var managerAddresses =
                 managers.addresses().stream().map(PeerAddress::parse).flatMap(Optional::stream);

@@ -13,7 +13,7 @@ import java.util.Map;
  * @param hasLeader whether this manager knows of a leader
  * @param voters the number of voting managers
  * @param queued the number of messages queued for the control loop
- * @param turns the duration of each control loop turn
+ * @param turns the duration of each control loop iteration
  * @param writes the time until a quorum had each transaction on disk
  * @param bugs how many internal errors this manager has contained
  */

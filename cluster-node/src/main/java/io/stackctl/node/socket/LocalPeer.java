@@ -48,7 +48,7 @@ public final class LocalPeer {
                 return owner.getName();
             }
         } catch (IOException gone) {
-            // The number identifies the user too.
+            // Fall back to the numeric user ID.
         }
         return Integer.toUnsignedString(uid);
     }

@@ -7,7 +7,10 @@ import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
-/** Opens the daemon's sockets to the group that may use the engine's socket, whose members already control the host. */
+/**
+ * Grants access to the daemon's sockets to the group that may use the engine's socket, whose members already control
+ * the host.
+ */
 public final class SocketPermissions {
     private static final String GROUP = "docker";
 

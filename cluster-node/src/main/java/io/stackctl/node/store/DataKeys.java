@@ -156,7 +156,10 @@ public final class DataKeys implements DataCiphers {
         return keys.size() > 1;
     }
 
-    /** Drops the older keys unless any data may still use them. {@code firstIndex} is the first index of the log. */
+    /**
+     * Drops the older keys unless any data may still use them. {@code firstIndex} is the first index of the log, and
+     * {@code snapshots} holds the snapshots' key IDs.
+     */
     synchronized boolean dropOlderKeys(long firstIndex, List<Bytes> snapshots) throws IOException {
         boolean needed = firstIndex <= lastOldKeyIndex
                 || snapshots.stream().anyMatch(id -> keys.stream().skip(1).anyMatch(key -> key.hasId(id.toArray())));

@@ -4,8 +4,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the store's first fatal failure. During startup it is thrown from the start; afterwards it is passed to {@link FatalExit}.
- * Later failures are consequences of the first and are ignored.
+ * Records the store's first fatal failure. During startup it is thrown by {@link Store#start}; afterwards it is passed
+ * to {@link FatalExit}. Later failures are consequences of the first and are ignored.
  */
 final class FatalErrors {
     private final FatalExit fatal;

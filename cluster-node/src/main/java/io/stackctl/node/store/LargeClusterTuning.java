@@ -11,8 +11,8 @@ import java.util.function.BinaryOperator;
 import java.util.function.Supplier;
 
 /*
- * A leader change in a large cluster makes every node reconnect, so a needless one costs more than a late one. This
- * runs on its own thread because jraft takes its node's lock to change the timeout.
+ * A leader change in a large cluster makes every node reconnect, so an unnecessary election costs more than a late one.
+ * This runs on its own thread because jraft takes its node's lock to change the timeout.
  */
 /** Adapts the election timeout to the number of nodes, and keeps the managers of a large cluster connected. */
 final class LargeClusterTuning implements Runnable {

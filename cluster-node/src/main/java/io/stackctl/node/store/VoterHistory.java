@@ -17,7 +17,10 @@ import java.util.Set;
 final class VoterHistory {
     private Optional<VoterConfig> newest = Optional.empty();
 
-    /** {@code completesChange} is whether this entry completes the change. {@code before} holds the possible voters before it. */
+    /**
+     * {@code completesChange} is whether this entry completes the change. {@code before} holds the possible voters
+     * before this entry.
+     */
     private record VoterConfig(long index, boolean completesChange, Set<PeerId> peers, Set<PeerId> before) {}
 
     synchronized void written(List<LogEntry> entries) {

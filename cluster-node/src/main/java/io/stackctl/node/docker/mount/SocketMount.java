@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * A path that always leads to the daemon's current Docker API socket, even inside running containers.
+ * A path that always refers to the daemon's current Docker API socket, even inside running containers.
  *
  * <p>A bind mount of a socket refers to its inode, and each daemon process creates a new one. So each process mounts
  * its socket on top of this path, and containers that bind the path with {@code rslave} receive that mount too. Nothing
@@ -36,10 +36,10 @@ public final class SocketMount {
         }
     }
 
-    /** Makes {@link #path} lead to the current socket. Idempotent. */
+    /** Makes {@link #path} refer to the current socket. Idempotent. */
     public synchronized void publish() throws IOException {
         if (!mounted()) {
-            // Clears what an interrupted attempt left, or a reboot if the run directory is on a disk.
+            // Removes files left by an interrupted attempt, or from before a reboot if the run directory is on a disk.
             remove();
             Files.createDirectories(directory);
             Files.createFile(path);
@@ -77,7 +77,9 @@ public final class SocketMount {
         }
     }
 
-    /** Removes all mounts and files. Containers that still have the socket no longer follow a daemon restart. */
+    /**
+     * Removes all mounts and files. Containers that still have the socket mounted lose access when the daemon restarts.
+     */
     public synchronized void remove() throws IOException {
         if (!Files.exists(directory)) {
             return;
@@ -99,7 +101,10 @@ public final class SocketMount {
         return Files.exists(path) && !Files.isRegularFile(path);
     }
 
-    /** Names the files that belong to a socket after its inode, which its hard link keeps from being reused. */
+    /**
+     * Returns the path of a file that belongs to a socket, named after the socket's inode number. The socket's hard
+     * link keeps that number from being reused.
+     */
     private Path companion(Path socketFile, String suffix) throws IOException {
         return directory.resolve(Files.getAttribute(socketFile, "unix:ino") + suffix);
     }

@@ -6,9 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The bind sources that give one task parts of volumes on an engine without subpaths. The engine must not get a path inside a volume,
- * because a container could replace it with a link to the host's files. The mounts are on a tmpfs of their own, which is unmounted before
- * anything is deleted, so removing the task's files cannot reach a volume.
+ * The bind mount sources for one task's volume subpaths, on an engine that does not support subpaths. The engine must
+ * not get a path inside a volume, because a container could replace it with a link to the host's files. The mounts are
+ * on a tmpfs of their own, which is unmounted before anything is deleted, so removing the task's files cannot reach a
+ * volume.
  */
 public final class SubpathMounts {
     private final Path directory;

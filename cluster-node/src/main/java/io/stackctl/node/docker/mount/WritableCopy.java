@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /** A task's own copy of an upload, with what the task wrote to it. */
 public record WritableCopy(TaskKey task, AssignedFile file, Path content) {
-    /** Whether its writes have been carried over to a volume. */
+    /** Whether its writes have been copied to a volume. */
     public boolean isImported() {
         return Files.exists(marker());
     }

@@ -82,8 +82,8 @@ public final class ControlChanges implements Changes {
     }
 
     /**
-     * Whether the error is temporary. A stack lock usually is; if it is held for longer, the client is told who holds
-     * it.
+     * Whether the error is temporary. A stack lock is usually held briefly; if it outlasts the timeout, the error names
+     * its holder.
      */
     private static boolean isRetryable(StatusRuntimeException refused) {
         var code = refused.getStatus().getCode();

@@ -31,6 +31,9 @@ public interface Cluster {
     /** Returns the networks that should exist on this node, as last received from a manager. */
     List<NetworkAssignment> assignedNetworks();
 
-    /** Fails as {@link #state} does on a worker or without a leader. A write needs no more, because the leader validates it. */
+    /**
+     * Fails as {@link #state} does on a worker or without a leader. A write needs no other check, because the leader
+     * validates it.
+     */
     void requireLeader() throws ApiException, InterruptedException;
 }

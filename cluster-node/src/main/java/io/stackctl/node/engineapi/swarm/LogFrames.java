@@ -16,7 +16,7 @@ record LogFrames(boolean details, boolean timestamps, boolean terminal) {
     private static final int HEADER_BYTES = 8;
     private static final byte STDOUT = 1;
     private static final byte STDERR = 2;
-    /** Clients fail with the message in this stream. */
+    /** A frame of this stream makes the client fail with the frame's text as the error. */
     private static final byte ERROR = 3;
 
     private static final DateTimeFormatter TIME =

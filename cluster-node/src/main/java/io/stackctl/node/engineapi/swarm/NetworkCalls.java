@@ -56,7 +56,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         return cluster.self().state() == LocalNode.State.ACTIVE;
     }
 
-    /** Either half of the list is still returned if the engine is down or the managers have no quorum. */
+    /** Still lists the cluster's networks if the engine is down, and the engine's if the managers have no quorum. */
     private ApiResponse list(ApiPath path) throws ApiException, InterruptedException {
         var filters = NetworkReads.filters(path);
         boolean active = active();

@@ -117,7 +117,10 @@ final class NetworkReads {
         return filters;
     }
 
-    /** Whether the filters select by use, which {@link #list} needs the engine's help with. */
+    /**
+     * Whether the filters select by whether a network is in use. {@link #list} then needs the locally used networks
+     * from the engine.
+     */
     static boolean filtersByUse(Filters filters) {
         return filters.has(DANGLING);
     }

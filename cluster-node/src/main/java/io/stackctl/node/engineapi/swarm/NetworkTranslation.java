@@ -18,7 +18,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class NetworkTranslation {
     private final List<Pair> pairs;
 
-    /** One network under both identities. */
+    /** A backing network with the spec of its cluster network. */
     record Pair(BackingNetwork backing, NetworkSpec spec) {
         String id() {
             return backing.network().value();

@@ -157,8 +157,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
                 .get(new ServiceId(nameOrId))
                 .filter(leaving -> leaving.removing() && leaving.stack().isPresent())
                 .isPresent()) {
-            // Clients remove a stack's services one by one, and removing one can end a release that had created
-            // another.
+            // Clients remove a stack's services one by one, and removing one service can end a release, which also
+            // removes a service that the release had created.
             return Bodies.empty(200);
         }
         var service = ServiceReads.find(state, nameOrId);

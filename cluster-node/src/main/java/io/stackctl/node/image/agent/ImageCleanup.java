@@ -119,7 +119,10 @@ public final class ImageCleanup implements AutoCloseable {
         }
     }
 
-    /** Returns false if the image stays, because it has a tag that is not ours, or the engine has a container of it. */
+    /**
+     * Returns false if the image stays, because it has a tag that the daemon did not pull, or the engine has a
+     * container of it.
+     */
     private boolean remove(String id, List<String> references) throws RuntimeFailure {
         var pulledTags = references.stream()
                 .filter(reference -> !reference.contains("@"))

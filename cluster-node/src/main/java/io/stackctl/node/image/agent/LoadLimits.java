@@ -6,13 +6,13 @@ import java.time.Duration;
 final class LoadLimits {
     private LoadLimits() {}
 
-    /** Longer than a manager lets a reader wait for its turn. */
+    /** Longer than a read may wait in a manager's queue. */
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(40);
 
     /** How long a download is retried without progress while no manager responds. */
     static final Duration STALL_TIMEOUT = Duration.ofMinutes(2);
 
-    /** How long it is retried while the manager responds but is busy. */
+    /** How long a download is retried while the manager responds but is busy. */
     static final Duration BUSY_TIMEOUT = Duration.ofMinutes(30);
 
     static final Duration RETRY_DELAY = Duration.ofMillis(500);

@@ -80,7 +80,7 @@ public final class DockerImages implements EngineImages {
 
     @Override
     public void remove(String name) throws RuntimeFailure {
-        // Untagged parents belong to whoever built them on this node.
+        // Keep untagged parent images, which belong to the user who built them on this node.
         var _ = http.find(EngineCall.delete("images", name).with("noprune", true));
     }
 

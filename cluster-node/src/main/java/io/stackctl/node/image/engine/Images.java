@@ -99,7 +99,7 @@ public final class Images {
         /**
          * Returns whether the pull has succeeded.
          *
-         * @throws RuntimeFailure if it has failed, or a rate limit has held this task for too long
+         * @throws RuntimeFailure if it has failed, or a rate limit has delayed this task for too long
          */
         public boolean done() throws RuntimeFailure {
             if (shared.done()) {
@@ -225,7 +225,10 @@ public final class Images {
         }
     }
 
-    /** A rejection uses up a restart attempt, which a rate limit must not do to a service that has few. */
+    /**
+     * Returns how long the task waits for a rate limit before it is rejected. A rejection uses up a restart attempt, so
+     * a task whose restarts are limited waits longer.
+     */
     private Duration retryPeriod(TaskAssignment task) {
         var restart = task.spec().restart();
         boolean replaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;

@@ -11,8 +11,10 @@ import java.time.Duration;
  * @param unpackTimeout how long the engine may be silent while it unpacks layers, or downloads those of other pulls
  * @param reportInterval the minimum interval between progress reports; each is a write to the cluster state
  * @param initialBackoff the pause after a registry first reports a rate limit; it doubles up to {@code maxBackoff}
- * @param rateLimitTimeout how long a rate limit holds a task that would be replaced, possibly on a node that has the image
- * @param lastAttemptTimeout how long it holds a task whose restart policy might not replace it; Docker Hub's window
+ * @param rateLimitTimeout how long a task waits for a rate limit if it would then be replaced, possibly on a node that
+ *     has the image
+ * @param lastAttemptTimeout how long a task waits for a rate limit if its restart policy might not replace it; the
+ *     length of Docker Hub's rate limit window
  */
 public record PullLimits(
         Duration checkInterval,

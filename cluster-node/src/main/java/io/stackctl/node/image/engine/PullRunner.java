@@ -15,7 +15,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Performs a node's pulls: waits for a turn and for rate limits, and ends a pull that stalls or that no task needs. */
+/**
+ * Performs a node's pulls: waits for a concurrency permit and for rate limits, and ends a pull that stalls or that no
+ * task needs.
+ */
 final class PullRunner {
     static final String RATE_LIMITED = "the registry's rate limit is reached";
 
@@ -73,7 +76,10 @@ final class PullRunner {
         }
     }
 
-    /** Pulls the image if the registry has a different one under its name, unless a rate limit is in the way. */
+    /**
+     * Pulls the image if the registry has a different one under its name, unless the registry is rate limiting this
+     * node.
+     */
     void refresh(SharedPull pull, String stack, String image, Optional<RegistryLogin> credentials)
             throws RuntimeFailure, InterruptedException {
         if (rates.pauseReason(image, credentials).isEmpty() && hasNewer(image, credentials)) {
@@ -102,7 +108,7 @@ final class PullRunner {
             return false;
         }
         try (var _ = acquirePermit(pulls, pull, stack)) {
-            // The pull that had the turn before may have reached the limit.
+            // The pull that held the permit before may have reached the rate limit.
             if (rates.pauseReason(image, credentials).isPresent()) {
                 return false;
             }
@@ -144,7 +150,7 @@ final class PullRunner {
         });
     }
 
-    /** Empty if the engine cannot list them. The pull continues, but its image is then never removed. */
+    /** Empty if the engine cannot list its images. The pull continues, but its image is then never removed. */
     private Optional<List<String>> existingImages() {
         try {
             var engine = runtime.images();
@@ -171,7 +177,7 @@ final class PullRunner {
             throws RuntimeFailure, InterruptedException {
         var result = new FutureTask<>(transfer);
         Thread.ofVirtual().name("image-transfer").start(result);
-        // An earlier detail, such as a rate limit, is outdated as soon as the transfer proves to last.
+        // An earlier status message, such as a rate limit, is outdated, so replace it at the first check.
         long reportAt = System.nanoTime()
                 + (pull.detail().isEmpty() ? limits.reportInterval().toNanos() / 3 : 0);
         try {

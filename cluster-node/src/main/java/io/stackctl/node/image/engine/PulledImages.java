@@ -41,8 +41,8 @@ public final class PulledImages {
     }
 
     /**
-     * Records a pull. A name that an operator or another program put on the node stays theirs, even when it is updated,
-     * and so does their image when a pull only adds a name to it.
+     * Records a pull. A name that an operator or another program put on the node is never recorded, even when the pull
+     * updates it. Neither is such an image when the pull only adds a name to it.
      *
      * @param existed whether the node had the image before the pull, under any name
      */

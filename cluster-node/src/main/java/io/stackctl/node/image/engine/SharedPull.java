@@ -34,7 +34,7 @@ final class SharedPull {
         }
     }
 
-    /** Cancels the pull if it has had no task for this long. */
+    /** Cancels the pull if no task has waited for it during {@code linger}. Returns false if it is cancelled. */
     synchronized boolean needed(Duration linger) {
         cancelled |= tasks.isEmpty() && System.nanoTime() - lastLeaveAt >= linger.toNanos();
         return !cancelled;
@@ -52,12 +52,12 @@ final class SharedPull {
         return failure;
     }
 
-    /** What the pull is doing; empty while it is too young to tell. */
+    /** What the pull is doing; empty until the first report. */
     synchronized String detail() {
         return detail;
     }
 
-    /** How long a rate limit has held the pull; empty if none does now. */
+    /** How long a rate limit has delayed the pull; empty if it is not rate limited now. */
     synchronized Optional<Duration> rateLimitedFor() {
         return rateLimitedSince.isPresent() && detail.startsWith(PullRunner.RATE_LIMITED)
                 ? Optional.of(Duration.ofNanos(System.nanoTime() - rateLimitedSince.getAsLong()))

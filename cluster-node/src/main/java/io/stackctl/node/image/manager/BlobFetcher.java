@@ -43,7 +43,10 @@ final class BlobFetcher implements AutoCloseable {
         this.managers = managers;
     }
 
-    /** Copies the blobs in the background and waits for a while. Returns why this manager cannot store one of them. */
+    /**
+     * Copies the blobs in the background and waits at most {@code wait}. Returns why this manager cannot store one of
+     * them.
+     */
     Optional<String> request(List<String> digests, Duration wait) throws InterruptedException {
         long deadline = System.nanoTime() + wait.toNanos();
         var refusal = Optional.<String>empty();

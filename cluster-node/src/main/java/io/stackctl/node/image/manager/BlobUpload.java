@@ -57,7 +57,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
     public void onCompleted() {
         attempt(() -> {
             requireWriter().finish();
-            // The blob then survives this leader, even if the rest of the push does not.
+            // Replicate now, so that the blob survives a failure of this leader before the push completes.
             survey.announce(digest);
             client.onNext(UploadBlobReply.getDefaultInstance());
             client.onCompleted();

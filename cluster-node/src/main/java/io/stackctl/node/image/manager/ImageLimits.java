@@ -13,7 +13,9 @@ final class ImageLimits {
     /** The blobs of one image, on all its platforms. */
     static final int MAX_BLOBS = ImageConfig.MAX_PLATFORMS * (ImageConfig.MAX_LAYERS + 1);
 
-    /** Blobs that a manager sends at once, to nodes and to other managers each. Further readers wait. */
+    /**
+     * Blobs that a manager sends at once, counted separately for nodes and for other managers. Further readers wait.
+     */
     static final int MAX_READS = 16;
 
     static final int MAX_WAITING_READS = 4_096;
@@ -34,7 +36,7 @@ final class ImageLimits {
 
     static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long an untagged image waits for its deploy. */
+    /** How long an untagged image is kept before its first deploy. */
     static final Duration UNTAGGED_RETENTION = Duration.ofHours(1);
 
     static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(2);

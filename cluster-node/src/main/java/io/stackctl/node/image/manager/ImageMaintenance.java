@@ -110,7 +110,7 @@ final class ImageMaintenance implements Runnable {
         return sizes;
     }
 
-    /** Figures such as the free space change with every attempt, and do not make a warning new. */
+    /** Suppresses repeated warnings. Ignores numbers such as the free space, which change with every attempt. */
     private void warn(String reason) {
         var kind = reason.replaceAll("\\d+", "");
         if (!kind.equals(lastWarning)) {

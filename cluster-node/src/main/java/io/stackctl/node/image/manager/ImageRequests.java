@@ -32,7 +32,7 @@ final class ImageRequests {
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
             var now = context.now();
-            // The hold protects an image until its first deploy. One that is uploaded again has had that.
+            // The hold protects an image until its first deploy. An image that is already in use needs no hold.
             var hold = Optional.of(now.plus(ImageLimits.UNTAGGED_RETENTION))
                     .filter(_ -> !tag && !ImageCatalog.users(state).containsKey(reference));
             var image = new StoredImage(stack, name, reference, variants, tag, now, hold);

@@ -9,7 +9,7 @@ record SoleCopies(BlobSurvey survey) {
     void requireNone(NodeId demoted) throws StatusException, InterruptedException {
 
         if (survey.managers().count() == 1) {
-            // The last manager cannot be demoted anyway, which is the better explanation.
+            // The last manager cannot be demoted anyway, and that error is more helpful.
             return;
         }
         for (var batch : BlobSurvey.batches(survey.managers().state().get())) {

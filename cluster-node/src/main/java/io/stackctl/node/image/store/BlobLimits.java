@@ -22,7 +22,7 @@ final class BlobLimits {
     /** How long a writer may be idle before another may take over its blob. */
     static final Duration WRITER_IDLE_TIMEOUT = Duration.ofSeconds(10);
 
-    /** How long a blob is kept after a push has asked for it. Covers the time until the image is recorded. */
+    /** How long a blob is kept after a push has referenced it. Covers the time until the image is recorded. */
     static final Duration HOLD_DURATION = Duration.ofMinutes(1);
 
     /** How long an interrupted push can be resumed. */

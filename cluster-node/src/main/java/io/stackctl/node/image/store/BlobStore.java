@@ -26,8 +26,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Stores blobs in files that are named after their SHA-256 digests. A file gets that name only after it has been verified
- * and synced. Its modification time is when a push last asked for it.
+ * Stores blobs in files that are named after their SHA-256 digests. A file gets that name only after it has been
+ * verified and synced. Its modification time is when a push last referenced it.
  */
 public final class BlobStore {
     private static final String PARTIAL = ".partial";
@@ -162,7 +162,7 @@ public final class BlobStore {
         return new BufferedInputStream(Files.newInputStream(file(digest)));
     }
 
-    /** Deletes every other blob at once, unless it is being written. For a store that is only a cache. */
+    /** Immediately deletes every blob that is neither needed nor being written. For a store that is only a cache. */
     public synchronized void retain(Set<String> needed) throws IOException {
         unrecorded = 0;
         if (Files.isDirectory(directory)) {

@@ -93,7 +93,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             if (manager.isPresent()) {
                 KnownManagers.write(config.dataDirectory().resolve(Membership.MANAGERS), List.of(manager.get()));
             }
-            // The operator vouches for this host and its address.
+            // With this command, the operator confirms that this host is the real node and that its address is correct.
             Files.deleteIfExists(DataFiles.seenAddress(config.dataDirectory()));
             Files.deleteIfExists(DataFiles.suspension(config.dataDirectory()));
             if (ports.isPresent()) {

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps the secrets tmpfs outside the run directory, which tasks mount to reach the daemon's sockets.
  *
- * <p>The tmpfs used to be {@code RUN_DIR/secrets}. That path remains as a symbolic link, which leads nowhere inside a
- * container: the engine resolves it for existing containers, and an earlier version finds its files after a downgrade.
+ * <p>The tmpfs used to be {@code RUN_DIR/secrets}. That path remains as a symbolic link, which is dangling inside a
+ * container. The engine resolves it for existing containers, and an earlier version finds its files after a downgrade.
  */
 public final class SecretsDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(SecretsDirectory.class);

@@ -1,4 +1,4 @@
-/** Who a node is and how its daemon is configured. */
+/** A node's identity and its daemon's configuration. */
 @NullMarked
 package io.stackctl.node.member.identity;
 

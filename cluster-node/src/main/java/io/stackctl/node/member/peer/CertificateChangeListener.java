@@ -6,7 +6,8 @@ import io.stackctl.node.trust.NodeCertificate;
 import java.util.function.Consumer;
 
 /**
- * Forwards certificate renewals as role changes and root confirmations.
+ * Reports a role change when a renewed certificate has another role or a newer incarnation, and reports the root
+ * certificate's digest once the node's certificate chains to that root.
  *
  * @param managerIncarnation the node's current manager incarnation; 0 for a worker
  */

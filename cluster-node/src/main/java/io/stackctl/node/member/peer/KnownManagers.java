@@ -42,7 +42,10 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private Optional<PeerAddress> leader = Optional.empty();
     private Optional<PeerAddress> dialed = Optional.empty();
     private Optional<ManagedChannel> channel = Optional.empty();
-    /** Connections to managers that were not the leader. They are kept until one is found, to save their TLS handshakes. */
+    /**
+     * Connections to managers that were not the leader. They are kept until the leader is found, to avoid repeating
+     * their TLS handshakes.
+     */
     private final Map<PeerAddress, ManagedChannel> followers = new HashMap<>();
     /** Whether the local manager was tried last and knows no leader. */
     private boolean localHasNoLeader;
@@ -185,7 +188,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
         save().ifPresent(failure -> LOG.warn("cannot save the list of managers: {}; retrying", failure.toString()));
     }
 
-    /** Repeats a write of the list that has failed. Otherwise it does not wait for the lock, which a probe can hold. */
+    /** Saves the list again if the last write failed. Takes the lock only in that case, because a probe can hold it. */
     public void retrySave() {
         if (unsaved) {
             var _ = save();

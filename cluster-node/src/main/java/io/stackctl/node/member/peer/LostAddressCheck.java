@@ -34,7 +34,7 @@ public final class LostAddressCheck {
         this.interfaces = interfaces;
     }
 
-    /** The WireGuard interface has a copy of the node's address, which proves nothing. */
+    /** The WireGuard interface has a copy of the node's address, so it is ignored. */
     public static boolean isLocalAddress(String address) throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .filter(device -> !device.getName().equals(Tunnels.WIREGUARD))

@@ -74,7 +74,7 @@ public final class NodeEndpoint implements AutoCloseable {
         this.thread = Thread.ofVirtual().name("node-door").unstarted(this::run);
     }
 
-    /** Keeps the certificate current but leaves the port closed, so that clients turn to the other managers. */
+    /** Keeps the certificate current but leaves the port closed, so that clients connect to the other managers. */
     public void startWithoutPort() {
         listens = false;
         start();

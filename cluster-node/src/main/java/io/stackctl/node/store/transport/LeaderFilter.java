@@ -15,8 +15,8 @@ public interface LeaderFilter {
     }
 
     /**
-     * Returns why a call from a leader or candidate is refused, phrased to follow this peer's name; empty to accept the
-     * call.
+     * Returns why a call from a leader or candidate is refused, as a phrase that is appended to this peer's name, such
+     * as "is the only voter"; empty to accept the call.
      */
     Optional<String> refusal(String from, Claim claim) throws InvalidProtocolBufferException;
 }

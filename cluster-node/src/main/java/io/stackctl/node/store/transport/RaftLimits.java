@@ -6,7 +6,10 @@ import java.time.Duration;
 public final class RaftLimits {
     private RaftLimits() {}
 
-    /** How long a leader may be silent before another is elected. It measured best among 300, 600 and 1000 ms. */
+    /**
+     * How long a leader may be silent before another is elected. It performed best in measurements of 300, 600 and 1000
+     * ms.
+     */
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
 
     /** Timeout of a call between managers, after which all pending requests on its stream fail. */
