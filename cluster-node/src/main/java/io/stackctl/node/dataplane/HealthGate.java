@@ -28,7 +28,7 @@ final class HealthGate {
     /** Returns the addresses for a service name, given the addresses {@code listed} for it in the zone. */
     List<Ipv4Address> resolveService(String name, List<Ipv4Address> listed) {
         var addresses = new TreeSet<>(listed);
-        // Virtual IPs are not hosts, and older managers send none.
+        // Keep addresses without a host entry: virtual IPs have none, and older managers send no host entries.
         addresses.removeIf(address ->
                 hosts.all().get(address).filter(host -> !admits(host)).isPresent());
         client.filter(task -> listsOwnTasks(task, name)).ifPresent(task -> addOwnStarting(task, addresses));

@@ -40,8 +40,8 @@ final class MacOverrides {
     }
 
     /**
-     * A task's IP address can be reassigned long before the engine is next polled, and the new owner would receive no
-     * frames.
+     * Removes the overrides of reassigned IP addresses. A task's address can be reassigned long before the engine is
+     * next polled, and the new owner would receive no frames.
      */
     synchronized void update(NodePicture latest) {
         nodeState = Optional.of(latest);

@@ -74,7 +74,10 @@ record NodeClients(
         return new NodeClients(nodeState.tasks(), nodeState.networks(), next, index);
     }
 
-    /** A task that has ended stays on the node for its logs while another reuses its address, as every task with a fixed address does. */
+    /**
+     * Whether {@code task} rather than {@code other} owns an address that both have. A task that has ended stays on the
+     * node for its logs while a new task reuses its address, which always happens with a fixed address.
+     */
     private static boolean displaces(TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
         return index.zone(address.network())
                 .all()
@@ -90,7 +93,7 @@ record NodeClients(
         return new DnsTable.Client(networks, stack(task), upstream(nodeState, task), true, Optional.of(task.key()));
     }
 
-    /** In lower case, as DNS zones have it. */
+    /** Returns the task's stack name in lower case, as in DNS zones. */
     static Optional<String> stack(TaskAssignment task) {
         return Namespace.of(task.spec()).map(stack -> stack.toLowerCase(Locale.ROOT));
     }

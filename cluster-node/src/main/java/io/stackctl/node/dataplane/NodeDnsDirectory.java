@@ -75,7 +75,7 @@ final class NodeDnsDirectory implements Directory {
             String network, String name, Optional<String> stack, Optional<TaskKey> clientTask) {
         var id = new NetworkId(network);
         var zone = Optional.ofNullable(nodeState.zones().get(id));
-        // A query can look like one of the internal names that are scoped to a single stack.
+        // Do not resolve a query that has the form of the internal names that are scoped to a single stack.
         if (zone.isEmpty() || DnsZone.stack(name).isPresent()) {
             return Optional.empty();
         }

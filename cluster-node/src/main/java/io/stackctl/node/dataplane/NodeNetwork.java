@@ -111,8 +111,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     /**
-     * Returns how this node takes part in overlay networks. Empty without a firewall, which is needed to keep outsiders
-     * out of them.
+     * Returns how this node takes part in overlay networks. Empty without a firewall, which is needed to block traffic
+     * into them from outside the cluster.
      */
     public Optional<DataPath> dataPath() {
         return firewall.isAvailable()

@@ -187,7 +187,7 @@ final class ServedPorts {
                 : List.of();
     }
 
-    /** The table handles neither IPv6 nor loopback traffic. */
+    /** The nftables table handles neither IPv6 nor loopback traffic. */
     private static boolean isFirewallRoutable(PublishedPort port) {
         return port.address()
                 .map(address -> address instanceof Inet4Address && !address.isLoopbackAddress())

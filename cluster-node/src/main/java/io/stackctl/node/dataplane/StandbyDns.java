@@ -41,7 +41,7 @@ public final class StandbyDns implements AutoCloseable {
         if (countSockets(PORT) > 0) {
             throw new IOException("UDP port " + PORT + " is in use");
         }
-        // On the input hook, the daemon would take the rule that drops for a host firewall.
+        // The drop rule is on the prerouting hook. On the input hook, the daemon would mistake it for a host firewall.
         apply("""
                 table %1$s
                 delete table %1$s
@@ -64,7 +64,7 @@ public final class StandbyDns implements AutoCloseable {
                 """.formatted(TABLE, NodeNetwork.RESOLVER_PORT, PORT));
     }
 
-    /** Serves the names of this state. Call it at least every few seconds to keep the queries coming. */
+    /** Serves the names of this state. Call it at least every few seconds to renew the diversion of queries. */
     public void serve(NodePicture state) throws IOException {
         server.use(new NodeDnsDirectory(state, NodeClients.NONE.next(state)));
         var gateways = new HashSet<InetAddress>();
@@ -88,7 +88,7 @@ public final class StandbyDns implements AutoCloseable {
         return countSockets(NodeNetwork.RESOLVER_PORT) >= diverted.size();
     }
 
-    /** Sends new queries to the daemon again, and leaves time for the responses that upstream resolvers still owe. */
+    /** Sends new queries to the daemon again, and waits for pending responses from upstream resolvers. */
     public void drain() throws IOException, InterruptedException {
         apply("flush set " + TABLE + " diverted\n");
         TimeUnit.NANOSECONDS.sleep(DnsLimits.UPSTREAM_TIMEOUT.toNanos());

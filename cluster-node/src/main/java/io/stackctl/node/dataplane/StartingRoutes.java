@@ -66,8 +66,8 @@ final class StartingRoutes {
     }
 
     /**
-     * Uses the current owner of each address: a task that has ended stays assigned to the node, but its address can be
-     * reused.
+     * Returns the addresses of local tasks in the target's service or stack. Uses the current owner of each address: a
+     * task that has ended stays assigned to the node, but its address can be reused.
      */
     private List<Ipv4Address> peers(NetworkId network, DnsHost target) {
         var all = hosts.zone(network).all();

@@ -63,7 +63,7 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Pulls an image and blocks until it is present. */
     void pull(String reference, Optional<RegistryLogin> credentials) throws RuntimeFailure;
 
-    /** Like {@link #pull(String, Optional)}, and passes on the engine's progress. An interrupt cancels the pull. */
+    /** Like {@link #pull(String, Optional)}, and reports the engine's progress. An interrupt cancels the pull. */
     default void pull(String reference, Optional<RegistryLogin> credentials, Consumer<PullEvent> progress)
             throws RuntimeFailure {
         pull(reference, credentials);
@@ -128,7 +128,10 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Sends the container's stop signal and kills it after the grace period. Blocks until it has exited. */
     void stop(String container, Duration grace) throws RuntimeFailure;
 
-    /** Takes a container off a network, by the engine's name for it, which frees its address and published ports. */
+    /**
+     * Disconnects a container from a network, which frees its address and published ports. {@code network} is the
+     * engine's name for the network.
+     */
     default void disconnect(String container, String network) throws RuntimeFailure {
         throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "this engine cannot disconnect containers");
     }
@@ -227,7 +230,7 @@ public interface ContainerRuntime extends AutoCloseable {
      *
      * @param since nanoseconds since the epoch, or 0 for no bound; the same applies to {@code until}
      * @param tail the number of lines from the end, or -1 for all
-     * @param maxLineBytes the maximum line length in bytes; longer lines are truncated
+     * @param maxLineBytes the maximum line length in bytes; longer lines are split
      */
     record LogQuery(
             boolean follow, long since, long until, long tail, boolean stdout, boolean stderr, int maxLineBytes) {

@@ -41,6 +41,9 @@ public interface EngineVolumes {
     /** The directory on the engine's host that contains the local volumes. */
     String directory() throws RuntimeFailure;
 
-    /** Deletes the volume, and the containers of ended tasks, for which the engine would keep it. */
+    /**
+     * Deletes the volume. Also deletes the containers of ended tasks that mount it, because they would block its
+     * removal.
+     */
     void remove(String name) throws RuntimeFailure;
 }

@@ -19,7 +19,10 @@ public final class Labels {
     /** Set on a container that has the cluster's socket. The value is the source of the bind mount. */
     public static final String SOCKET_MOUNT = "io.stackctl.socket-mount";
 
-    /** Set on a container with anonymous volumes that are not kept, unless an earlier version created it. */
+    /**
+     * Set on a container with anonymous volumes that are not kept for the next task, unless an earlier version of
+     * stackctl created the container.
+     */
     public static final String ANONYMOUS_VOLUMES = "io.stackctl.anonymous-volumes";
 
     public static final String NEW_VOLUMES = "new";
@@ -54,7 +57,10 @@ public final class Labels {
         return labels;
     }
 
-    /** The labels of a hook's container. Those of the service would make proxies route requests to it. */
+    /**
+     * The labels of a hook's container. Omits the service's labels, which would make reverse proxies route requests to
+     * the hook.
+     */
     public static SortedMap<String, String> ofHook(TaskAssignment task, Owner owner) {
         var labels = of(owner);
         labels.put(TASK, task.key().task().value());

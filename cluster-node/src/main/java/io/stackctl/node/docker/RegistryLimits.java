@@ -19,10 +19,12 @@ public final class RegistryLimits {
     /** The maximum length of encoded credentials. Tokens of the large cloud providers have a few thousand characters. */
     static final int MAX_CREDENTIALS_LENGTH = 32 * 1024;
 
-    /** How many pairs of image repository and stack a node remembers as permitted. */
+    /** The maximum number of entries in a node's record of which stack may use which image repository. */
     public static final int MAX_IMAGE_USERS = 4_096;
 
-    /** How many pulled images a node remembers. It never removes one that it has forgotten. */
+    /**
+     * How many pulled images a node remembers. Image cleanup never removes an image that is no longer in this record.
+     */
     public static final int MAX_PULLED_IMAGES = 10_000;
 
     private RegistryLimits() {}

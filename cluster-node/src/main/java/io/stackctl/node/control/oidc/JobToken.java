@@ -125,7 +125,9 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
                         printableClaim(names.workflow));
     }
 
-    /** Whoever owns a repository chooses these values, and they reach the manager's log. */
+    /**
+     * Replaces control characters, because a repository's owner chooses claim values and they reach the manager's log.
+     */
     private String printableClaim(String name) {
         return claim(name).map(value -> value.replaceAll("\\p{Cntrl}", "?")).orElse("none");
     }

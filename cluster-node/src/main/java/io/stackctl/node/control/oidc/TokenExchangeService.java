@@ -109,8 +109,8 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
             throw denied(unmatched);
         }
         var signingRequest = request.getSigningRequest().toByteArray();
-        // A repeated request ID succeeds without planning, so it must cover the key and the rule, and the caller must
-        // not choose it.
+        // A repeated request ID succeeds without planning, so the ID must depend on the signing request and the rule,
+        // and the caller must not choose it.
         var id = "oidc-"
                 + digest(token.id() + "\n" + rule.name() + "\n" + HexFormat.of().formatHex(signingRequest));
         var issued = certificates.issueClient(
@@ -122,7 +122,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
                 client.id(),
                 Collections.max(List.of(token.usableUntil(), client.expires())));
         var exchange = new FederationRequests.Exchange(new RequestId(id), rule, token.usableUntil(), used, client);
-        // The audit log omits requests without a name.
+        // The audit log omits requests whose caller has no name.
         var context = Principal.withName(Context.current(), "oidc:" + client.name());
         var previous = context.attach();
         try {

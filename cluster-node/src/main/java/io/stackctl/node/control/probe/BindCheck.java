@@ -82,7 +82,9 @@ public final class BindCheck {
                 partial.stream().limit(SurveyLimits.MAX_LINES).toList());
     }
 
-    /** Without an eligible node, the planner refuses the service for that reason. */
+    /**
+     * Returns empty if no check is needed. A service with no eligible node is skipped, because the planner refuses it.
+     */
     private static Optional<RequiredBinds> requiredBinds(ServiceSpec service, ClusterState state) {
         var sources = sources(service);
         if (sources.isEmpty() || service.mode().equals(new Mode.Replicated(0)) || isProven(service, sources, state)) {

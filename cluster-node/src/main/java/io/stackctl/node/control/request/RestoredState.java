@@ -69,8 +69,8 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
     }
 
     /**
-     * Gives this host an ID of its own, so that it is not taken for the place of the old manager's volumes, and removes
-     * the workers that are not kept.
+     * Gives this host a new node ID, so that the cluster does not assume that it has the old manager's volumes, and
+     * removes the workers that are not kept.
      */
     public RestoredState onNewHost(NodeId id, Predicate<Node> keep, Instant now) {
         var renamed = new Node(

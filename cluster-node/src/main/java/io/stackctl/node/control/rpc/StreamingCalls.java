@@ -11,7 +11,7 @@ public final class StreamingCalls {
     private final Semaphore permits;
     private final String busyMessage;
 
-    /** {@code busyMessage}: the reason that a call beyond the limit is given. */
+    /** {@code busyMessage}: the error message for a call that exceeds the limit. */
     public StreamingCalls(int limit, String busyMessage) {
         this.permits = new Semaphore(limit);
         this.busyMessage = busyMessage;
@@ -30,7 +30,8 @@ public final class StreamingCalls {
                     .asException());
             return;
         }
-        // The fork keeps the caller but not the call's cancellation, after which the work still cleans up.
+        // The forked context keeps the caller's identity but is not cancelled with the call, so the work can still
+        // clean up.
         Thread.ofVirtual().name("streaming-call").start(Context.current().fork().wrap(() -> {
             try {
                 Bug.catching(() -> run(client, work)).ifPresent(bug -> client.fail(Replies.internal(bug)));

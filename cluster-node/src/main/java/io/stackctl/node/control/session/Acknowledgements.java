@@ -23,7 +23,9 @@ final class Acknowledgements {
 
     private boolean unread;
 
-    /** Keeps a revision for the control loop. Returns false if the loop is going to {@link #read} it anyway. */
+    /**
+     * Stores an applied revision for the control loop. Returns false if a {@link #read} by the loop is already pending.
+     */
     synchronized boolean offer(Revision revision) {
         newestApplied = Collections.max(List.of(newestApplied, revision));
         boolean alreadyQueued = unread;

@@ -65,7 +65,7 @@ public final class AgentSession {
     /** The last desired state that was computed, if the node has been sent all of it. */
     private Optional<NodePicture> computed = Optional.empty();
 
-    /** The agent's offer, until the first update is computed. */
+    /** The resume point that the agent sent. Cleared when the first update is computed. */
     private Optional<ResumePoint> resumePoint = Optional.empty();
 
     private final SessionPause pause = new SessionPause();
@@ -131,7 +131,7 @@ public final class AgentSession {
         this.heartbeatInterval = new HeartbeatInterval(desiredHeartbeat(publisher.nodeStates()));
     }
 
-    /** Offers the point from which the agent can resume. Call this before {@link #run}. */
+    /** Sets the point from which the agent can resume. Call this before {@link #run}. */
     void resumeFrom(ResumePoint point) {
         resumePoint = Optional.of(point);
     }
@@ -185,7 +185,10 @@ public final class AgentSession {
         ended = true;
     }
 
-    /** Records that a message from the node is being handled. Its next messages wait meanwhile, so it is not silent. */
+    /**
+     * Records that a message from the node is being handled. Its next messages are queued meanwhile, so this time does
+     * not count as silence.
+     */
     void messageArrived() {
         if (silence().compareTo(MESSAGE_PAUSE) >= 0) {
             freshMessages.incrementAndGet();
@@ -211,7 +214,10 @@ public final class AgentSession {
         return handlingMessage ? Duration.ZERO : Duration.ofNanos(System.nanoTime() - lastMessageAt);
     }
 
-    /** While nothing is assigned, as in safe mode, the manager cannot tell whether the node has leases. */
+    /**
+     * Uses the standard interval while there are no desired node states, as in safe mode, because the node may have
+     * leases.
+     */
     private Duration desiredHeartbeat(Pictures nodeStates) {
         return formats >= SLOW_HEARTBEAT_FORMAT && publisher.hasNodeStates()
                 ? HeartbeatInterval.scaled(nodeStates, node)
@@ -389,8 +395,8 @@ public final class AgentSession {
             }
             update = nextAssignments(latest);
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
-            // No workload is to blame. The node keeps what it has and is reported as out of sync; the next revision
-            // retries.
+            // The bug cannot be attributed to a workload. The node keeps its current state and is reported as out of
+            // sync; the next revision retries.
             record(Bug.of(thrown));
             return true;
         }
@@ -407,8 +413,8 @@ public final class AgentSession {
     }
 
     /**
-     * Until the node's return is committed, a transaction that replaces its leased tasks may be on its way. Their
-     * assignments must wait, or the node would start one of them.
+     * Until the reconnection of a down node is committed, a transaction that replaces its leased tasks may be in
+     * flight. Its assignments must wait, or the node would start a task that is being replaced.
      */
     private boolean leasedTasksMayBeReplaced(Pictures nodeStates) {
         return nodeStates
@@ -420,7 +426,10 @@ public final class AgentSession {
                 && HeartbeatInterval.hasLeases(nodeStates, node);
     }
 
-    /** Returns false if the session has ended. A long wait is reported, or the node would be marked out of sync for it. */
+    /**
+     * Returns false if the session has ended. A long wait is reported to the control loop, which would otherwise mark
+     * the node as out of sync.
+     */
     private boolean awaitSlot(UpdatePermits.Ticket ticket) throws InterruptedException {
         long since = System.nanoTime();
         while (!ticket.await(untilNextCheck())) {
@@ -429,7 +438,7 @@ public final class AgentSession {
             }
             sendHeartbeatIfDue();
             var waited = Duration.ofNanos(System.nanoTime() - since);
-            // A node that has not applied its last update is late for reasons of its own.
+            // A node that has not applied its last update is not late because of this wait.
             if (waited.compareTo(PollIntervals.REPORTED_DELAY) >= 0
                     && acknowledgements.isUpToDate()
                     && loop.offer(new Message.UpdateDelayed(node, waited), Duration.ZERO)) {

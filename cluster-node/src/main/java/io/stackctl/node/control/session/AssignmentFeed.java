@@ -63,13 +63,16 @@ final class AssignmentFeed {
         this.contents = new ContentChunks(acceptsChunks);
     }
 
-    /** For an agent that can resume. {@code known} is the state that it has; call this before the first message. */
+    /**
+     * Enables resume points. {@code known} is the desired node state that the agent already has. Call this before the
+     * first message.
+     */
     void resumeFrom(Optional<NodePicture> known) {
         sendsResumePoints = true;
         lastSent = known;
     }
 
-    /** Whether the last message, or the last check that needed none, covered all that the node needs. */
+    /** Whether the last call to {@code next} covered everything that the node needs, without omitting failing parts. */
     boolean isComplete() {
         return complete;
     }

@@ -18,7 +18,8 @@ import java.util.TreeSet;
  */
 final class ContentChunks {
     /**
-     * Maximum bytes in one chunk, and of all secrets and configs in one assignment message. Arrives in time at 25 kB/s.
+     * Maximum bytes in one chunk, and of all secrets and configs in one assignment message. At 25 kB/s, this much
+     * arrives before the node gives up on the manager.
      */
     static final int CHUNK_BYTES = 64 << 10;
 

@@ -29,7 +29,8 @@ final class DuplicateNodes {
      * The node's open session.
      *
      * @param source the address that it comes from; empty for the leader's own agent
-     * @param messages the number of messages that it received without a backlog
+     * @param messages the number of messages that it received after a pause, which therefore did not come from a
+     *     backlog
      */
     record Holder(long session, String source, long messages) {}
 

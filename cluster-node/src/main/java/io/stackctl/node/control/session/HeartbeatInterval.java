@@ -36,7 +36,10 @@ final class HeartbeatInterval {
         return interval.compareTo(Limits.HEARTBEAT_INTERVAL) < 0 ? interval : Limits.HEARTBEAT_INTERVAL;
     }
 
-    /** Heartbeats renew leases, which do not grow with the cluster. */
+    /**
+     * A node with leases keeps the standard interval: heartbeats renew leases, whose duration does not grow with the
+     * cluster.
+     */
     static boolean hasLeases(Pictures nodeStates, NodeId node) {
         return nodeStates
                 .byNode()

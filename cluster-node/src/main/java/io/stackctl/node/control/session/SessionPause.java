@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /*
- * A fixed pace that suits one host saturates a slower or busier one, and a saturated thread scheduler can leave a
+ * A fixed pause that suits one host saturates a slower or busier one, and a saturated thread scheduler can leave a
  * node's heartbeat unread for seconds. How late a thread wakes up shows how many others are waiting to run.
  */
 /** The pause in which a session batches revisions. It grows while the manager is short of CPU time. */

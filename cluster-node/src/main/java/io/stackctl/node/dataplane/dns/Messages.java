@@ -10,7 +10,7 @@ import java.util.List;
 /** Encodes the responses that this server generates itself. */
 final class Messages {
     /**
-     * A response is valid only for the connection about to be made, so that no client connects to an address that has
+     * Clients must not cache responses, so that no client connects to an address that has
      * since been removed.
      */
     static final int TTL_SECONDS = 0;

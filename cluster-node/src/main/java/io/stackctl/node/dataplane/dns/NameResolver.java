@@ -41,7 +41,7 @@ final class NameResolver {
         record Unknown() implements Result {}
     }
 
-    /** The name under which a client counts against shared limits. */
+    /** Returns the key for the client's share of the fair limits: its stack, or else its service. */
     String stack(InetAddress source) {
         return client(source)
                 .flatMap(client -> client.stack()
@@ -83,8 +83,9 @@ final class NameResolver {
     }
 
     /**
-     * Resolves the full name of a service, also as {@code tasks.NAME} or {@code NAME.NETWORK}, so that an alias or hostname on another
-     * of the client's networks cannot take it. Empty for any other name, and for a short name in the client's own stack.
+     * Resolves the full name of a service, also as {@code tasks.NAME} or {@code NAME.NETWORK}, so that an alias or
+     * hostname on another of the client's networks cannot shadow it. Empty for any other name, and for a short name in
+     * the client's own stack.
      */
     private List<Rotation> resolveService(Client client, String name) {
         var found = new ArrayList<Rotation>();

@@ -24,7 +24,7 @@ final class Responder {
         this.names = Optional.of(names);
     }
 
-    /** The name under which a client counts against shared limits. */
+    /** Returns the key for the client's share of the fair limits: its stack, or else its service. */
     String stack(InetAddress client) {
         return names.map(resolver -> resolver.stack(client)).orElse("");
     }

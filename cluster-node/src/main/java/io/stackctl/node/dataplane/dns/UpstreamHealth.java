@@ -13,9 +13,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Tells from the containers' own queries whether the host's resolvers have stopped responding. It sends queries of its
- * own only while all of them are silent. Resolvers that have never responded are neither probed nor a problem, because a
- * host without internet access often lists some. Thread-safe.
+ * Detects from the containers' queries whether the host's resolvers have stopped responding. It sends probe queries
+ * only while all resolvers are unresponsive. Resolvers that have never responded are neither probed nor reported as a
+ * problem, because a host without internet access often lists some. Thread-safe.
  */
 final class UpstreamHealth {
     /** Asks for the root's name servers without recursion, which a resolver answers or refuses by itself. */

@@ -32,7 +32,10 @@ public record Frontend(
         this(port, service, backends, List.of(), Optional.empty(), false);
     }
 
-    /** The name under which the port counts against shared limits. Nodes know only the service's name, {@code STACK_SERVICE}. */
+    /**
+     * Returns the stack name, which is the key for the port's share of the fair limits. Nodes know only the service's
+     * name, {@code STACK_SERVICE}.
+     */
     String stack() {
         return service.split("_", 2)[0];
     }

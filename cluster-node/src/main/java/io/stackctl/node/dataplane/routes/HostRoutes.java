@@ -57,7 +57,7 @@ public final class HostRoutes {
         return lastRanges;
     }
 
-    /** Describes a route or rule that takes the packets of one of the node's networks or of the routing mesh. */
+    /** Describes a route or rule that diverts the packets of one of the node's networks or of the routing mesh. */
     public Optional<String> conflict(List<NetworkAssignment> networks) throws IOException {
         var sorted = networks.stream()
                 .sorted(Comparator.comparing(network -> network.spec().name()))

@@ -23,8 +23,8 @@ record RoutingPolicy(List<RoutingRule> rules, List<Route> routes) {
     /**
      * Why packets to a network do not reach its interface.
      *
-     * @param cause the route or rule that takes them
-     * @param priority that of the rule, unless the route is in the main table
+     * @param cause the route or rule that diverts them
+     * @param priority the priority of the matching rule; empty if the route is in the main table
      */
     record Diversion(String cause, Optional<Integer> priority) {}
 

@@ -84,7 +84,7 @@ record RoutingRule(int priority, Map<String, String> options) {
         return options.containsKey("not");
     }
 
-    /** Whether the rule applies to an unmarked packet whose source and destination are both near this address. */
+    /** Whether the rule applies to an unmarked packet whose source and destination are both this address. */
     boolean matches(Ipv4Address address) {
         boolean selected =
                 !options.containsKey(SELECTIVE) && ranges().stream().allMatch(range -> range.contains(address));

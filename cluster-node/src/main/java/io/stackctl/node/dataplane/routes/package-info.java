@@ -1,4 +1,7 @@
-/** Reads the host's routing tables and rules, to keep cluster networks away from them and to report conflicts. */
+/**
+ * Reads the host's routing tables and rules, to avoid their ranges when choosing subnets for cluster networks, and to
+ * report conflicts.
+ */
 @NullMarked
 package io.stackctl.node.dataplane.routes;
 

@@ -87,7 +87,7 @@ public final class EngineRules {
     }
 
     private static boolean isMasqueraded(NetworkAssignment network) {
-        // The options have many spellings of "off", so a network that sets one is not judged.
+        // These options accept many spellings of "off", so a network that sets either option is not checked.
         var options = network.spec().driverOptions();
         return !network.spec().internal()
                 && !options.containsKey("com.docker.network.bridge.enable_ip_masquerade")

@@ -54,7 +54,7 @@ final class FilterChains {
         if (target.equals("DROP") || target.equals("REJECT")) {
             return true;
         }
-        // A chain that returns for some packets is selective about the rest.
+        // Rules after a RETURN rule do not apply to all traffic.
         return seen.add(target)
                 && rules(target).stream()
                         .takeWhile(next -> !next.endsWith("-j RETURN"))

@@ -10,7 +10,8 @@ import java.util.TreeMap;
 /*
  * The hooks match those of the IPv4 table, minus forwarding between nodes, plus one for isolation. Engines isolate
  * their networks for IPv4, but older engines do not for IPv6. So this table isolates them, and gives allowed traffic
- * the mark that other firewalls accept.
+ * the mark that other firewalls accept. TableText explains the names of the chains and sets; the additional set
+ * "within" pairs each bridge with itself, and the chain "apart" isolates networks.
  */
 /** Renders the IPv6 table in nftables syntax. */
 final class Ipv6Text {

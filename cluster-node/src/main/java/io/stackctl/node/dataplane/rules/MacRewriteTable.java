@@ -9,8 +9,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Redirects frames from other nodes to standalone containers and to tasks created by the first release. Nodes derive
- * every MAC address on a network from the IP address, but newer engines give such containers arbitrary MAC addresses.
+ * Redirects frames from other nodes to standalone containers and to tasks created by the first version of stackctl.
+ * Nodes derive every MAC address on a network from the IP address, but newer engines give such containers arbitrary MAC
+ * addresses.
  */
 final class MacRewriteTable {
     private final HostProgram nft;

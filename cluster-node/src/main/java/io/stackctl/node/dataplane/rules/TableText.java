@@ -15,7 +15,14 @@ import java.util.stream.Collectors;
  * client connection to a published port on this node gets our ConnectionMark. A connection forwarded by another node
  * gets the mark plus that node's number, which routes responses back to that node, so the task sees the client's
  * address. The same mark lets our traffic, and only ours, through Docker's FORWARD chain and INPUT. Connections from
- * this node itself are left to the daemon's sockets, so no rule here handles loopback addresses.
+ * this node itself are left to the daemon's sockets, so no rule here handles loopback addresses. Chains: "zoned"
+ * assigns connection tracking zones, "asked" does DNAT, "refused" rejects input, "unheard" drops the resolver's ICMP
+ * errors, "fitted" clamps the TCP MSS, "returned" and "back" restore the mark on responses, "sent" clears it, and
+ * "answered" masquerades. Sets: "addresses" has the virtual IPs, "guests" the subnets of all engine networks, "joined"
+ * the ranges of standalone containers, "selves" each local task paired with itself for hairpin NAT, and "held" the
+ * ports that the daemon has bound. Maps: "bound" has the ports published on a single address, "passed" the transit
+ * ports, and "waiting" the virtual IPs whose connections the proxy holds. "patient" is the policy with long connection
+ * tracking timeouts.
  */
 /** Renders the hooks and sets of a node's table in nftables syntax. */
 final class TableText {
@@ -167,7 +174,7 @@ final class TableText {
                                                 ConnectionMark.text(Vxlan.FIRST),
                                                 ConnectionMark.text(Vxlan.TRANSIT))))
                 // Runs after the host's rules, which may restore connection marks; on packets to the task, the mark
-                // would route them back.
+                // would route them back to the forwarding node.
                 + chain(
                         "returned",
                         "filter hook prerouting priority -120",
@@ -218,7 +225,7 @@ final class TableText {
     private List<String> rejectRules() {
         return lines(
                 "iifname \"" + transit + "\" ct state established,related accept",
-                // The proxy takes these when the engine blocks forwarding to tasks.
+                // The proxy accepts these connections when the engine blocks forwarding to tasks.
                 "iifname \"" + transit + "\" ct status dnat accept",
                 // Connectivity probes between nodes.
                 "iifname \"" + transit + "\" meta l4proto { tcp, udp } th dport " + ProbeLimits.PORT + " accept",

@@ -49,7 +49,7 @@ final class CommandBatches {
         return failures;
     }
 
-    /** Gives the next batch a new process, in case a failure came from what this one has cached. */
+    /** Gives the next batch a new process, in case stale cached data in the current process caused a failure. */
     void restart() {
         process.stop();
     }

@@ -16,7 +16,7 @@ public final class ConnectionMark {
 
     /**
      * Returns the mark for connections that a node forwards. The transit network has as many addresses as there are
-     * numbers.
+     * 16-bit node numbers.
      */
     public static int of(Ipv4Address transit) {
         return OURS | number(transit);

@@ -14,10 +14,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /*
- * Starting such a program takes far longer than one change, so one process handles many. It reads commands from a pipe
- * and exits with the daemon at the latest, when the pipe closes. It prints nothing on success, so each batch ends with
- * an invalid command. The resulting error marks the end of the output: the line that contains the command, and one more
- * line.
+ * Starting a program such as ip or nft takes far longer than applying one change, so one process handles many changes.
+ * It reads commands from a pipe and exits with the daemon at the latest, when the pipe closes. It prints nothing on
+ * success, so each batch ends with an invalid command. The resulting error marks the end of the output: the line that
+ * contains the command, and one more line.
  */
 /** A long-running process of a host program that accepts batches of commands. */
 final class Coprocess {

@@ -28,8 +28,9 @@ final class InterfaceIndexes {
     }
 
     /**
-     * Whether a running process is sure to have the current index of every interface in the commands. It caches all interfaces when it starts,
-     * so it may know a predecessor of one that is named for the first time or is being created.
+     * Whether a running process is sure to have the current index of every interface in the commands. It caches all
+     * interfaces when it starts, so for an interface that is named for the first time or is being created, it may have
+     * the index of an earlier interface with that name.
      */
     boolean areCurrentFor(List<String> commands) {
         var names = new TreeSet<String>();

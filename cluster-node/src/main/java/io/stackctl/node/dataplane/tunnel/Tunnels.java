@@ -65,7 +65,10 @@ public final class Tunnels implements NetworkJoiner {
         this(node, address, List::of);
     }
 
-    /** {@code clusterHosts}: the node's advertised address, then those of managers. They identify the interface whose MTU counts. */
+    /**
+     * {@code clusterHosts}: the node's advertised address, then the managers' addresses. They identify the interface
+     * whose MTU is used.
+     */
     public Tunnels(NodeId node, String address, Supplier<List<String>> clusterHosts) {
         this.clusterHosts = clusterHosts;
         this.node = node;
@@ -74,7 +77,7 @@ public final class Tunnels implements NetworkJoiner {
         findPrograms();
     }
 
-    /** The package can be installed without restarting the daemon. */
+    /** The iproute2 package can be installed without restarting the daemon. */
     private void findPrograms() {
         ip = ip.or(() -> HostProgram.find("ip"));
         fdb = fdb.or(() -> HostProgram.find("bridge"));
@@ -146,8 +149,8 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /**
-     * Whether no interface has the address that this node had before the daemon started. Until a manager confirms that
-     * the address is still this node's, as it can be behind NAT, it may belong to another host, which would become
+     * Whether no interface has the address that this node had before the daemon started. That is normal behind NAT. But
+     * until a manager confirms that the address is still this node's, it may belong to another host, which would become
      * unreachable if this node claimed it.
      */
     private boolean awaitsAddress() throws IOException {

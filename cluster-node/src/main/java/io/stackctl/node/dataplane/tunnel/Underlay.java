@@ -47,7 +47,8 @@ public final class Underlay {
      * The MTU of the interface that carries traffic between nodes, which may be a VPN's.
      *
      * @param address the data path address or interface; empty if none was given
-     * @param clusterHosts the advertised address, then those of managers; the default route counts only if none identifies an interface
+     * @param clusterHosts the advertised address, then the managers' addresses; the default route's interface is used
+     *     only if none of them identifies an interface
      */
     static int mtu(String address, List<String> clusterHosts) {
         try {

@@ -203,7 +203,10 @@ public final class ContainerRequest {
         }
     }
 
-    /** Makes the engine's resolver at 127.0.0.11, which nginx and HAProxy configurations name, forward to the node's. */
+    /**
+     * Makes the engine's resolver at 127.0.0.11, which nginx and HAProxy configurations refer to, forward queries to
+     * the node's DNS server.
+     */
     private static void embeddedResolver(ObjectNode host, Ipv4Address server) {
         putStrings(host, "Dns", List.of(server.toString()));
         // Any option replaces those of the host. With the host's ndots, the engine would not forward single-label

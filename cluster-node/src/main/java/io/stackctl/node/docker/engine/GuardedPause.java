@@ -60,7 +60,8 @@ final class GuardedPause implements ContainerRuntime.Pause {
 
     private static Process startGuard(URI engine, List<String> containers, Duration limit) throws RuntimeFailure {
         try {
-            // An installed daemon names its jar through a file descriptor, which the guard does not inherit.
+            // An installed daemon's class path refers to its jar through a file descriptor, which the guard does not
+            // inherit.
             var classPath = new ArrayList<String>();
             for (var entry : System.getProperty("java.class.path").split(":", -1)) {
                 classPath.add(new File(entry).getCanonicalPath());

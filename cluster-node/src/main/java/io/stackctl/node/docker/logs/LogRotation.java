@@ -41,7 +41,10 @@ public final class LogRotation {
         return request;
     }
 
-    /** The API does not report the engine's log options. If they are unknown, ours might shorten a chosen retention. */
+    /**
+     * The API does not report the engine's log options. If they cannot be read from the dockerd process, this returns
+     * false, because our limits might shorten a retention that the operator chose.
+     */
     private synchronized boolean isUnconfigured(JsonNode info) {
         if (!info.path("LoggingDriver").asString("").equals(DRIVER)) {
             return false;

@@ -154,8 +154,9 @@ public final class SecretFiles {
     }
 
     /**
-     * Of the copies of the matching uploads in one slot, returns those that a {@code successor} followed, oldest first. A copy that
-     * another copy replaced is left out, because the slot has run without its writes since.
+     * Returns the writable copies of the matching uploads in one slot that were followed by a {@code successor} task or
+     * are the newest copy, oldest first. A copy that another copy replaced is omitted, because the slot has since run
+     * without the data written to it.
      */
     public List<WritableCopy> replacedCopies(
             List<TaskAssignment> slot, Predicate<AssignedFile> matching, Predicate<TaskAssignment> successor) {
@@ -236,7 +237,10 @@ public final class SecretFiles {
         Files.move(temporary, path, StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Frees the memory of an ended task's large files. A writable directory stays, because a volume may take over its writes. */
+    /**
+     * Frees the memory of an ended task's large files. A writable directory stays, because the data written to it may
+     * be imported into a volume.
+     */
     public void releaseLarge(TaskAssignment task) throws RuntimeFailure {
         for (int i = 0; i < task.files().size(); i++) {
             var file = task.files().get(i).reference();
