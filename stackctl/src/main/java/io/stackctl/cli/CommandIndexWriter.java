@@ -127,7 +127,8 @@ final class CommandIndexWriter {
         }
         for (var argument : command.positionalParameters()) {
             boolean list = argument.type() == List.class;
-            // Without its argument, such a command needs picocli to find the project.
+            // A ProjectCommand without its argument must fall back to picocli, because only that path looks up the
+            // project.
             int minArity =
                     object instanceof ProjectCommand ? 1 : argument.arity().min();
             boolean single = argument.type() == String.class

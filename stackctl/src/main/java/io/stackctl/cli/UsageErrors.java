@@ -76,7 +76,7 @@ final class UsageErrors {
         int min = 0;
         int max = 0;
         for (var parameter : spec.positionalParameters()) {
-            // Only a project makes the argument of such a command optional.
+            // The argument of a ProjectCommand is optional only inside a project, so report it as required.
             min += spec.userObject() instanceof ProjectCommand
                     ? 1
                     : parameter.arity().min();

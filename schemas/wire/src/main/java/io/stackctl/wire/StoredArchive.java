@@ -24,14 +24,19 @@ import javax.crypto.spec.ChaCha20ParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * An archive whose contents are the layers of a stored image. Its config holds the manifest, followed by the image's config.
+ * An archive whose contents are the layers of a stored image. The archive's cluster config holds only the manifest,
+ * followed by the image's config.
  *
- * <p>The image store does not encrypt, so each layer is encrypted with ChaCha20. The key is derived from the digests of the layer's files,
- * which only the manifest has. Layers are not compressed, so that every client produces the same bytes: an upload can then resume, skip
- * unchanged layers, and repair a restored cluster, and a key never encrypts two different texts. The manifest's digests authenticate the files.
+ * <p>The image store does not encrypt, so each layer is encrypted with ChaCha20. The key is derived from the digests of
+ * the layer's files, which only the manifest has. Layers are not compressed, so that every client produces the same
+ * bytes: an upload can then resume, skip unchanged layers, and repair a restored cluster, and a key never encrypts two
+ * different plaintexts. The manifest's digests authenticate the files.
  */
 public final class StoredArchive {
-    /** A file of this size is a layer of its own, so that a change elsewhere does not send it again. Keeps the layers below their limit. */
+    /**
+     * A file of at least this size gets its own layer, so that it is not uploaded again when another file changes. The
+     * threshold also bounds the number of layers.
+     */
     private static final int OWN_LAYER_BYTES = 4 << 20;
 
     private static final Platform PLATFORM = new Platform("any", "any");
@@ -75,7 +80,10 @@ public final class StoredArchive {
         return new StoredArchive(manifest, layers);
     }
 
-    /** Returns empty if the archive contains its files. A zlib stream cannot start with a brace. */
+    /**
+     * Returns empty if the file contents are inline, not in a stored image. Inline contents are a zlib stream, which
+     * cannot start with a brace as the image's JSON config does.
+     */
     public static Optional<StoredArchive> read(Manifest manifest, byte[] archive) throws InvalidArchive {
         int start = manifest.text().length();
         if (start == archive.length || archive[start] != '{') {

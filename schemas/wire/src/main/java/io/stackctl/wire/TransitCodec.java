@@ -21,7 +21,10 @@ final class TransitCodec {
 
     private TransitCodec() {}
 
-    /** Lists only the nodes that differ from {@code known}. Otherwise one joining node would send every node the list of all. */
+    /**
+     * Lists only the nodes that differ from {@code known}. Otherwise one joining node would cause the full node list to
+     * be sent to every node.
+     */
     static TransitMessage toMessage(Transit transit, Optional<Transit> known, Comparisons comparisons) {
         var nodes = comparisons.between(known.map(Transit::all).orElse(NO_NODES), transit.all(), CHANGES);
         var message = nodes.toBuilder()

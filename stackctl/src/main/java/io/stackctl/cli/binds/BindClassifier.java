@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Chooses the outcome of each bound path. A wrong guess would upload data or lose it, so a doubtful case is refused. */
+/**
+ * Chooses the outcome of each bound path. A wrong guess would upload data or lose it, so an ambiguous case is rejected.
+ */
 final class BindClassifier {
     private final WorkTree project;
 
@@ -36,17 +38,20 @@ final class BindClassifier {
     }
 
     /**
-     * What is known about a path whose storage exists.
+     * What earlier deploys did with a path that already has a volume.
      *
      * @param volumeRoot the path that the volume stands for: the classified path, or a directory that contains it
-     * @param bound whether the file binds the classified path itself
-     * @param synced whether the volume receives project files today
-     * @param mounted whether tasks mount the classified path from that volume today
-     * @param used whether tasks mount any part of that volume today
+     * @param bound whether the compose file binds the classified path itself
+     * @param synced whether the volume currently receives project files
+     * @param mounted whether tasks currently mount the classified path from that volume
+     * @param used whether tasks currently mount any part of that volume
      */
     record History(BindSource volumeRoot, boolean bound, boolean synced, boolean mounted, boolean used) {}
 
-    /** Decides only which files are sent to the volume that already holds the path. The same order applies. */
+    /**
+     * Decides only which files are sent to the volume that already holds the path. Call this too for a path before the
+     * directories that contain it.
+     */
     Outcome classify(BindSource source, History history) throws BindProblem {
         boolean isVolumeRoot = source.path().equals(history.volumeRoot().path());
         if (isVolumeRoot && Files.isRegularFile(source.path())) {
@@ -82,8 +87,8 @@ final class BindClassifier {
         if (source.origin() == Origin.HOME) {
             return new Outcome.Volume("as in an earlier deploy");
         }
-        // After `rm`, nothing records that the path was an upload, so files that would not reach the volume become one
-        // again.
+        // After `rm`, nothing records that the path was an upload, so files that would not be synced to the volume
+        // become an upload again.
         boolean readOnlyPart = !isVolumeRoot && !source.writable() && !history.mounted();
         if (readOnlyPart && !directory && (!inData || !history.used())) {
             return upload(source);
@@ -118,7 +123,7 @@ final class BindClassifier {
                 : Outcome.Volume.with(tree);
     }
 
-    /** For a path that stays an upload, whatever this client has there. */
+    /** Returns the outcome of a path that must stay an upload. Fails if the local path is missing or ambiguous. */
     Outcome upload(BindSource source) throws BindProblem {
         if (isMissing(source)) {
             throw missing(source);
@@ -214,7 +219,7 @@ final class BindClassifier {
         if (source.writable()) {
             return source.isCreatedIfMissing() ? new Outcome.NodeDirectory() : new Outcome.NodePath(false);
         }
-        // An empty directory on the node would silently stand in for the files that are here.
+        // An empty directory on the node would silently replace the files that the client has at this path.
         return new Outcome.NodePath(isMissingOrEmpty(path));
     }
 
@@ -260,15 +265,18 @@ final class BindClassifier {
                 : Optional.empty();
     }
 
-    /** Build output and certificates are often ignored as a whole. Binding them would be pointless without their files. */
+    /**
+     * Scans the files to upload. If Git ignores all of them, as is common for build output and certificates, they are
+     * included anyway, because the bind would otherwise be empty.
+     */
     private BoundTree uploadTree(BindSource source, WorkTree git) throws BindProblem {
         var tree = scan(source, git, !isIgnored(source, git));
         return tree.isEmpty() && !tree.ignored().isEmpty() ? scan(source, git, false) : tree;
     }
 
     private BoundTree scan(BindSource source, WorkTree git, boolean ignoring) throws BindProblem {
-        // A path that the compose file names outside the project is wanted, but not whatever a link in the project
-        // leads to.
+        // A path outside the project is allowed if the compose file names it, but not if a symlink in the project
+        // merely points to it.
         var allowedRoots = source.path().startsWith(project.root())
                 ? List.of(project.root())
                 : List.of(project.root(), realPath(source.path()));
@@ -305,7 +313,7 @@ final class BindClassifier {
         }
     }
 
-    /** The path without links, if it exists. */
+    /** Resolves symlinks. Returns the path unchanged if that fails. */
     static Path realPath(Path path) {
         try {
             return path.toRealPath();

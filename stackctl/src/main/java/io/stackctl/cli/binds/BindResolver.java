@@ -71,13 +71,19 @@ final class BindResolver {
         return resolved;
     }
 
-    /** An upload that does not show an unused volume today does not start to. */
+    /**
+     * Whether the volume is to be mounted inside the outer bind. A volume that no task currently mounts is not added to
+     * an upload.
+     */
     private boolean exposes(BindSource outer, BindSource volume) {
         return deployed.isMounted(names.volume(volume))
                 || !(deployed.isUploaded(names.config(outer)) || outer.hasChoice("upload"));
     }
 
-    /** {@code bound} is false for an existing volume that the file binds only through a directory that contains it. */
+    /**
+     * {@code bound} is false for an existing volume that the compose file binds only through a directory that contains
+     * it.
+     */
     private Resolved resolve(BindSource source, boolean bound) throws BindProblem {
         var config = names.config(source);
         boolean inferred = source.choice().isEmpty() && source.origin() != Origin.ABSOLUTE;
@@ -109,7 +115,10 @@ final class BindResolver {
         return new Resolved(source, outcome, outcome instanceof Outcome.Volume ? volume : source);
     }
 
-    /** An older cluster cannot mount part of a volume, and a volume of the path's own would hide that part. */
+    /**
+     * An older cluster cannot mount part of a volume, and a separate volume for the path would hide the data that the
+     * outer volume has there.
+     */
     private Resolved withoutSubpath(BindSource source, BindSource volume) throws BindProblem {
         var outcome = classifier.classify(source);
         if (outcome instanceof Outcome.Volume) {
@@ -122,8 +131,8 @@ final class BindResolver {
     }
 
     /**
-     * A new writable path with project files shares the volume of a directory around it. A new data directory keeps its own, which the
-     * engine initializes from the image. Outer directories come first.
+     * A new writable path with project files shares the volume of a directory that contains it. A new data directory
+     * keeps its own volume, which the engine initializes from the image. Call this for outer directories first.
      */
     private void nest(Resolved bind, SortedMap<Path, Resolved> resolved) {
         var source = bind.source();
@@ -141,7 +150,7 @@ final class BindResolver {
         }
     }
 
-    /** What the outcomes may lose or hide. */
+    /** Returns warnings about data that the outcomes may lose or hide. */
     List<String> warnings(SortedMap<Path, Resolved> resolved, List<BindSource> bound) {
         var warnings = new ArrayList<String>();
         for (var bind : resolved.values()) {

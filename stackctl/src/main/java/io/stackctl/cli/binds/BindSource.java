@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A path with all mounts that bind it. They share one outcome, so that a service that reads a directory sees what another writes.
+ * A path with all mounts that bind it. They share one outcome, so that a service that reads a directory sees what
+ * another writes.
  *
- * @param name the path for messages and object names: relative to the project directory or to {@code ~}, where it was written so
+ * @param name the path for messages and object names: relative to the project directory or to {@code ~}, if the compose
+ *     file wrote it that way
  */
 record BindSource(Path path, String name, Origin origin, List<Mount> mounts) {
-    /** What the written path refers to. */
+    /** What the path in the compose file is relative to. */
     enum Origin {
         PROJECT,
         HOME,

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Groups the binds of a project by the path that they mean.
+ * Groups the binds of a project by their resolved source path.
  *
  * @param directory the project directory, as the loader resolved relative paths against it
- * @param realDirectory the same directory without links
+ * @param realDirectory the same directory with symlinks resolved
  */
 record BindSources(Path directory, Path realDirectory) {
     /** Returns the sources with each path before the directories that contain it. */
@@ -30,7 +30,10 @@ record BindSources(Path directory, Path realDirectory) {
         return sources;
     }
 
-    /** The source that has this name, without mounts. Only a bound path tells where the home directory is. */
+    /**
+     * The source that has this name, without mounts. The location of the home directory is derived from a bound path
+     * that starts with {@code ~}.
+     */
     Optional<BindSource> named(String name, List<BindSource> bound) {
         if (!isPath("/" + name) || name.startsWith("/")) {
             return Optional.empty();
@@ -52,12 +55,15 @@ record BindSources(Path directory, Path realDirectory) {
         return mount.source().orElseThrow().value();
     }
 
-    /** Windows paths and invalid paths are left for the node to judge. */
+    /** Windows paths and invalid paths are left for the node to validate. */
     static boolean isPath(String text) {
         return text.startsWith("/") && text.indexOf(0) < 0;
     }
 
-    /** Links above the project directory are resolved, so that its paths compare with the targets of links inside it. */
+    /**
+     * Resolves symlinks above the project directory, so that project paths can be compared with the real targets of
+     * symlinks inside the project.
+     */
     Path path(String source) {
         var path = Path.of(source).normalize();
         if (path.startsWith(directory)) {

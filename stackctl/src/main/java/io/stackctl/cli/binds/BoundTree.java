@@ -57,8 +57,8 @@ final class BoundTree {
     /**
      * What a tree may contain.
      *
-     * @param allowedRoots the real directories that links may lead to
-     * @param volumes directories whose contents are data
+     * @param allowedRoots the real directories that symlinks may point into
+     * @param volumes directories that became volumes, whose contents are left out
      */
     record Rules(List<Path> allowedRoots, Predicate<Path> ignores, Predicate<Path> tracks, Collection<Path> volumes) {}
 

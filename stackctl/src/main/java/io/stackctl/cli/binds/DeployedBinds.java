@@ -12,7 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * What earlier deploys made of a stack's binds. The volumes themselves are the record, so it lasts as long as the data does.
+ * The outcomes that earlier deploys chose for a stack's binds. They are derived from the volumes themselves, so they
+ * last as long as the data does.
  *
  * @param volumes the labels of each volume in the cluster, by name; they are empty if its node is down
  * @param services the stack's current services
@@ -21,7 +22,10 @@ import java.util.stream.Stream;
 public record DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean keepsWrites) {
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
 
-    /** The bound paths that have a volume, as {@link BindSource#name} spells them. {@code bound} are those of the file. */
+    /**
+     * The bound paths that have a volume, as {@link BindSource#name} spells them. {@code bound} lists the paths that
+     * the compose file binds.
+     */
     SortedSet<String> pathsWithVolume(BindNames names, List<String> bound) {
         var all = new TreeSet<String>();
         for (var name : bound) {

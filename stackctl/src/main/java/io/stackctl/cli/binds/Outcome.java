@@ -21,6 +21,9 @@ sealed interface Outcome {
     /** The directory is created on a node, and its tasks stay on that node. */
     record NodeDirectory() implements Outcome {}
 
-    /** The path is that of whichever node runs the task. {@code create} is false where a missing path must not be created. */
+    /**
+     * An ordinary bind mount of the path on whichever node runs the task. {@code create} is false where a missing path
+     * must not be created.
+     */
     record NodePath(boolean create) implements Outcome {}
 }

@@ -172,7 +172,10 @@ final class ServiceBinds {
         }
     }
 
-    /** Whether the bind, or a volume that is mounted inside it, is a larger part of the inner path's volume. */
+    /**
+     * Whether the bind, or a volume that is mounted inside it, already mounts a parent directory of the inner path from
+     * the same volume.
+     */
     private boolean isCoveredByOuter(Resolved inner, Resolved bind) {
         return resolved.values().stream()
                 .anyMatch(other -> other.outcome() instanceof Outcome.Volume
@@ -188,7 +191,8 @@ final class ServiceBinds {
                 .map(Resolved::source)
                 .filter(other -> source.path().startsWith(other.path()))
                 .toList();
-        // Each keeps its own location, so adding or removing a bind of an outer directory does not free the service.
+        // Each data directory has its own recorded node, so adding or removing a bind of an outer directory does not
+        // unpin the service.
         directories.forEach(directory -> labels.put(
                 DataDirectory.LABEL + BindNames.directory(directory),
                 directory.path().toString()));
@@ -241,7 +245,7 @@ final class ServiceBinds {
                 mode);
     }
 
-    /** Only the image could resolve a user name. */
+    /** Returns the default owner for a user or group name, which only the image could resolve. */
     private static String numericId(String id) {
         return id.matches("[0-9]{1,9}") ? id : Defaults.FILE_OWNER;
     }

@@ -68,7 +68,9 @@ final class WorkTree {
         return tracked.contains(name) || (descendant != null && descendant.startsWith(name + "/"));
     }
 
-    /** Whether Git tracks files here, but none at the path. The contents of a submodule count as tracked. */
+    /**
+     * Whether Git tracks files in this work tree, but none at the path. The contents of a submodule count as tracked.
+     */
     boolean isUntracked(Path path) {
         for (var ancestor = path; ancestor != null && ancestor.startsWith(root); ancestor = ancestor.getParent()) {
             if (tracked.contains(root.relativize(ancestor).toString())) {

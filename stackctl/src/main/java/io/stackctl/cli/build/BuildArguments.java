@@ -12,9 +12,15 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
-/** Translates {@code build} into the options of {@code docker build}. Secret values go into variables, not options. */
+/**
+ * Translates {@code build} into the options of {@code docker build}. Secret values are passed in environment variables,
+ * not on the command line.
+ */
 final class BuildArguments {
-    /** Other arguments stay options, because a variable such as PATH would affect the Docker CLI itself. */
+    /**
+     * The names of build arguments that are passed in environment variables. Others stay on the command line, because a
+     * variable such as PATH would affect the Docker CLI itself.
+     */
     private static final Pattern SENSITIVE = Pattern.compile(
             "(?i)(?!(DOCKER|BUILDX|BUILDKIT|SSH|LD|DYLD)_)\\w*(AUTH|CREDENTIAL|KEY|PASS|SECRET|TOKEN)\\w*");
 
@@ -24,7 +30,7 @@ final class BuildArguments {
     private final Map<String, String> variables = new HashMap<>();
 
     /**
-     * Collects the options, which end with the context.
+     * Collects the options, which end with the build context.
      *
      * @param secrets the file's top-level secrets
      * @param imageOf gives the local name of the image that a service builds
@@ -63,7 +69,7 @@ final class BuildArguments {
         return List.copyOf(options);
     }
 
-    /** The variables that the options refer to. */
+    /** The environment variables that the options refer to. */
     Map<String, String> variables() {
         return Map.copyOf(variables);
     }

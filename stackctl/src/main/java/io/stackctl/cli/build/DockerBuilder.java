@@ -58,7 +58,10 @@ final class DockerBuilder {
         }
     }
 
-    /** Fails if an image could not reach the image that it is based on, because only one of them is in the user's engine. */
+    /**
+     * Fails if a build could not access its base image, because one of the two images is in the user's engine and the
+     * other only in a registry.
+     */
     void checkBases(Predicate<BuildTarget> pushed) throws CommandException {
         Predicate<BuildTarget> inRegistryOnly =
                 target -> pushed.test(target) && target.platforms().size() > 1;
@@ -174,8 +177,8 @@ final class DockerBuilder {
             useEngineImages(target, arguments);
         }
         var variables = new HashMap<>(buildArguments.variables());
-        // Attestations hold the time of the build, and would make every build a new image. Older plugins lack the
-        // option.
+        // Attestations hold the time of the build, and would make every build a new image. A variable disables them,
+        // because older buildx versions lack the option.
         variables.put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
         if (!buildx && (!build.secrets().isEmpty() || !build.options().ssh().isEmpty())) {
             variables.put("DOCKER_BUILDKIT", "1");
@@ -221,7 +224,7 @@ final class DockerBuilder {
                 .findFirst();
     }
 
-    /** Copies docker's output to stderr, and returns its end. There is no time limit, because builds have none. */
+    /** Copies docker's output to stderr, and returns its tail. There is no time limit, because builds have none. */
     private String run(
             BuildTarget target, String verb, List<String> arguments, Map<String, String> variables, String input)
             throws CommandException, InterruptedException {

@@ -27,7 +27,10 @@ final class LocalOnlyImages {
     private final NodePlatforms nodes;
     private final SortedMap<String, List<Platform>> neverInRegistry = new TreeMap<>();
 
-    /** The containerd image store gives a digest to every image, so for these only the registry can tell. */
+    /**
+     * Local images that have a digest. The containerd image store gives every image one, so only the registry can
+     * confirm that the nodes can pull them.
+     */
     private final SortedMap<String, List<Platform>> withDigest = new TreeMap<>();
 
     /** {@code services} are those whose images are not built. */
@@ -53,7 +56,10 @@ final class LocalOnlyImages {
                 .toList();
     }
 
-    /** The engine describes the client's platform by preference, but may have those of the nodes as well. */
+    /**
+     * By default the engine reports the image for the client's platform, but it may have the image for the nodes'
+     * platforms as well.
+     */
     private List<Platform> platforms(LocalEngine engine, String image, String preferred) throws InterruptedException {
         var platforms = new ArrayList<>(List.of(NodePlatforms.parse(preferred)));
         for (var name : nodes.names()) {
@@ -81,7 +87,7 @@ final class LocalOnlyImages {
         }
     }
 
-    /** The images that are uploaded whatever the registries say, with their platforms. */
+    /** The images that are uploaded without a registry lookup, with their platforms. */
     SortedMap<String, List<Platform>> neverInRegistry() {
         return neverInRegistry;
     }
@@ -94,7 +100,8 @@ final class LocalOnlyImages {
     /**
      * Returns the images to upload because their registries do not provide them, each with the registry's reason.
      *
-     * @param deployed the current services. An image that they have from a registry is omitted, or an outage would replace it with an old copy
+     * @param deployed the current services. An image that they pulled from a registry is omitted; otherwise a registry
+     *     outage would replace it with an old local copy
      * @param notices receives why a local copy is not used
      */
     SortedMap<String, String> unresolvable(

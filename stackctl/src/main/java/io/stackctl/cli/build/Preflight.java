@@ -62,7 +62,10 @@ final class Preflight {
         return conclusive;
     }
 
-    /** Pins each pending image to what the deployed service has for the same platforms, or else to a new image. */
+    /**
+     * Pins each pending image to the image that the deployed service runs for the same platforms, or else to a
+     * placeholder ID, which counts as a changed image.
+     */
     private static Requests.Deploy withAssumedImages(
             Requests.Deploy request, Map<String, List<Platform>> pending, List<ServiceSpec> deployed) {
         var services = request.stack().services().stream()
@@ -72,7 +75,7 @@ final class Preflight {
                         .orElse(service))
                 .toList();
         var assumed = request.withStack(request.stack().withServices(services));
-        // A reviewed plan names the real images.
+        // A reviewed plan names the real images, so it cannot be checked against assumed ones.
         return request.settings().plan().isEmpty() ? assumed : assumed.asProbe();
     }
 
@@ -107,7 +110,10 @@ final class Preflight {
         }
     }
 
-    /** Such a refusal ends while this deploy waits for the stack's lock. */
+    /**
+     * Whether the request was refused because another deploy's pre-deploy commands are running. They finish while this
+     * deploy waits for the stack's lock.
+     */
     private boolean waitsForAnotherDeploy(String name, ClusterException failure)
             throws ClusterException, InterruptedException {
         return client.stacks().stream()

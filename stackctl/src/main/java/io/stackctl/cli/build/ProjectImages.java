@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-/** Builds a project's images, delivers them and those that only the user's engine has, and pins the services to them. */
+/**
+ * Builds a project's images, pushes or uploads them along with images that exist only in the user's engine, and pins
+ * the services to those images.
+ */
 public final class ProjectImages {
     /** Where built images go. */
     public enum Delivery {
@@ -42,10 +45,10 @@ public final class ProjectImages {
     }
 
     /**
-     * Returns the request with each service pinned to the image that was delivered for it. Nothing is built or uploaded for a request that
-     * the managers refuse.
+     * Returns the request with each service pinned to the image that was delivered for it. Nothing is built or uploaded
+     * for a request that the managers refuse.
      *
-     * @param uploadsFiles whether the caller goes on to upload files
+     * @param uploadsFiles whether the caller will also upload files
      */
     public Requests.Deploy resolve(ComposeFile file, Requests.Deploy request, boolean uploadsFiles)
             throws CommandException, ClusterException, InterruptedException {
@@ -93,7 +96,7 @@ public final class ProjectImages {
         if (sends && !(preflight.isConclusive() && request.settings().plan().isEmpty())) {
             var _ = preflight.check(pinned(built, uploads, false));
         }
-        // Uploads come last, because managers keep an upload that no deploy uses only for a while.
+        // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
         return pinned(built, uploads, sends);
     }
 

@@ -41,7 +41,7 @@ import java.util.function.Consumer;
 public final class BackupClient {
     private final Channel channel;
 
-    /** What opens a repository. {@code caCertificate} is PEM, or empty for the host's roots. */
+    /** The location and credentials of a repository. {@code caCertificate} is PEM, or empty for the host's roots. */
     public record Access(String location, String passphrase, Map<String, String> credentials, String caCertificate) {
         ResticAccess toMessage() {
             return ResticAccess.newBuilder()
@@ -52,7 +52,7 @@ public final class BackupClient {
                     .build();
         }
 
-        /** Even the location may contain a password. */
+        /** Omits all fields, because even the location may contain a password. */
         @Override
         public String toString() {
             return "Access";
@@ -143,7 +143,7 @@ public final class BackupClient {
         });
     }
 
-    /** A manager that predates backups lacks the call, and has none. */
+    /** A manager that predates backups does not implement the call, so the result is an empty overview. */
     public BackupOverview describeIfSupported() throws ClusterException, InterruptedException {
         try {
             return describe();
@@ -155,7 +155,7 @@ public final class BackupClient {
         }
     }
 
-    /** Oldest first. {@code warnings} receives one for each repository that could not be read. */
+    /** Oldest first. {@code warnings} receives a warning for each repository that could not be read. */
     public List<BackupSnapshot> list(Selector selector, Consumer<String> warnings)
             throws ClusterException, InterruptedException {
         var call = streams().listBackups(selector.toMessage());
@@ -238,7 +238,7 @@ public final class BackupClient {
                 progress);
     }
 
-    /** Returns the text of {@code committed} instead of reporting it. */
+    /** Reports the call's progress, and returns the text of its {@code committed} message, which is not reported. */
     private static Optional<String> result(BlockingClientCall<?, VolumeProgress> call, Progress progress)
             throws ClusterException, InterruptedException {
         var committed = new ArrayList<String>();

@@ -119,7 +119,7 @@ public final class ClusterClient implements AutoCloseable {
         return new ClusterClient(channel, channel, () -> {});
     }
 
-    /** Returns a client that refuses requests of which a manager would ignore a part. */
+    /** Returns a client that rejects a request if an older manager would ignore part of it. */
     public ClusterClient guarded() {
         return new ClusterClient(connection, ClientInterceptors.intercept(channel, new OlderClusterGuard()), onClose);
     }
@@ -208,7 +208,10 @@ public final class ClusterClient implements AutoCloseable {
                 .rollbackStack(request.setLockToken(lock.token()).build())));
     }
 
-    /** Throws if the removal would be refused. Every manager must read log format 8; an earlier one would remove the stacks. */
+    /**
+     * Throws if the removal would be refused. Every manager must support Raft log format 8; an older manager would
+     * ignore the dry-run flag and remove the stacks.
+     */
     public void checkRemoval(List<String> names, StackLock lock) throws ClusterException, InterruptedException {
         var request = RemoveStacksRequest.newBuilder()
                 .setRequestId(newRequestId())

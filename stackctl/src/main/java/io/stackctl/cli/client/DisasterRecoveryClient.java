@@ -75,7 +75,10 @@ public final class DisasterRecoveryClient {
         }
     }
 
-    /** Which backup of a repository to restore, and how. {@code nodes} must be ready before a volume is restored. */
+    /**
+     * Which backup of a repository to restore, and how. {@code nodes} is how many nodes must be ready before a volume
+     * is restored.
+     */
     public record FromRepository(
             BackupClient.Access access,
             String cluster,

@@ -45,7 +45,7 @@ public final class ImageClient {
         void replicated(long bytes, long total);
     }
 
-    /** A recorded image. {@code layers} and {@code bytes} are what had to be sent. */
+    /** The result of an upload. {@code layers} and {@code bytes} count only what had to be sent. */
     public record Uploaded(String reference, int layers, long bytes, List<String> warnings) {}
 
     ImageClient(Channel channel) {

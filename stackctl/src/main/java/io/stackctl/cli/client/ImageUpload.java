@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 
 /** One push. After an interruption, it asks what the cluster has and continues from there, as long as that makes progress. */
 final class ImageUpload {
-    /** How long a manager may accept nothing. It first reads the part that it already has. */
+    /**
+     * How long an upload may stall. To resume an upload, the manager first reads the part of the blob that it already
+     * has.
+     */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration REPLICATION_STALL_TIMEOUT = Duration.ofMinutes(2);

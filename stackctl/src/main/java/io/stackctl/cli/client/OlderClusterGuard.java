@@ -27,7 +27,7 @@ import java.util.Optional;
  * takes much longer than a call.
  */
 final class OlderClusterGuard implements ClientInterceptor {
-    /** The calls that only read, by the start of their names. */
+    /** The name prefixes of read-only calls. */
     private static final List<String> READS = List.of("List", "Describe", "Await", "Diagnose", "Get", "Inspect");
 
     private volatile boolean upToDate;
@@ -74,7 +74,7 @@ final class OlderClusterGuard implements ClientInterceptor {
                             ListNodesRequest.newBuilder().setManagersOnly(true).build());
             return ResponseMessages.nodes(reply.getNodesList()).stream()
                     .filter(node -> node.role() == Node.Role.MANAGER)
-                    // A manager that has not described itself yet has no format.
+                    // The Raft log format is 0 until a manager has reported its node description.
                     .filter(node -> format(node) > 0)
                     .min(Comparator.comparingInt(OlderClusterGuard::format));
         } catch (StatusRuntimeException | DecodeException unknown) {

@@ -71,7 +71,7 @@ public final class OperationClient {
     public record Move(String task, String name, String from, String to) {}
 
     /**
-     * Moves tasks of the named stacks and services to nodes that have fewer. An empty {@code names} selects all
+     * Moves tasks of the named stacks and services to nodes that have fewer tasks. An empty {@code names} selects all
      * services.
      */
     public Rebalanced rebalance(List<String> names, boolean dryRun) throws ClusterException, InterruptedException {

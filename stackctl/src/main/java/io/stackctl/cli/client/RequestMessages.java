@@ -29,7 +29,10 @@ import java.util.List;
 final class RequestMessages {
     private static final long ALL_LINES = -1;
 
-    /** The cluster gives up on an unhealthy task this much before the client's timeout, so that the client sees the failure. */
+    /**
+     * The cluster gives up on an unhealthy task this many seconds before the client's timeout, so that the client sees
+     * the failure.
+     */
     private static final long TIMEOUT_MARGIN_SECONDS = 2;
 
     private RequestMessages() {}

@@ -64,7 +64,10 @@ public final class Requests {
                     settings);
         }
 
-        /** For a plan that only shows which images the managers cannot resolve. */
+        /**
+         * Returns a copy for a plan that only shows which images the managers cannot resolve. It allows pending tasks
+         * and resets the settings, including the reviewed plan's ID.
+         */
         public Deploy asProbe() {
             return new Deploy(
                     stack,

@@ -40,7 +40,7 @@ public final class RevisionClient {
                 () -> SpecCodec.fromMessage(control(Limits.CALL_TIMEOUT).describeRevision(request)));
     }
 
-    /** Like {@link ClusterClient#plan}, and also fails for what only a deploy checks. */
+    /** Like {@link ClusterClient#plan}, but also checks the published ports, as a real deploy does. */
     public Responses.Preview checkDeploy(Requests.Deploy deploy) throws ClusterException, InterruptedException {
         var request = RequestMessages.deploy(UUID.randomUUID().toString(), deploy).toBuilder()
                 .setTakesWarnings(true)

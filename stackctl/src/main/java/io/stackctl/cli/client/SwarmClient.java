@@ -83,7 +83,9 @@ public final class SwarmClient {
             SortedMap<String, String> addLabels,
             List<String> removeLabels,
             boolean force) {
-        /** Creates an update without {@code force}, which cannot demote more managers than the cluster can spare. */
+        /**
+         * Creates an update without {@code force}, so a demotion is refused if the cluster cannot spare the manager.
+         */
         public NodeUpdate(
                 Optional<Node.Availability> availability,
                 Optional<Node.Role> role,
@@ -149,8 +151,8 @@ public final class SwarmClient {
             String dataPathAddress) {}
 
     /**
-     * Applies the changes and returns the node's new HOST:PORT. The host is omitted if other nodes use the address that
-     * they see.
+     * Applies the changes and returns the node's new HOST:PORT. The host is omitted if other nodes use the source
+     * address of this node's connections.
      */
     public String move(Move move) throws ClusterException {
         var request = MoveNodeRequest.newBuilder()

@@ -51,7 +51,7 @@ public final class VolumeClient {
         /** {@code expected} is an estimate, and 0 if unknown. */
         void copied(long bytes, long expected);
 
-        /** The location has been switched. */
+        /** Reports that the cluster has recorded the volume's new location. */
         void committed(String text);
     }
 

@@ -92,7 +92,8 @@ final class ContainerReader {
                 throw new SpecException("DNSConfig: invalid nameserver \"" + server + "\": must be an IP address");
             }
         }
-        // Inspect omits the invalid servers of a compose file. Sending the rest back must not replace tasks.
+        // Inspect omits invalid nameservers that came from a compose file. A client that sends the valid ones back must
+        // not cause tasks to be replaced.
         return servers.equals(before.naming().validServers()) ? before.naming().servers() : servers;
     }
 

@@ -21,7 +21,7 @@ final class MountReader {
         var target = mount.text("Target");
         boolean readOnly = mount.flag("ReadOnly");
         var type = mount.text("Type");
-        // Like Docker on Linux, the cluster only returns the consistency.
+        // As in Docker on Linux, Consistency has no effect; inspect only returns it.
         var _ = mount.text("Consistency");
         return switch (type) {
             case "bind" -> {

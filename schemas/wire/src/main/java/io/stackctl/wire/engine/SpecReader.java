@@ -25,7 +25,7 @@ import java.util.TreeMap;
  * Fields that only stackctl knows keep their values.
  */
 public final class SpecReader {
-    /** The order that compose files produce, so that deploying a service another way does not change it. */
+    /** The order that compose files produce, so that the same ports give the same spec through the Engine API. */
     private static final Comparator<PortSpec> ORDER = Comparator.comparingInt(
                     (PortSpec port) -> port.published().orElse(0))
             .thenComparingInt(PortSpec::target)
@@ -224,7 +224,7 @@ public final class SpecReader {
     }
 
     private PortSpec port(RequestObject port, PortSpec.PublishMode mode) throws SpecException {
-        // Like Docker, the cluster only returns the name.
+        // As in Docker, the port's name has no effect; inspect only returns it.
         var _ = port.text("Name");
         int target = port.count("TargetPort");
         int published = port.count("PublishedPort");

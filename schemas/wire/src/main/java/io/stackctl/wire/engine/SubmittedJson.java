@@ -44,7 +44,7 @@ public final class SubmittedJson {
     private static final Set<String> ZERO_RETURNED =
             Set.of("RestartPolicy.Window", "Ulimits.Soft", "Ulimits.Hard", "File.Mode", "Privileges.NoNewPrivileges");
 
-    /** Docker fills in the defaults of other scalars, but not of these, nor of objects. */
+    /** The scalar fields for which Docker fills in no default. It fills in no default for objects either. */
     private static final Set<String> OPTIONAL_SCALARS = Set.of("StopGracePeriod", "Delay", "Monitor");
 
     /** The objects that {@code insertDefaults} does not add. */
@@ -163,7 +163,7 @@ public final class SubmittedJson {
         for (int i = 0; i < normalized.size(); i++) {
             indexes.put(normalized.get(i), Value.of(i));
             if (normalized.get(i) instanceof Value.Struct(var fields, var _) && fields.containsKey("HostIP")) {
-                // Docker's clients do not know this field, and the port keeps it.
+                // Docker's clients do not know this field, and a port that is sent without it keeps its value.
                 var port = new LinkedHashMap<>(fields);
                 port.remove("HostIP");
                 indexes.putIfAbsent(new Value.Struct(port), Value.of(i));

@@ -19,7 +19,10 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
-/** Adds the host's CA certificates to those of the bundled Java runtime, which {@code update-ca-certificates} does not reach. */
+/**
+ * Adds the host's CA certificates to those of the bundled Java runtime, which {@code update-ca-certificates} does not
+ * update.
+ */
 final class HostCertificates {
     /** The bundles of Debian and Alpine, RHEL, SUSE, and macOS. */
     static final List<Path> BUNDLES = List.of(

@@ -29,7 +29,7 @@ final class HttpsProxy extends Authenticator {
         this.address = address;
     }
 
-    /** Returns empty if the variables name no proxy, or exempt the target. Plain HTTP goes only to this host, so it has no proxy. */
+    /** Returns empty if the variables name no proxy, or exempt the target. Plain HTTP requests never use a proxy. */
     static Optional<HttpsProxy> of(Map<String, String> environment, URI target) throws IOException {
         var text = variable(environment, "HTTPS_PROXY");
         if (text.isEmpty()

@@ -164,7 +164,7 @@ public final class WebClient {
         return new Failed("no response within " + timeout.toSeconds() + " s", true);
     }
 
-    /** The messages of Java's exceptions name the host. */
+    /** Describes a failure without the exception's message, which may name the host. */
     private Failed withoutUrl(Throwable failure) {
         return switch (failure) {
             case HttpRetryException response -> statusFailure(response.responseCode());

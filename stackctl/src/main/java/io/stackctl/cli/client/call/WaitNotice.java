@@ -126,7 +126,10 @@ public final class WaitNotice implements ClientInterceptor {
         }
     }
 
-    /** Only an admin may. The audit log would record a refusal, although the user attempted nothing. */
+    /**
+     * Whether the caller is an admin, as a diagnosis requires. Otherwise the audit log would record a denied request
+     * that the user never made.
+     */
     private boolean mayDiagnose() {
         try {
             return !control()

@@ -37,7 +37,7 @@ final class Exchange {
     private long streamWindow = DEFAULT_WINDOW;
     private int initialWindow = DEFAULT_WINDOW;
 
-    /** The receive window in bytes, followed by the bytes received since the last window update. */
+    /** The receive window in bytes. {@code consumed} counts the bytes received since the last window update. */
     private final int receiveWindow;
 
     private int consumed;

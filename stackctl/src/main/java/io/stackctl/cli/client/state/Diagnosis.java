@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param revision the revision of its copy of the cluster state
  * @param clocks the nodes' clocks, sampled when their sessions with this manager began
  * @param safeMode whether its daemon runs in safe mode
- * @param violations the settings of running services that the deploy role would be refused now
+ * @param violations the settings of running services that the deploy role is currently not allowed to use
  */
 public record Diagnosis(
         String node,

@@ -20,8 +20,8 @@ import java.util.function.Predicate;
  */
 public record Replicas(long running, long desired, long updated, long completed, long completions) {
     /**
-     * Counts without the tasks' specs. Scaling raises a service's version and keeps its tasks, so an earlier version
-     * marks a task as outdated only during an unfinished rollout.
+     * Counts the replicas when the tasks' specs are not available. Scaling raises a service's version and keeps its
+     * tasks, so an earlier version marks a task as outdated only during an unfinished rollout.
      */
     public static Replicas of(ServiceState service, List<Node> nodes) {
         var progress = service.service().progress();

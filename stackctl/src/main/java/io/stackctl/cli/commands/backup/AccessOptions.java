@@ -14,11 +14,17 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Option;
 
-/** Collects what opens a repository. Credentials are not options, because every user on the host can read a command line. */
+/**
+ * Collects the passphrase, credentials and CA certificate of a repository. Credentials are not command-line options,
+ * because every user on the host can read a command line.
+ */
 public final class AccessOptions {
     private static final int MAX_FILE_BYTES = 64 << 10;
 
-    /** By the prefix of a location. Variables that name a file are left out, because the nodes do not have it. */
+    /**
+     * The storage backends, by the prefix of a repository location. Variables that name a file are left out, because
+     * the nodes do not have that file.
+     */
     private static final Map<String, Backend> BACKENDS = Map.of(
             "s3",
                     new Backend(
@@ -95,7 +101,10 @@ public final class AccessOptions {
         return found;
     }
 
-    /** Also accepts {@code export} and quotes, since restic's users keep these variables in shell files. Errors quote no content. */
+    /**
+     * Also accepts {@code export} and quotes, since restic's users keep these variables in shell files. Error messages
+     * never quote the file's content.
+     */
     private Map<String, String> fromFile() throws CommandException {
         var assignment = Pattern.compile("(?:export\\s+)?(\\w+)=([\"']?)(.*)\\2");
         var found = new TreeMap<String, String>();

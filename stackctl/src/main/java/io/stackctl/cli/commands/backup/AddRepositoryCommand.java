@@ -67,7 +67,7 @@ public final class AddRepositoryCommand implements Callable<Integer> {
         var mode = settings.mode();
         try (var client = context.connect();
                 var progress = new TransferProgress(context, quiet, 0)) {
-            // Whatever can be refused comes before the prompts.
+            // Validate before prompting for the credentials and the passphrase.
             var existing = client.backups().describe().repository(name);
             if (existing.isPresent() && !replace) {
                 throw CommandException.error(

@@ -91,7 +91,10 @@ final class BackupRows {
                 .row();
     }
 
-    /** Any writer can set tags, and a line break in one must not add a line to the output of {@code --quiet} or a template. */
+    /**
+     * Anyone with write access to the repository can set a snapshot's tags, and a line break in a tag must not add a
+     * line to the output of {@code --quiet} or a template.
+     */
     static Value.Struct of(BackupSnapshot snapshot) {
         return new RowBuilder()
                 .put("ID", TerminalText.singleLine(snapshot.backup()))

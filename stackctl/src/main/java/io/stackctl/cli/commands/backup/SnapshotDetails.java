@@ -59,7 +59,7 @@ record SnapshotDetails(BackupOverview overview) {
                 .toList();
     }
 
-    /** Only admins are told the location. */
+    /** Only admins receive the repository's location; other users get a placeholder. */
     private String command(BackupSnapshot snapshot) {
         var location = overview.repository(snapshot.repository())
                 .map(BackupRepository::location)

@@ -39,7 +39,8 @@ final class ClusterSnapshot {
                         JsonValues.list(response.nodes().stream()
                                 .map(node -> node(node, tasks, members)
                                         .put("since", JsonValues.time(since(node, members, starts, now))))))
-                // A client sees only the stacks that its role covers, so the role alone decides.
+                // A client sees only the stacks that its role covers, so read-only access depends on the role alone,
+                // not on the stack.
                 .put("readOnly", Value.of(!members.grant().role().includes(Grant.Role.DEPLOY)))
                 .put("stacks", JsonValues.list(stacks.stream().map(ClusterSnapshot::stack)))
                 .put(
@@ -54,7 +55,10 @@ final class ClusterSnapshot {
                 .value());
     }
 
-    /** The cluster does not record when a manager stopped responding to the leader, so that counts from when it is first seen. */
+    /**
+     * The cluster does not record when a manager stopped responding to the leader, so the outage is dated from when the
+     * dashboard first sees it.
+     */
     private static Instant since(Node node, Responses.Nodes members, ProblemStarts starts, Instant now) {
         boolean isRecorded = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
         return isRecorded || members.isReachable(node)

@@ -134,7 +134,10 @@ final class ClusterWatch implements AutoCloseable {
         T run() throws ClusterException, InterruptedException;
     }
 
-    /** A certificate may forbid a call that only adds detail. The page then does without it. */
+    /**
+     * Returns {@code fallback} if the client certificate does not permit the call. For calls whose data the page can
+     * omit.
+     */
     private static <T> T unlessRefused(Query<T> query, T fallback) throws ClusterException, InterruptedException {
         try {
             return query.run();

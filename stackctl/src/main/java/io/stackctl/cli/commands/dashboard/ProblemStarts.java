@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps the start of each problem fixed while it lasts. The times in the cluster state move forward when a node is
- * edited or a failed task leaves the task history.
+ * Keeps the start time of each problem fixed while the problem lasts. The times in the cluster state move forward when
+ * a node is edited or a failed task leaves the task history.
  */
 final class ProblemStarts {
     private Map<String, Instant> previous = new HashMap<>();

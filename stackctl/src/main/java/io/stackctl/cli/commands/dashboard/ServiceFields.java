@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes services for the page: the columns of {@code service ls}, their health, and what can be done about it. */
+/** Describes services for the page: the columns of {@code service ls}, their health, and the available actions. */
 final class ServiceFields {
     private static final Filters NO_FILTERS = Filters.parse(List.of());
 

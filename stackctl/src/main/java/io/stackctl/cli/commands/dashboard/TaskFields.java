@@ -76,7 +76,10 @@ final class TaskFields {
                                 .toList()));
     }
 
-    /** Versions alone do not tell, because a change such as scaling raises the version and keeps the tasks. */
+    /**
+     * Compares the specs as well as the versions, because a change such as scaling raises the version and keeps the
+     * tasks.
+     */
     boolean isOutdated(ServiceState service, Task task) {
         return !task.version().equals(service.service().version())
                 && Optional.ofNullable(response.specs().get(task.spec()))
@@ -84,7 +87,7 @@ final class TaskFields {
                         .isEmpty();
     }
 
-    /** The manager sends only the earlier specs separately. */
+    /** Falls back to the service's current spec if the response does not list the task's spec separately. */
     String image(ServiceState service, Task task) {
         return Cells.image(response.specs()
                 .getOrDefault(task.spec(), service.spec())

@@ -88,7 +88,7 @@ final class UsageHistory implements AutoCloseable {
     }
 
     private void run() {
-        // The sums need the current tasks, also while every page is hidden.
+        // The sums need the current tasks even while every page is hidden.
         watch.subscribe();
         try (var samples = new UsageSamples(client)) {
             for (long round = 1; continueSampling(); round++) {

@@ -3,7 +3,7 @@ package io.stackctl.cli.commands.doctor;
 import io.stackctl.cli.client.state.Diagnosis;
 import java.util.List;
 
-/** Reports services that run with settings that the deploy role would be refused now. */
+/** Reports services that run with settings that the deploy role is currently not allowed to use. */
 final class DeployRoleChecks {
     private DeployRoleChecks() {}
 

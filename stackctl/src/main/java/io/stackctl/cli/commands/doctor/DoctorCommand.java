@@ -79,7 +79,10 @@ public final class DoctorCommand implements Callable<Integer> {
         return failure.reason() == ClusterException.Reason.REFUSED;
     }
 
-    /** Only a missing response suggests an outage. Recovering a cluster that responds would remove its healthy managers. */
+    /**
+     * Only a missing response suggests an outage. Other failures must not suggest {@code cluster recover}, which would
+     * remove the healthy managers of a responsive cluster.
+     */
     static Finding ofFailure(ClusterException failure) {
         var message = String.valueOf(failure.getMessage());
         return switch (failure.reason()) {
@@ -232,7 +235,10 @@ public final class DoctorCommand implements Callable<Integer> {
         List<Finding> run() throws ClusterException, InterruptedException;
     }
 
-    /** Older managers do not report the caller's role, so these checks can be refused although they were attempted. */
+    /**
+     * Runs a check that requires the admin role, and turns a refusal into a warning. Older managers do not report the
+     * caller's role, so the check may run for a caller that is not an admin.
+     */
     private static List<Finding> adminOnly(String name, Check check) throws ClusterException, InterruptedException {
         try {
             return check.run();
@@ -255,7 +261,7 @@ public final class DoctorCommand implements Callable<Integer> {
         try {
             return check.run();
         } catch (ClusterException failure) {
-            // A manager that predates a feature lacks its call, and has nothing to check.
+            // A manager that predates a feature does not implement its RPC, so there is nothing to check.
             if (failure.reason() != ClusterException.Reason.NO_CLUSTER) {
                 throw failure;
             }

@@ -17,7 +17,7 @@ public record Finding(Level level, String check, String text, String remedy) {
         FAIL
     }
 
-    /** The name for people. Scripts read {@link #check}, which therefore keeps its released values. */
+    /** The display name of the check. Scripts read {@link #check}, which therefore keeps its released values. */
     String title() {
         return check.equals("ways") ? "manager connectivity" : check.replaceFirst("^way ", "connection from ");
     }

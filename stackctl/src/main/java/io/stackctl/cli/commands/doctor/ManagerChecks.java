@@ -37,7 +37,10 @@ public final class ManagerChecks {
         return List.copyOf(findings);
     }
 
-    /** Asks every manager, because only the leader knows the quarantines until the log format can store them. */
+    /**
+     * Asks every manager, because only the leader knows the quarantines until all managers support a Raft log format
+     * that stores them.
+     */
     private List<Finding> quarantinesAndSafeMode() {
         var managers = new ArrayList<>(List.of(second));
         second.peers().forEach(other -> other.reply().ifPresent(managers::add));
@@ -108,7 +111,10 @@ public final class ManagerChecks {
                 : findings;
     }
 
-    /** These readings date from the start of each session, so a node's own, current check supersedes them. */
+    /**
+     * These readings date from the start of each session, so they are skipped if every node is new enough to report
+     * clock skew as a node condition.
+     */
     private void checkSessionClocks(Diagnosis manager, List<Finding> findings) {
         if (nodes.nodes().stream().allMatch(node -> node.description().formats() >= NodeCondition.FORMAT)) {
             return;

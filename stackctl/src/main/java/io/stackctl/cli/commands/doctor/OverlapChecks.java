@@ -53,8 +53,8 @@ public final class OverlapChecks {
     }
 
     /**
-     * Finds networks in the /16 around a node's address, which were allocated before the node joined or by an earlier
-     * version. A pool within that range was chosen by the operator.
+     * Finds networks whose subnet is in the same /16 as a node's address. Such subnets were allocated before the node
+     * joined or by an earlier version. Pools of /16 or smaller are skipped, because the operator chose that range.
      */
     public static List<Finding> ofNeighborhoods(List<Node> nodes, List<NetworkState> networks, List<String> pools) {
         var widePools = pools.stream()

@@ -8,13 +8,16 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds tasks that wait for their data, and a cluster in which tasks would leave their data behind. */
+/**
+ * Finds tasks that wait for their data, and warns if volume failover would start tasks on another node without their
+ * data.
+ */
 public final class VolumeChecks {
     private static final String CHECK = "volumes";
 
     private VolumeChecks() {}
 
-    /** {@code failover}: the cluster's setting; empty if its managers do not have it. */
+    /** {@code failover}: the cluster's setting; empty if the managers are too old to support it. */
     public static List<Finding> of(Responses.Tasks tasks, Optional<Boolean> failover) {
         var waiting = new TreeMap<String, SortedSet<String>>();
         for (var service : tasks.services()) {
@@ -34,7 +37,10 @@ public final class VolumeChecks {
         return findings;
     }
 
-    /** A reason ends with its remedy, after a semicolon. A transfer has none: it only takes time. */
+    /**
+     * A reason ends with its remedy, after a semicolon. A reason without a remedy means that a volume transfer is in
+     * progress.
+     */
     private static Finding waitFinding(String services, String reason) {
         int remedy = reason.lastIndexOf("; ");
         return remedy < 0

@@ -3,7 +3,7 @@ package io.stackctl.cli.commands.doctor;
 import io.stackctl.cluster.Webhook;
 import java.util.List;
 
-/** Finds webhooks that the leader cannot reach, which no notification can report. */
+/** Finds webhooks that the leader cannot reach. Such a failure cannot itself be reported by a notification. */
 final class WebhookChecks {
     private WebhookChecks() {}
 

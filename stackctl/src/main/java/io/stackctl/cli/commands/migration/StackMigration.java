@@ -147,7 +147,10 @@ final class StackMigration {
         }
     }
 
-    /** An interrupted import may have only stopped the old stack, or only deployed the new one. */
+    /**
+     * Whether this cluster's stack merely has the same name and was not imported. Checks both clusters, because an
+     * interrupted import may have only stopped the old stack, or only deployed the new one.
+     */
     private boolean isUnrelated() throws ClusterException, InterruptedException {
         return !oldServices.isAnyMigrated()
                 && client.stacks().stream()
