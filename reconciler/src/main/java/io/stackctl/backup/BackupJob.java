@@ -27,7 +27,7 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
     private static final BackupPolicy CLUSTER_POLICY = BackupPolicy.parse(
             "schedule=@hourly; keep-last=10; keep-hourly=24; keep-daily=14; keep-weekly=8; keep-monthly=12");
 
-    /** Between the full hours, at which most backups begin. */
+    /** Runs at 04:20, because most backups begin on the hour. */
     private static final BackupPolicy PRUNE_POLICY = BackupPolicy.parse("schedule=20 4 * * *");
 
     public static List<BackupJob> all(ClusterState state) {

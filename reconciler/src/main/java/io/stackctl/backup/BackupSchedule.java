@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 public final class BackupSchedule {
     private static final Duration FIRST_RETRY_DELAY = Duration.ofMinutes(1);
 
-    /** Each attempt may pause a service, so failures are retried at most every 64 minutes in the end. */
+    /** Each attempt may pause a service, so the retry delay doubles until it reaches 64 minutes. */
     private static final int MAX_DOUBLINGS = 6;
 
     /** The shortest interval at which deploys cause backups of the cluster state. */
@@ -63,7 +63,7 @@ public final class BackupSchedule {
                 .or(() -> subject.kind() == Kind.CLUSTER
                         ? Optional.of(now)
                         : job.next(lastSuccess.orElse(now)).map(at -> at.isBefore(now) ? now : at));
-        // A missing repository is reported without an attempt, which the count of 0 marks.
+        // A missing repository is reported without attempting a backup, as a failure with a count of 0.
         var missing = job.missingRepository(state);
         var failure = existing.flatMap(BackupStatus::failure)
                 .filter(last -> due.isPresent() && (last.count() == 0) == missing.isPresent())
@@ -76,7 +76,7 @@ public final class BackupSchedule {
         return new BackupStatus(job.repository(), subject, stack, job.schedule(), due, lastSuccess, failure);
     }
 
-    /** The jobs to run now, longest waiting first. One that was missed several times runs once. */
+    /** The jobs to run now, longest waiting first. A job that missed several scheduled times runs once. */
     public static List<BackupJob> due(ClusterState state, List<BackupJob> jobs, Instant now) {
         return jobs.stream()
                 .filter(job -> !job.policies().isEmpty()

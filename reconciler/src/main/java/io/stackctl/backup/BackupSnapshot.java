@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A restic snapshot that stackctl took. Its {@code KEY=VALUE} tags describe it completely, so a repository is enough for
- * a restore. The tags are a stored format.
+ * A restic snapshot that stackctl took. Its {@code KEY=VALUE} tags describe it completely, so a repository is enough
+ * for a restore. The tags are a stored format.
  *
- * @param time the instant that the data shows
+ * @param time the point in time that the snapshot captures
  * @param subjects a dump, the cluster state, or volumes that were saved at the same instant
  */
 public record BackupSnapshot(String repository, String id, Instant time, List<Subject> subjects, List<String> tags) {

@@ -17,7 +17,7 @@ import java.util.Optional;
  *
  * @param node empty for work that the leader does, and for a dump without a running task
  * @param services sorted by name
- * @param policies those that the services declare
+ * @param policies the backup policies that the services declare
  * @param container in which a dump's command runs; otherwise empty
  * @param obstacle why it cannot be backed up now
  */

@@ -110,7 +110,10 @@ public final class BackupSources {
         return List.copyOf(copies);
     }
 
-    /** The copies of a global service, and those that tasks only read, have no location. A stopped service has no tasks. */
+    /**
+     * Finds the nodes of copies without a recorded location: those of a global service, and those that tasks only read.
+     * Uses the service's tasks, or the backup statuses if the service is stopped and so has no tasks.
+     */
     private Stream<NodeId> unrecordedNodes(Service service, String name) {
         if (service.stopped()) {
             return state.backupStatuses()

@@ -25,7 +25,7 @@ public record PlannedRestore(String volume, Restore restore) {
         return restore.from().equals(other.from()) || restore.copy().equals(other.copy());
     }
 
-    /** Whether the state still has this restore, whatever its last error. */
+    /** Whether the state still has this restore, ignoring its last error. */
     public boolean isIn(ClusterState state) {
         return VolumeCopy.volume(state, volume).restores().stream()
                 .anyMatch(stored -> stored.withError("").equals(restore.withError("")));

@@ -19,9 +19,9 @@ import java.util.function.Predicate;
 
 /**
  * What a saved cluster state needs before it is started without some of its nodes: a restore for each of their volumes,
- * which keeps every task from starting on an empty one.
+ * so that no task starts with an empty volume.
  *
- * @param warnings name the data that no backup has
+ * @param warnings describe the data that has no backup, or whose backup may be inconsistent
  */
 public record RecoveryPlan(List<Change> changes, List<String> warnings) {
     /** {@code lost}: must also be true for nodes that the state no longer has. */
@@ -119,7 +119,10 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
         return volumes.values().stream().<Change>map(Change.PutVolume::new).toList();
     }
 
-    /** An empty slot is filled whatever the restart policy, so everything that was running runs again. Jobs are not repeated. */
+    /**
+     * Removes the tasks of the slots that were running on lost nodes. An empty slot is filled regardless of the restart
+     * policy, so everything that was running runs again. Jobs are not repeated.
+     */
     private static List<Change> emptiedSlots(ClusterState saved, Predicate<NodeId> lost) {
         return saved.services()
                 .values()

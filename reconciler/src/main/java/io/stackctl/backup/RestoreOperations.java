@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 
 /**
  * The state changes of a restore. From {@link #begin} until {@link #commit} or {@link #cancel}, no task mounts the
- * volumes, whichever manager leads.
+ * volumes, even if the leader changes.
  */
 public final class RestoreOperations {
     private RestoreOperations() {}
@@ -63,7 +63,7 @@ public final class RestoreOperations {
             var stored = volume.withRestores(
                     Stream.concat(without(volume, planned).restores().stream(), Stream.of(planned.restore()))
                             .toList());
-            // If the restore is canceled, the data that it has left there must not be adopted.
+            // If the restore is canceled, the data that it has left on the target node must not be adopted.
             return planned.restore()
                     .to()
                     .filter(node -> !volume.copies().containsKey(node)
@@ -73,7 +73,10 @@ public final class RestoreOperations {
         });
     }
 
-    /** The tasks that have yet to stop before the data may be swapped. Those on a lost node cannot report it. */
+    /**
+     * The tasks that have yet to stop before the data may be swapped. Tasks on a lost node cannot report that they have
+     * stopped, so they count only while they are wanted.
+     */
     public static List<Task> stopping(ClusterState state, List<PlannedRestore> restores) {
         return restores.stream()
                 .flatMap(planned -> tasks(state, planned))
@@ -106,7 +109,7 @@ public final class RestoreOperations {
                 && from.equals(planned.node())
                 && !volume.copies().containsKey(from)
                 && VolumeUsers.of(state).isGlobal(volume.name())) {
-            // A global service's copy needs no location.
+            // A global service's copy needs no recorded location.
             return volume;
         }
         var after = volume.with(planned.node(), LocalVolume.Copy.CURRENT);

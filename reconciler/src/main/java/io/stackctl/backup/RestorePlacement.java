@@ -49,7 +49,10 @@ public final class RestorePlacement {
         }
     }
 
-    /** Splits restores into those that need the same node. Without a location, all that were on one node stay together. */
+    /**
+     * Splits restores into groups that need the same node. Volumes without a recorded location stay together if they
+     * were on one node.
+     */
     public static List<List<PlannedRestore>> groups(ClusterState state, List<PlannedRestore> restores) {
         return Groups.of(restores, planned -> {
             var colocated = VolumeOperations.group(
@@ -66,7 +69,7 @@ public final class RestorePlacement {
         });
     }
 
-    /** Gives a node, or the reason why there is none, to the unfinished restores that have no node. */
+    /** Assigns a node to each unfinished restore that has none, or records why no node is suitable. */
     public static List<Change> placeUnfinished(ClusterState state) {
         var unplaced = PlannedRestore.all(state).stream()
                 .filter(planned -> !planned.restore().snapshot().isEmpty()
@@ -79,7 +82,7 @@ public final class RestorePlacement {
             return List.of();
         }
         var placement = new RestorePlacement(state, unplaced);
-        // A node that has the former host name gets its own data, before another copy can take it.
+        // Place first the copies whose original hostname still exists, so that no other copy takes that node.
         var groups = groups(state, unplaced).stream()
                 .sorted(Comparator.comparing(
                         group -> state.nodes().values().noneMatch(node -> hasOriginalHostname(group, node))))
@@ -133,7 +136,7 @@ public final class RestorePlacement {
                                         + group.getFirst().volume() + "; join another node"));
     }
 
-    /** True for the volumes that a placeholder gives to different replicas. */
+    /** Whether both names come from one mount, whose placeholder gives each replica its own volume. */
     private boolean shareMount(String name, String other) {
         return users.of(name).stream()
                 .anyMatch(user -> AnonymousVolumes.mounts(user.spec()).stream()
@@ -141,7 +144,7 @@ public final class RestorePlacement {
                                 && VolumeNames.of(user.spec(), volume).containsAll(List.of(name, other))));
     }
 
-    /** A volume of the group of which the node has, or will get, a copy. */
+    /** Returns a volume of the group for which the node already has, or will get, a copy. */
     Optional<String> conflictingVolume(List<PlannedRestore> group, NodeId node) {
         return group.stream()
                 .map(PlannedRestore::volume)

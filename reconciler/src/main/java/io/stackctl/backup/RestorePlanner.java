@@ -90,7 +90,10 @@ public final class RestorePlanner {
                 .map(_ -> options.asStack().orElseThrow() + "_" + name.substring(prefix.length()));
     }
 
-    /** The target's volumes, those that must show the same instant, and those that are lost with them. */
+    /**
+     * The target's volumes, the volumes that must be restored to the same point in time, and those that were lost with
+     * the same node.
+     */
     private SortedSet<String> names(
             List<BackupSnapshot> targetSnapshots, Function<String, Optional<String>> rename, List<Match> available) {
         var saved = new TreeSet<String>();

@@ -15,7 +15,10 @@ import java.util.TreeSet;
 
 /** Decides which snapshots of one repository to delete. The periods have the meaning of restic's {@code --keep-*}. */
 public final class Retention {
-    /** How long a requested backup is kept at least. Otherwise, the next scheduled one would displace that of a deploy. */
+    /**
+     * The minimum time that a manual backup is kept. Otherwise, the next scheduled backup would displace one that was
+     * taken for a deploy.
+     */
     private static final Duration MIN_MANUAL_RETENTION = Duration.ofDays(30);
 
     private Retention() {}

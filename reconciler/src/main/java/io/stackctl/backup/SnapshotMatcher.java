@@ -49,14 +49,16 @@ final class SnapshotMatcher {
                             Optional.empty(),
                             0,
                             "");
-                    // Without a location, the backups from before a service was renamed are of the same copy.
+                    // If the copy has no known node, identify it by slot, so that backups from before a service was
+                    // renamed count as the same copy.
                     var identity = node.map(NodeId::value)
                             .or(() -> VolumeCopy.replica(copy).map(claim -> "slot " + claim.slot()))
                             .orElse(copy.equals(VolumeCopy.ONLY) ? "slot 1" : copy);
                     matches.remove(name + " " + copy);
                     var earlier = matches.put(
                             name + " " + identity, new Match(new PlannedRestore(name, restore), node.isPresent()));
-                    // Services that constraints keep apart each have a first replica.
+                    // Services that constraints keep on different nodes each have their own slot 1, so keep both
+                    // copies.
                     if (earlier != null
                             && node.isEmpty()
                             && isOfAnotherService(

@@ -55,7 +55,7 @@ public record BackupStatus(
             return kind.text() + "/" + name + "/" + copy;
         }
 
-        /** The work, as the subject of a sentence. */
+        /** Describes the work for messages, such as {@code the backup of volume db}. */
         public String text() {
             return switch (kind) {
                 case VOLUME -> "the backup of volume " + name;

@@ -102,7 +102,10 @@ public record ClusterSettings(
         return dataPathPort == WIREGUARD_PORT ? DATA_PATH_PORT : WIREGUARD_PORT;
     }
 
-    /** Returns the configured WireGuard port, or 0 for the default, which yields to {@link #dataPathPort}. */
+    /**
+     * Returns the configured WireGuard port, or 0 for the default, which changes if it would equal {@link
+     * #dataPathPort}.
+     */
     public int chosenWireguardPort() {
         return wireguardPort == usualWireguardPort(dataPathPort) ? 0 : wireguardPort;
     }
@@ -140,7 +143,7 @@ public record ClusterSettings(
                 false);
     }
 
-    /** Creates settings with volume failover. */
+    /** Creates settings with volume failover: {@link #waitsForVolumes} is false. */
     public ClusterSettings(
             Optional<ClusterId> id,
             int format,
@@ -265,7 +268,10 @@ public record ClusterSettings(
         return format >= IPV6_FORMAT;
     }
 
-    /** Whether DNS zones list their containers. Nodes store zones on disk, and until this format they may still be downgraded. */
+    /**
+     * Whether DNS zones list their containers. Nodes store zones on disk, and before the cluster uses this log format,
+     * a node may still be downgraded.
+     */
     public boolean namesTasks() {
         return format >= TASK_NAMES_FORMAT;
     }

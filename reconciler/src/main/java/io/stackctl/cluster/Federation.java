@@ -20,7 +20,7 @@ public record Federation(List<TrustRule> rules, List<Exchange> exchanges) {
         exchanges = List.copyOf(exchanges);
     }
 
-    /** The exchanges that still matter. */
+    /** The exchanges that have not expired. */
     public List<Exchange> exchangesAt(Instant now) {
         return exchanges.stream()
                 .filter(exchange -> now.isBefore(exchange.until))

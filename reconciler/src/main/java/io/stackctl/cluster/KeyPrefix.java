@@ -1,8 +1,8 @@
 package io.stackctl.cluster;
 
 /*
- * Comparing two IDs follows three references from each. A search in a table that is larger than the processor's caches
- * spends most of its time waiting for them, so each row keeps the start of its key as a number.
+ * Comparing two IDs follows three references from each. A search in a table that is larger than the CPU caches spends
+ * most of its time on cache misses, so each row keeps the start of its key as a number.
  */
 /** Abbreviates keys of one type to numbers in the same order. Keys with equal numbers must be compared in full. */
 final class KeyPrefix {
@@ -11,7 +11,7 @@ final class KeyPrefix {
     private KeyPrefix() {}
 
     static long of(Object key) {
-        // A switch over patterns is several times slower until the optimizing compiler has taken its caller.
+        // A switch over patterns is several times slower until the optimizing compiler has compiled its caller.
         if (key instanceof NetworkId id) {
             return ofText(id.value());
         }

@@ -110,7 +110,7 @@ public final class Limits {
     /** The number of network-backed volumes that one node reports. */
     public static final int SHARED_VOLUMES = 1_000;
 
-    /** With this many claims on one volume, those of removed services are dropped. */
+    /** When one volume has this many claims, the claims of removed services are dropped. */
     public static final int VOLUME_CLAIMS = 1_000;
 
     /** How long a move or an import keeps tasks stopped after its last renewal. */

@@ -31,7 +31,7 @@ public record LocalVolume(
         List<Restore> restores) {
     /** The state of the volume on one node. */
     public enum Copy {
-        /** Tasks are placed with it. */
+        /** Holds the data in use. Tasks are scheduled on its node. */
         CURRENT,
         /** Left behind by a move, a failover or {@code volume forget}. It stays until an operator removes it. */
         RETIRED,
@@ -64,8 +64,8 @@ public record LocalVolume(
     }
 
     /**
-     * An unfinished restore. Unlike a transfer it never expires, because the data on disk may be missing, or of another
-     * time than that of the service's other volumes.
+     * An unfinished restore. Unlike a transfer it never expires, because the data on disk may be missing, or from a
+     * different point in time than the service's other volumes.
      *
      * @param snapshot restic's ID; empty if the copy is lost and has no backup
      * @param directory the volume's name in the snapshot
@@ -74,7 +74,7 @@ public record LocalVolume(
      * @param from the node of the copy that is replaced, which may have left the cluster
      * @param to the node that receives the data; empty until one is chosen
      * @param minimumNodes how many nodes must be ready before one is chosen
-     * @param error why the last attempt failed; empty before that
+     * @param error why the last attempt failed; empty if none has failed
      */
     public record Restore(
             String repository,
@@ -101,7 +101,7 @@ public record LocalVolume(
         copies = Immutable.sorted((Map<NodeId, Copy>) copies);
     }
 
-    /** Creates a record without a declaration. */
+    /** Creates a record without an owner or restores. */
     public LocalVolume(
             String name, SortedMap<NodeId, Copy> copies, Table<Claim, NodeId> claims, Optional<Transfer> transfer) {
         this(name, copies, claims, transfer, Optional.empty(), List.of());

@@ -313,7 +313,10 @@ public record Node(
         }
     }
 
-    /** A node's container engine. {@code plugins}: {@code type/name}, such as {@code Network/bridge}. */
+    /**
+     * A node's container engine. {@code plugins}: {@code type/name}, such as {@code Network/bridge}. {@code
+     * sharedVolumes}: the names of its volumes that are not on the node's disk.
+     */
     public record Engine(
             String version,
             String apiVersion,

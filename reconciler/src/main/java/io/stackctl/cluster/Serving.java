@@ -18,6 +18,7 @@ public sealed interface Serving {
             this(Revision.ZERO);
         }
 
+        /** Whether the task is about to serve, and waits for its own node to apply revision {@link #since}. */
         public boolean entering() {
             return !since.equals(Revision.ZERO);
         }

@@ -13,7 +13,7 @@ import java.util.SortedMap;
  *
  * @param author the user who deployed, as reported by the client
  * @param gitRevision the Git revision of the working tree that contained the compose file
- * @param services the spec that this revision runs, by short service name
+ * @param services the specs that this revision runs, by short service name
  * @param networks the IDs of the stack's networks; likewise {@code secrets} and {@code configs}
  * @param onFailure overrides each service's update failure action; empty if the user did not specify it
  * @param rest present while the services are unchanged because pre-deploy commands must run first

@@ -16,7 +16,7 @@ import java.util.Optional;
  * @param waiting the user-facing reason that it is not scheduled or cannot start; empty if nothing blocks it
  * @param placed the revision that assigned it to its node, from which other nodes route its traffic there; {@link
  *     Revision#ZERO} if no other node is affected
- * @param moving whether a requested rebalance is to replace it on a node with fewer tasks
+ * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
  */
 public record Task(
         TaskKey key,
@@ -175,6 +175,7 @@ public record Task(
                 .map(reason -> reason.substring(VOLUME_WAIT.length()));
     }
 
+    /** Returns a copy with the given desired state. */
     public Task wanting(Desired other) {
         return TaskCopy.of(this).desired(other).build();
     }
@@ -197,13 +198,15 @@ public record Task(
                 .build();
     }
 
+    /** Returns a copy with the status replaced. Unlike {@link #hearing}, it neither checks nor merges the status. */
     public Task reporting(Status other) {
         return TaskCopy.of(this).status(other).build();
     }
 
     /**
      * Applies an agent's status report. Returns empty if the report changes nothing because it is late, is a duplicate,
-     * or the task has already ended. An ended task can still report anonymous volumes, which earlier versions did not. {@code report.at()} is the time at which the leader received it.
+     * or the task has already ended. An ended task can still report anonymous volumes, which earlier daemon versions
+     * did not report. {@code report.at()} is the time at which the leader received it.
      */
     public Optional<Task> hearing(Status report) {
         if (!alive()

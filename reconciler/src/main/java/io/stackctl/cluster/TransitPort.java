@@ -17,7 +17,7 @@ public record TransitPort(int number, int published, PortSpec.Protocol protocol,
     public static final int FIRST = 1024;
     public static final int LAST = 65_535;
 
-    /** Indexes the numbers of a service, which may publish thousands of ports, for a lookup by port. */
+    /** Indexes the transit ports of a service, which may publish thousands of ports, for a lookup by port. */
     public static Function<PortSpec, Optional<TransitPort>> lookup(List<TransitPort> numbers) {
         var byPublished = new TreeMap<Integer, List<TransitPort>>();
         numbers.forEach(number -> byPublished
@@ -28,7 +28,7 @@ public record TransitPort(int number, int published, PortSpec.Protocol protocol,
                 .findFirst();
     }
 
-    /** Whether this number belongs to the given published port, regardless of its target port. */
+    /** Whether this transit port belongs to the given published port, regardless of its target port. */
     public boolean of(PortSpec port) {
         return port.published().equals(Optional.of(published))
                 && port.protocol() == protocol

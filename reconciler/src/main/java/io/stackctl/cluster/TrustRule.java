@@ -72,7 +72,7 @@ public record TrustRule(
             return issuer;
         }
 
-        /** The file that runs the jobs of the provider's template. */
+        /** The path of the workflow or pipeline file in the CI template for this provider. */
         public String exampleWorkflow() {
             return switch (this) {
                 case GITHUB -> ".github/workflows/deploy.yml";

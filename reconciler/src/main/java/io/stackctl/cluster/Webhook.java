@@ -7,10 +7,11 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A receiver of notifications. What it has been sent is stored with it, so that a new leader neither repeats nor omits a notification.
+ * A receiver of notifications. What it has been sent is stored with it, so that a new leader neither repeats nor omits
+ * a notification.
  *
  * @param sealedUrl the URL, encrypted with the cluster's key
- * @param open the problems whose beginning has been queued, and whose end has not
+ * @param open the problems for which a notification has been queued, but no resolved notification yet
  * @param queue the notifications to deliver, oldest first
  */
 public record Webhook(

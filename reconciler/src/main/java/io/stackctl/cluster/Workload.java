@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** The unit in which a bug is contained: a stack with everything in it, or a service that belongs to no stack. */
+/**
+ * The unit that is quarantined to contain a bug: a stack with everything in it, or a service that belongs to no stack.
+ */
 public sealed interface Workload extends Comparable<Workload> {
 
     /** A stack. */

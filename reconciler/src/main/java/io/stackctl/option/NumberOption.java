@@ -3,7 +3,10 @@ package io.stackctl.option;
 import io.stackctl.spec.ContainerSpec;
 import java.util.Optional;
 
-/** The options whose value is an integer. Compose files and Docker's requests are read and checked by this description. */
+/**
+ * The options whose value is an integer. These definitions are used to parse and validate both compose files and Docker
+ * API requests.
+ */
 public enum NumberOption implements ContainerOption {
     OOM_SCORE_ADJ("oom_score_adj", "OomScoreAdj", -1000, 1000, true),
     /** -1 keeps the host's setting. */
@@ -40,7 +43,7 @@ public enum NumberOption implements ContainerOption {
         };
     }
 
-    /** Completes a sentence about the value; empty if it is valid. */
+    /** Returns why the value is invalid, such as {@code must be between -1 and 100}; empty if it is valid. */
     public Optional<String> problem(long value) {
         return value < min || value > max ? Optional.of("must be between " + min + " and " + max) : Optional.empty();
     }

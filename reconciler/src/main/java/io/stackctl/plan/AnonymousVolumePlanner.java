@@ -13,7 +13,9 @@ import java.util.stream.Stream;
 final class AnonymousVolumePlanner {
     private AnonymousVolumePlanner() {}
 
-    /** A service that is deployed again after its removal finds its volumes, as it finds named ones. */
+    /**
+     * A service that is deployed again after its removal gets its anonymous volumes back, just like its named volumes.
+     */
     static ServiceSpec created(PlanDraft draft, ServiceSpec wanted) {
         if (AnonymousVolumes.generation(wanted) == 0) {
             return wanted;
@@ -30,7 +32,10 @@ final class AnonymousVolumePlanner {
         return AnonymousVolumes.withGeneration(wanted, latest, AnonymousVolumes.uncovered(wanted, paths));
     }
 
-    /** Volumes that are kept stay so, even if a request omits the label, as one from an older client does. */
+    /**
+     * Once a service keeps its anonymous volumes, it continues to, even if a request omits the label, as requests from
+     * older clients do.
+     */
     static ServiceSpec changed(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
         int generation = AnonymousVolumes.generation(running);
         if (generation == 0 && AnonymousVolumes.generation(wanted) == 0) {
@@ -49,7 +54,7 @@ final class AnonymousVolumePlanner {
         if (draft.options().renewAnonymousVolumes() && !mounted.isEmpty()) {
             return AnonymousVolumes.withGeneration(wanted, nextGeneration(draft, live, kept), List.of());
         }
-        // The engine's volumes get their names when their tasks are replaced.
+        // Volumes that the engine named get stackctl's names only when their tasks are replaced, so force an update.
         boolean adopts = generation == 0
                 && kept.keepsTasksOf(running)
                 && withEngineVolumes(draft, live).anyMatch(Task::staying)
@@ -66,7 +71,7 @@ final class AnonymousVolumePlanner {
                         task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName));
     }
 
-    /** After a rollback, later generations than the current one have data. */
+    /** Returns an unused generation. After a rollback, generations newer than the current one still hold data. */
     private static int nextGeneration(PlanDraft draft, Service live, ServiceSpec spec) {
         int stored = draft.state()
                 .specs()

@@ -10,7 +10,10 @@ import io.stackctl.volume.VolumeScheduler;
 import java.util.List;
 import java.util.Optional;
 
-/** Reports services that need the same node and cannot get it. Only those that share namespaces could not even start. */
+/**
+ * Reports services that need the same node but cannot share one. Services that share namespaces are refused, because
+ * they could not start; the others get a warning.
+ */
 final class ColocationCheck {
     private ColocationCheck() {}
 

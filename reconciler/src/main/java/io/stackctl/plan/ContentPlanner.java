@@ -196,7 +196,7 @@ final class ContentPlanner {
     }
 
     private void keepOrPrune(ContentRow row) {
-        // No file declares an archive, so it leaves with the last bind that uses it.
+        // Compose files do not declare archives, so an archive is removed with the last bind mount that uses it.
         boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !usedByKeptService(row.name());
         if ((draft.options().prune() || unusedArchive) && !isDeclaredExternal(row.name())) {
             // The object itself is deleted once no task or retained revision needs it.
@@ -219,7 +219,10 @@ final class ContentPlanner {
                 .anyMatch(file -> file.name().equals(name));
     }
 
-    /** A compose file may declare an object that the stack created as external. Exported stacks do. */
+    /**
+     * A compose file may declare an object that the stack created as external. The compose file of an exported stack
+     * does so.
+     */
     private boolean isDeclaredExternal(String name) {
         var external = kind == ObjectKind.SECRET
                 ? draft.spec().externalSecrets()

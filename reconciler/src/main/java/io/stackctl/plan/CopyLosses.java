@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Finds the writable copies of an upload that a volume cannot take over, because they are on several nodes or away from it. */
+/**
+ * Finds the writable copies of an upload that a volume cannot take over, because they are on several nodes or not on
+ * the volume's node.
+ */
 final class CopyLosses {
     private CopyLosses() {}
 

@@ -63,7 +63,8 @@ final class DataLosses {
             if (service.before().isPresent()) {
                 finder.checkChanged(service.before().get(), service.spec());
             } else if (inherited.stream().noneMatch(volume -> mounts(service.spec(), volume))) {
-                // A renamed service continues the pruned one, and not an earlier service that had its new name.
+                // Skipped for a renamed service, which inherits the data of the pruned service, not of an earlier
+                // service that had its new name.
                 finder.checkCreated(service, earlier);
             }
         }
@@ -106,7 +107,10 @@ final class DataLosses {
         }
     }
 
-    /** An unfinished update has tasks with the mounts of an earlier spec. */
+    /**
+     * Includes the specs of the service's tasks, because during an unfinished update some still have the mounts of an
+     * earlier spec.
+     */
     private List<ServiceSpec> specsInUse(Service live) {
         return Stream.concat(
                         Stream.of(live.spec()),

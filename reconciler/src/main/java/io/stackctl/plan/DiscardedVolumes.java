@@ -15,7 +15,10 @@ import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
-/** Finds the anonymous volumes that go with the tasks that a plan ends. Only their nodes know whether they are empty. */
+/**
+ * Finds the anonymous volumes that are deleted with the tasks that a plan stops. Only their nodes know whether they are
+ * empty.
+ */
 final class DiscardedVolumes {
     private DiscardedVolumes() {}
 

@@ -39,7 +39,8 @@ final class LeftoverWriterCheck {
         if (spec.order(spec.update()) == Rollout.Order.START_FIRST) {
             return;
         }
-        // An unfinished release that prunes one of the two keeps them apart, which this deploy would end.
+        // Existing writes are exempt only if a revision contains both services. Otherwise an unfinished release that
+        // prunes one of them keeps them from writing at once, and this deploy would end that protection.
         boolean together = Stream.of(draft.revision(), draft.stack().flatMap(Stack::settledBefore))
                 .anyMatch(revision -> lists(revision, service) && lists(revision, leftover));
         var before = service.liveSpec()

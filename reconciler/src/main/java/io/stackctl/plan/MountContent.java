@@ -59,7 +59,7 @@ record MountContent(String target, String volume, String subpath, boolean readOn
         return subpath + path.substring(target.length());
     }
 
-    /** Returns the path with one slash before each name and none after the last, so the root is empty. */
+    /** Normalizes the path to one slash before each segment and no trailing slash, so the root is the empty string. */
     static String clean(String path) {
         var absolute = AnonymousVolumes.clean(path);
         return absolute.equals("/") ? "" : absolute;

@@ -62,7 +62,7 @@ final class Owners {
                 && stack.name().equals(spec.labels().get(Namespace.LABEL));
     }
 
-    /** The stack's services, pre-deploy jobs and runs. */
+    /** The stack's services, pre-deploy jobs and one-off {@code run} services. */
     static Stream<Service> members(ClusterState state, Stack stack) {
         return services(state)
                 .filter(service -> service.stack().equals(Optional.of(stack.id())) || isRunOf(state, service, stack));

@@ -132,7 +132,10 @@ public final class PreDeployDependencies {
                 .orElseGet(() -> awaitsCreation(release, key));
     }
 
-    /** A project's server that is down, as after a reboot. The previous version of a one-shot service must not run again. */
+    /**
+     * Whether a project's long-running service has exited tasks, for example after a reboot. One-shot services are
+     * excluded, because their previous version must not run again.
+     */
     private boolean hasEnded(Service live) {
         var spec = state.spec(live);
         return (live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack)

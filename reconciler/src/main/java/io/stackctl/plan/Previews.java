@@ -104,7 +104,7 @@ final class Previews {
         return new PlacementPreview(nodes(placements), waiting(placements), volumes(located));
     }
 
-    /** The slots that would get a new task. The tasks that they replace are taken off the loads. */
+    /** The slots that would get a new task. The tasks that they replace are removed from the node loads. */
     private List<Slot> newSlots(NodeLoads loads, PlannedService planned) {
         var slots = new LinkedHashSet<>(VolumeCheck.slots(after, planned));
         TaskCounts.live(after, planned.after()).forEach(task -> {

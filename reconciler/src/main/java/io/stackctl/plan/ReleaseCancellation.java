@@ -33,8 +33,8 @@ public final class ReleaseCancellation {
     }
 
     /**
-     * Commands that have started run to completion; the others are removed. Without an earlier revision, the release
-     * stays failed and its dependencies keep running.
+     * Fails the release. Pre-deploy commands that have started run to completion; the others are removed. Without an
+     * earlier revision, the release stays failed and its dependencies keep running.
      */
     public static List<Change> failed(Release release, String reason, Instant now, Ids ids) {
         var revision = release.revision();
@@ -97,7 +97,10 @@ public final class ReleaseCancellation {
                 stack, base, base.onFailure().filter(_ -> base.result() != StackRevision.Result.SETTLED));
     }
 
-    /** A dependency keeps its new spec, unless that writes storage to which another service now returns. */
+    /**
+     * A dependency keeps its new spec, unless that spec writes storage that another service writes in the restored
+     * revision.
+     */
     private static void keepOrRollBack(RevisionPlanner planner, Release release, StackRevision base, Service live) {
         var state = release.cluster();
         var slot = new Slot.Replica(1);

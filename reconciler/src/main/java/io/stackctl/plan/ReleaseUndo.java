@@ -83,7 +83,10 @@ public final class ReleaseUndo {
                 : new Planned.Refused(refusals);
     }
 
-    /** No client sees the plan of an automatic rollback, so the history names what the failed release has written. */
+    /**
+     * No client sees the plan of an automatic rollback, so the history message lists the volumes that keep data written
+     * by the failed release.
+     */
     private String lossNote() {
         var losses = DataLosses.of(planner.draft);
         int omitted = losses.size() - MAX_LISTED_LOSSES;

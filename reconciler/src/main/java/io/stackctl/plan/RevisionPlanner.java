@@ -78,7 +78,10 @@ final class RevisionPlanner {
         }
     }
 
-    /** Whether a service that was being pruned gave its storage to a successor. A rollout then observes its return. */
+    /**
+     * Whether a service that was being pruned gave its storage to a successor. Restoring it then needs a rollout, which
+     * monitors its tasks as they start again.
+     */
     private boolean isSuspended(Service live) {
         return draft.revision()
                         .filter(current -> Release.key(current, live.id()).isEmpty())

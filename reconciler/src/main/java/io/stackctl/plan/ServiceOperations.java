@@ -120,7 +120,7 @@ public final class ServiceOperations {
         };
     }
 
-    /** A project's services start in a rollout, which keeps their order and also starts those that have ended. */
+    /** A project's services start in a rollout, which respects their dependency order and also restarts ended tasks. */
     private static Service started(ClusterState state, Service live, Instant now) {
         var spec = state.spec(live);
         boolean rolloutEnded =

@@ -76,7 +76,7 @@ public final class ServicePlans {
         new ServicePlanner(draft, references).compare(live, running, Images.withKnownPlatforms(wanted, running));
         if (draft.changes.stream().noneMatch(Change.PutSpec.class::isInstance)
                 && !wanted.submitted().differences().equals(running.submitted().differences())) {
-            // The same spec, written differently: inspect must show it, but it is no new version and reruns no job.
+            // The same spec, written differently: inspect must show it, but it creates no version and reruns no job.
             draft.changes.add(new Change.PutSpec(live.spec(), running.withSubmitted(wanted.submitted())));
         }
         return withRelease(checked(draft), edit, context);

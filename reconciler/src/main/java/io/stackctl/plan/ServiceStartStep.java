@@ -20,7 +20,7 @@ final class ServiceStartStep {
         return new PlanStep.Change(Subject.of(stopped), fields, new Effect.Scaled(0, TaskCounts.wanted(state, wanted)));
     }
 
-    /** For a service that keeps its other tasks. */
+    /** The step that restarts only the ended tasks of a service, and keeps its other tasks. */
     static PlanStep ended(ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {
         var fields = new ArrayList<>(
                 Images.equalIgnoringPlatforms(running, wanted)

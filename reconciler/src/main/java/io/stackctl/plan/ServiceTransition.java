@@ -80,7 +80,7 @@ record ServiceTransition(
     /** A change that replaces no task needs no rollout, unless one is already in progress. */
     Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replaces = Replacement.needed(running, wanted);
-        // In a project, every task that a deploy starts waits for its dependencies, which takes a rollout.
+        // In a project, every task that a deploy starts waits for its dependencies, which requires a rollout.
         boolean restarts = starts(live) || endedTasks(live, wanted) > 0;
         boolean grows = stackDeploy
                 && ProjectLifecycle.applies(wanted)

@@ -64,7 +64,7 @@ public final class StackRemoval {
         return new StackRemoval(state, stack.get()).plan(now);
     }
 
-    /** Whether the stack has a service, a running pre-deploy job or a run.  */
+    /** Whether the stack has a service, a running pre-deploy job or a one-off {@code run} service.  */
     static boolean hasMembers(ClusterState state, Stack stack) {
         return Owners.members(state, stack).anyMatch(service -> !Claims.isFinishedJob(service));
     }

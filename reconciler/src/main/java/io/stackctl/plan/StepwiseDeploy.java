@@ -48,7 +48,7 @@ public final class StepwiseDeploy {
 
     /** Extends the changes of a call that creates or updates an object with the resulting changes to its stack. */
     public static List<Change> joined(ClusterState before, List<Change> changes, String name, PlanContext context) {
-        // A spec that is stored without its service only changes how it is written.
+        // A call that stores only a spec, and not its service, has only rewritten the same spec in a different form.
         if (changes.stream().allMatch(Change.PutSpec.class::isInstance)) {
             return changes;
         }
@@ -206,7 +206,10 @@ public final class StepwiseDeploy {
                 Optional.empty());
     }
 
-    /** The revision that this call joins. Networks, secrets and configs arrive first, so one without services is open. */
+    /**
+     * The revision that this call joins. Networks, secrets and configs arrive first, so a revision without services is
+     * still open.
+     */
     private Optional<StackRevision> openRevision() {
         return stack.current()
                 .filter(StepwiseDeploy::isStepwise)
@@ -215,7 +218,10 @@ public final class StepwiseDeploy {
                         || continues(revision));
     }
 
-    /** A stack may settle between two calls of one deploy. A prompt call for a service not yet changed is part of it. */
+    /**
+     * A stack may settle between two calls of one deploy. A call within {@link #CALL_WINDOW} for a service that the
+     * revision has not changed yet belongs to the same deploy.
+     */
     private boolean continues(StackRevision revision) {
         if (revision.result() != StackRevision.Result.SETTLED
                 || revision.at().plus(CALL_WINDOW).isBefore(context.now())) {

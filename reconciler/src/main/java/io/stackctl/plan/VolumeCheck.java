@@ -52,7 +52,9 @@ final class VolumeCheck {
         }
     }
 
-    /** A new volume is created with its first task, so it cannot join services whose data is on different nodes. */
+    /**
+     * A new volume is created with its first task, so it cannot be shared by services whose data is on different nodes.
+     */
     private static void checkNewVolumes(
             PlanDraft draft, ClusterState after, VolumeScheduler volumes, List<PlannedService> services) {
         var placed = after;

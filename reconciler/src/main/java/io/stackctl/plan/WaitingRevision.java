@@ -23,8 +23,8 @@ public final class WaitingRevision {
     private WaitingRevision(Release release, boolean allServices, Instant now, Birth rolloutStart) {
         this.release = release;
         this.state = release.cluster();
-        // Every service got its ID in the first half. Placement was checked then, and there is no longer a client to
-        // refuse.
+        // Every service got its ID in the first half of the deploy. Placement was checked then, and no client is left
+        // to receive a refusal.
         Ids noIds = () -> {
             throw new IllegalStateException("a waiting revision must not create IDs");
         };

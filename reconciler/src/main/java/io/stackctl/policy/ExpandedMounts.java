@@ -28,7 +28,7 @@ record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Per
                 .filter(permission -> permission.value().contains(HostAccess.PLACEHOLDER) && allowed.test(permission))
                 .toList();
         var expansions = HostAccess.of(service, expanded);
-        // An admin who allowed a template has allowed its expansions, unless one climbs out of the directory.
+        // An admin who allowed a template has allowed its expansions, unless one leaves the directory through "..".
         found.removeIf(violation -> expansions.contains(violation)
                 && templates.stream()
                         .anyMatch(permission ->

@@ -175,7 +175,8 @@ final class HostAccess {
         if (templated || flags.stream().map(String::strip).anyMatch(BIND_OPTIONS::contains)) {
             // The engine keeps the options with the volume's name, and a later mount of that name can be writable.
             hostPath(volume, device, false);
-            // Unless the options certainly bind, the kernel may use the type after all.
+            // Unless the options are certain to create a bind mount, the kernel may still use the file system type, so
+            // check it too.
             if (List.of("", "none").contains(type)
                     || (!templated && (flags.contains("bind") || flags.contains("rbind")))) {
                 return;
@@ -186,7 +187,7 @@ final class HostAccess {
         }
     }
 
-    /** A writable path that ends in {@code :ro} must not pass for the read-only use of a shorter path. */
+    /** A writable path that ends in {@code :ro} must not be mistaken for the read-only use of a shorter path. */
     private void hostPath(MountSpec mount, String path, boolean readOnly) {
         var suffix = readOnly ? Permission.READ_ONLY : path.endsWith(Permission.READ_ONLY) ? ":rw" : "";
         add("volumes", mount.target(), Kind.BIND, path + suffix);

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * A superset of the texts that a template can expand to, on any node and in any slot. Plain placeholders are modeled. From the first
- * other action on, the template can produce any text.
+ * A superset of the texts that a template can expand to, on any node and in any slot. Plain placeholders are modeled.
+ * From the first template action of any other kind, the pattern matches any text.
  *
  * @param fixed the text that every expansion starts with
  * @param opaque whether the template has an action that is not modeled

@@ -33,7 +33,10 @@ record NewNames(Ownership before) {
         };
     }
 
-    /** Checks the spec and not the service, which a revision that waits for pre-deploy commands creates later. */
+    /**
+     * Checks the spec instead of the service, because a revision that waits for pre-deploy commands creates the service
+     * later.
+     */
     List<Violation> check(ServiceSpec spec) {
         var name = spec.name();
         if (!isNew(services(), name)) {
@@ -68,7 +71,7 @@ record NewNames(Ownership before) {
         }
         boolean used = Stream.of(services(), networks(), secrets(), configs())
                 .flatMap(Function.identity())
-                // The objects of stack shop_admin say nothing about the prefix shop.
+                // Owning the objects of stack shop_admin does not make the prefix shop usable.
                 .filter(ownedName -> !before.hasOwnPrefix(ownedName))
                 .anyMatch(ownedName -> ownedName.regionMatches(0, name, 0, end + 1));
         return used ? Optional.empty() : Optional.of(name.substring(0, end));

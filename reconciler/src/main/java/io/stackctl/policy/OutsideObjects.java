@@ -24,7 +24,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the objects that a spec uses and that belong to none of the caller's stacks. It sees final names, so {@code name:} and {@code external} hide nothing. */
+/**
+ * Finds the objects that a spec uses and that belong to none of the caller's stacks. It sees final names, so {@code
+ * name:} and {@code external} cannot bypass the check.
+ */
 final class OutsideObjects {
     /** The engine resolves an ID, or a prefix of one, to any image on the node. */
     private static final Pattern IMAGE_ID = Pattern.compile("sha256:[0-9a-f]+|[0-9a-f]{4,64}");
@@ -108,7 +111,8 @@ final class OutsideObjects {
     }
 
     private void hostnameTemplate(String template) {
-        // The client does not choose the hostnames of nodes, so one counts as a word without an underscore, like an ID.
+        // The client does not choose the hostnames of nodes, so a hostname is modeled like an ID: as text without an
+        // underscore.
         var pattern = NamePattern.of(NODE_HOSTNAME.matcher(template).replaceAll("{{.Node.ID}}"), spec);
         var lower = pattern.lowerCase();
         ownership
@@ -125,7 +129,8 @@ final class OutsideObjects {
 
     private void dnsName(String key, String item, String name, NetworkAttachment attachment) {
         var host = withoutTasks(name);
-        // A service always has its short name as an alias, so that is refused only if it really is another's name.
+        // A service always has its short name as an alias, so that alias is refused only if it is the name of an
+        // outside service.
         boolean shortName = Namespace.of(spec)
                 .filter(stack -> spec.name().equals(stack + "_" + name))
                 .isPresent();
@@ -180,7 +185,10 @@ final class OutsideObjects {
                 .distinct();
     }
 
-    /** The label names a location record, and a directory that can be larger than what the service binds. */
+    /**
+     * A data directory's label names a volume location record, and a host directory that may contain more than the
+     * service bind-mounts. Both are checked.
+     */
     private void directory(DataDirectory directory) {
         if (!ownership.ownsVolume(NamePattern.literal(directory.volume()), before)) {
             add("volumes", "", Kind.VOLUME, directory.volume());

@@ -85,7 +85,10 @@ public record Permission(Kind kind, String value) {
         return new Permission(Kind.CAPABILITY, upper.startsWith("CAP_") ? upper.substring("CAP_".length()) : upper);
     }
 
-    /** Whether an admin who allowed this has also allowed the other. A writable host path includes its read-only use. */
+    /**
+     * Whether an admin who allowed this has also allowed the other permission. A writable host path includes its
+     * read-only use.
+     */
     boolean covers(Permission other) {
         return equals(other) || (kind == Kind.BIND && other.equals(new Permission(kind, value + READ_ONLY)));
     }

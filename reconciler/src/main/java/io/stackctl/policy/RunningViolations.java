@@ -34,7 +34,7 @@ final class RunningViolations {
         });
     }
 
-    /** One violation of a service that every grant for its stack refuses. */
+    /** Returns one of the service's violations if every grant for its stack would refuse the service. */
     private Stream<Violation> of(Service service) {
         var stack = OwningStack.of(state, service);
         var covering = grants.stream().filter(grant -> grant.covers(stack)).toList();
@@ -59,7 +59,7 @@ final class RunningViolations {
                 && revisions.stream().allMatch(revision -> isAdmin(state, revision.caller()));
     }
 
-    /** A revision without a caller is an automatic rollback, or older than roles. */
+    /** A revision without a caller is an automatic rollback, or was created before client roles existed. */
     static boolean isAdmin(ClusterState state, String caller) {
         var named = state.trust().stream()
                 .flatMap(trust -> trust.clients().stream())

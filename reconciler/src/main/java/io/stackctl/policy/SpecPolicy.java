@@ -145,7 +145,7 @@ public final class SpecPolicy {
         return allowed.stream().anyMatch(permission -> permission.covers(needed));
     }
 
-    /** Records the caller's scope in the specs that the changes store or return to, for the nodes. */
+    /** Records the caller's scope in the specs that the changes store or roll back to, so that nodes can enforce it. */
     public static List<Change> withScope(Grant grant, ClusterState before, List<Change> changes) {
         return before.settings().format() < DeployScope.FORMAT
                 ? changes

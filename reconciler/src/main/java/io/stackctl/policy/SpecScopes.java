@@ -71,7 +71,10 @@ record SpecScopes(Grant grant, ClusterState before) {
                         .allMatch(policy::allows);
     }
 
-    /** False unless the history shows it. An admin's spec may rely on a volume or an image that nodes would refuse to the client. */
+    /**
+     * True only if the stack's history shows that a client with the deploy role wrote the spec. An admin's spec may
+     * rely on a volume or an image that nodes would refuse to the client.
+     */
     private boolean writtenByDeployRole(SpecKey key, ServiceSpec spec) {
         return before.stacks()
                 .values()

@@ -16,8 +16,8 @@ public final class NotificationQueue {
     public record Failure(String reason, boolean temporary) {}
 
     /**
-     * Queues a notification for each problem that has begun or ended. A change that does not fit is not recorded either, so a later call
-     * finds it again.
+     * Queues a notification for each problem that has begun or ended. A change that does not fit in the queue is not
+     * recorded either, so a later call finds it again.
      */
     public static Webhook updated(Webhook webhook, Problems problems, Instant now, Ids ids) {
         var open = new LinkedHashMap<String, ClusterProblem>();

@@ -13,13 +13,16 @@ public final class ProblemLimits {
     static final int MAX_MESSAGE_LENGTH = 500;
     static final int MAX_SUBJECT_LENGTH = 100;
 
-    /** The open problems of one webhook. Further problems are reported when others have ended. */
+    /** The maximum number of open problems per webhook. Further problems are reported when others have ended. */
     static final int MAX_OPEN_PROBLEMS = 500;
 
-    /** The queued notifications of one webhook. Further changes are reported if they still apply when there is room. */
+    /**
+     * The maximum number of queued notifications per webhook. Further changes are reported once the queue has space, if
+     * they still apply.
+     */
     static final int MAX_QUEUE_SIZE = 100;
 
-    /** The attempts to deliver one notification. */
+    /** The maximum number of attempts to deliver one notification. */
     public static final int MAX_ATTEMPTS = 20;
 
     private ProblemLimits() {}

@@ -23,7 +23,7 @@ public final class TaskFailureCause {
         return NON_ZERO.matcher(cause).replaceFirst("exit $1");
     }
 
-    /** Cuts a text at the output of a health check. */
+    /** Removes the health check's output from the end of an error. */
     static String withoutProbeOutput(String error) {
         int index = error.indexOf(UNHEALTHY);
         return index < 0 ? error : error.substring(0, index) + "unhealthy";

@@ -83,8 +83,8 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                                     + cause.orElse(""));
                     return;
                 }
-                // A replacement proves the fix by running for a while; a task with restarts, by outlasting their
-                // backoff.
+                // The crash loop is over once a fresh task has run for the recovery period, or a restarted task has run
+                // long enough to reset its backoff.
                 if (!hasRunFor(task, restarts > 0 ? Limits.RESTARTS_FORGIVEN_AFTER : ProblemLimits.RECOVERY_PERIOD)
                         && !task.rests(now)) {
                     found.addUnresolved(CRASH_LOOP, service.id().value());
@@ -119,7 +119,10 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
                 && state.spec(service).restart().condition() == Restart.Condition.NONE;
     }
 
-    /** A rollout replaces an outdated task, but one that has settled skipped the nodes that take no new tasks. */
+    /**
+     * Whether nothing will replace the task. A rollout normally replaces an outdated task, but a settled rollout has
+     * skipped the nodes that take no new tasks.
+     */
     private boolean isLastAttempt(Task task) {
         return task.version().equals(service.version())
                 || (service.progress() instanceof Progress.Settled && task.desired() != Desired.REMOVE);

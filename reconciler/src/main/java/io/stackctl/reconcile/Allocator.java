@@ -32,7 +32,8 @@ final class Allocator implements Stage {
             }
         }
         if (draft.isFull()) {
-            // The next tick follows immediately. This one could only compute changes that no longer fit.
+            // The next tick follows immediately. This tick could only compute changes that no longer fit in its
+            // transaction.
             return;
         }
         if (!withoutAddress.isEmpty()) {

@@ -14,7 +14,10 @@ import java.util.TreeSet;
  * This is the only place where a spec changes under its key. It changes only service labels, and it amends every stored
  * spec of the service alike, so that a rollback finds the same volumes and no drift appears.
  */
-/** Records the {@code VOLUME}s that nodes find in a service's image, so that they are located like named volumes. */
+/**
+ * Records the {@code VOLUME}s that nodes find in a service's image, so that their locations are tracked like those of
+ * named volumes.
+ */
 final class AnonymousVolumeRecorder implements Stage {
     @Override
     public void run(Draft draft) {
@@ -62,7 +65,9 @@ final class AnonymousVolumeRecorder implements Stage {
         return generation(spec) == generation && !paths.isEmpty() ? AnonymousVolumes.withImagePaths(kept, paths) : kept;
     }
 
-    /** The first generation takes over the volumes of a spec from before they were kept. */
+    /**
+     * A spec that did not keep its anonymous volumes counts as the first generation, which takes those volumes over.
+     */
     private static int generation(ServiceSpec spec) {
         return Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(spec));
     }

@@ -24,11 +24,13 @@ import java.util.function.Predicate;
 
 /**
  * Replaces tasks that cannot stay on their node because it is down, is drained, no longer meets the constraints, is
- * being rebalanced, or is not the node of their group. The old task stays wanted until its replacement can take over, so a
- * task that fits nowhere else is kept.
+ * being rebalanced, or is not the node of their colocation group. The old task stays wanted until its replacement can
+ * take over, so a task that fits nowhere else is kept.
  */
 final class Evacuator implements Stage {
-    /** A node is in sync again after two updates: the one that it was late with, and one in time. */
+    /**
+     * A node is in sync again after two updates: the update that it applied late, and the next one, applied in time.
+     */
     private static final Duration STRANDED_TIMEOUT = Limits.ACKNOWLEDGE_WITHIN.multipliedBy(2);
 
     @Override
@@ -162,7 +164,10 @@ final class Evacuator implements Stage {
                         && !OutdatedTasks.isOutdated(draft, service, task));
     }
 
-    /** Such a task is replaced whatever its restart policy, as in an update. An outdated task is left to its update. */
+    /**
+     * Whether the task must move to the node of its colocation group. It is replaced regardless of its restart policy,
+     * as in an update. An outdated task is left to its update.
+     */
     private static boolean mustJoinGroup(Draft draft, Service service, Task task) {
         return draft.volumes().isSeparatedFromGroup(draft.state(), task)
                 && !OutdatedTasks.isOutdated(draft, service, task);

@@ -28,10 +28,10 @@ import java.util.function.Function;
 /*
  * A tick is a function of its inputs, so a service that needed nothing in the last tick needs nothing now if its inputs
  * are the same objects. Its inputs are the service, its tasks, their nodes (all nodes for a global service), the
- * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A spec changes under
- * its key only in a tick that examines its service. A service that waits for anything else, such as capacity, is examined in every tick. Comparing by identity
- * is safe: at worst, an equal but distinct object is examined again. Services and their tasks are both in ID order and
- * are iterated together, so a tick over 10,000 sleeping services needs no lookups.
+ * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A spec changes under its
+ * key only in a tick that examines its service. A service that waits for anything else, such as capacity, is examined
+ * in every tick. Comparing by identity is safe: at worst, an equal but distinct object is examined again. Services and
+ * their tasks are both in ID order and are iterated together, so a tick over 10,000 idle services needs no lookups.
  */
 /**
  * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo leads to the
@@ -45,11 +45,14 @@ public final class Memo {
     private record IdleService(
             Service service, Table<TaskId, Task> tasks, Optional<Instant> wakeAt, Optional<Revision> applied) {}
 
-    /** The conditions of all sleeping services together, so that a write that concerns no service visits none. */
+    /**
+     * The combined wake-up conditions of all idle services, so that a tick after a write that concerns no service need
+     * not iterate over them.
+     */
     private record AllIdle(Optional<Instant> wakeAt, Optional<Revision> applied) {}
 
     private List<IdleService> idle = List.of();
-    /** Present while every service of {@link #examined} is asleep. */
+    /** Present while every service of {@link #examined} is idle. */
     private Optional<AllIdle> allIdle = Optional.empty();
 
     private Optional<ClusterState> examined = Optional.empty();
@@ -83,7 +86,7 @@ public final class Memo {
         return first || batches.isEmpty() ? work : batches.get().next(work, state, observed);
     }
 
-    /** Keeps only the services that are still asleep in the memo. */
+    /** Returns all work that is due, and keeps in the memo only the services that are still idle. */
     private TickWork allWork(ClusterState state, Observed observed) {
         if (!skipped.equals(observed.skipped())) {
             // The last sweep did not cover the workloads that were skipped then.

@@ -23,7 +23,8 @@ final class MoveLimiter {
 
     /** Whether the task may move now. A serving task counts against the limit. */
     boolean tryAcquire(Task task) {
-        // One node that lags, such as a new one, does not mean that the task has no traffic.
+        // A serving task counts even if some node, such as a new one, has not applied that yet: the other nodes send it
+        // traffic.
         if (draft.isLost(task.node()) || !(task.serving() instanceof Serving.In)) {
             return true;
         }

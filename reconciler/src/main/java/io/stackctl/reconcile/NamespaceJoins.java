@@ -12,8 +12,8 @@ import java.util.Optional;
 
 /*
  * A task may start, and keep running, only while each owner of its namespaces has exactly one started task on its node.
- * The owner's next task is started by a later stage, so this stage sees every change of owner as a moment with none or two,
- * and no task has to record which container it joined.
+ * The owner's next task is started by a later stage, so this stage sees every change of owner as a moment with zero or
+ * two such tasks, and no task has to record which container it joined.
  */
 /** Replaces a task when the container whose namespaces it joined is stopped or replaced, whatever its restart policy. */
 final class NamespaceJoins implements Stage {

@@ -29,7 +29,7 @@ public record Observed(
         Timetable timetable,
         SortedSet<Workload> skipped,
         Duration wallOffset) {
-    /** For a leader whose wall clock has not been set. */
+    /** For a leader whose wall clock has not been adjusted, so that the offset is zero. */
     public Observed(
             Instant now,
             Instant since,
