@@ -41,7 +41,7 @@ final class Placer implements Stage {
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
         draft.addresses().load(draft.state(), mayNeedGateways(draft, candidates));
-        // Tasks with data or a group go first: they have the least choice.
+        // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || draft.volumes().isGrouped(draft.state(), draft.spec(candidate.service()))));
@@ -127,7 +127,8 @@ final class Placer implements Stage {
         }
         var groups = new ArrayList<Group>();
         bySpec.forEach((spec, tasks) -> groups.add(Group.of(spec, loads.demand(spec), tasks)));
-        // One group at a time, so that a large backlog is not scheduled only to be discarded. Bound tasks go first.
+        // One group at a time, so that a large backlog is not scheduled only to be discarded. Tasks that are bound to a
+        // node go first.
         groups.sort(
                 Comparator.comparing(group -> group.tasks().getFirst().bound().isEmpty()));
         for (var group : groups) {

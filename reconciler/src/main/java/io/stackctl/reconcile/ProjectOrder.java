@@ -30,7 +30,7 @@ import java.util.function.Predicate;
  * As in Compose, the conditions of indirect dependencies count too, and only tasks of a dependency's current spec and
  * current run meet a condition. Everything is derived from the services' progress and tasks, so a new leader continues
  * in the same order. A rollback keeps the order but is never held back by a failure: the previous version of a
- * migration may well reject the newer schema, and the application must still return.
+ * migration may well reject the newer schema, and the application must still roll back.
  */
 /** Implements {@code depends_on} for every rollout of a project's service. */
 final class ProjectOrder {
@@ -38,7 +38,7 @@ final class ProjectOrder {
     private final Map<String, SortedSet<String>> reachable = new TreeMap<>();
     private final Release release;
 
-    /** An instance serves one stack in one stage. */
+    /** An instance is valid for one stack during one stage. */
     ProjectOrder(Draft draft, Release release) {
         this.draft = draft;
         this.release = release;

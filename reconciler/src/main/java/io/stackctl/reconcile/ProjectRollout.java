@@ -16,11 +16,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** What the rollout of a project's service does beyond a rolling update. {@link ProjectOrder} decides when. */
+/**
+ * The steps that the rollout of a project's service adds to a rolling update. {@link ProjectOrder} decides when the
+ * rollout may proceed.
+ */
 final class ProjectRollout {
     private ProjectRollout() {}
 
-    /** The release whose spec a project's service has. Empty for any other service, and after a manual update. */
+    /**
+     * The release that deployed the current spec of a project's service. Empty for any other service, and after a
+     * manual update.
+     */
     static Optional<Release> release(Draft draft, Service service) {
         var spec = draft.spec(service);
         if (!ProjectLifecycle.applies(spec)) {
@@ -33,7 +39,10 @@ final class ProjectRollout {
                         .isPresent());
     }
 
-    /** Whether the rollout only starts a spec that has settled, so that a failure is no reason to leave that spec. */
+    /**
+     * Whether the rollout only restarts tasks of a settled revision. A failure is then no reason to roll back to the
+     * previous spec.
+     */
     static boolean onlyRestarts(Draft draft, Service service) {
         return release(draft, service)
                 .filter(release -> release.revision().result() == StackRevision.Result.SETTLED)
@@ -48,7 +57,9 @@ final class ProjectRollout {
                         && rolling.startedAt().isBefore(deadline));
     }
 
-    /** Gives a new task to each slot that is {@link #needsRestart}, and returns whether there was one. */
+    /**
+     * Gives a new task to each slot for which {@link #needsRestart} is true, and returns whether there was such a slot.
+     */
     static boolean restartEnded(Draft draft, Service service) {
         boolean restarted = false;
         for (var place : draft.slotIndex(service).places()) {
@@ -60,7 +71,10 @@ final class ProjectRollout {
         return restarted;
     }
 
-    /** Whether the slot's up-to-date task ended before the rollout began. The update replaces an outdated one. */
+    /**
+     * Whether the slot's up-to-date task ended before the rollout began. An outdated task is left to the rolling
+     * update.
+     */
     static boolean needsRestart(Draft draft, Service service, Place place) {
         return service.progress() instanceof Progress.Rolling rolling
                 && place.newest().born().compareTo(rolling.born()) < 0
@@ -86,7 +100,10 @@ final class ProjectRollout {
         return place.staying().stream().allMatch(task -> !task.alive() || awaitsStart(draft, service, place, task));
     }
 
-    /** Whether the task is not yet allowed to run, and does not just continue for one that crashed or had to move. */
+    /**
+     * Whether the task is not yet allowed to run, and is not merely the replacement for a task that crashed or had to
+     * leave its node.
+     */
     static boolean awaitsStart(Draft draft, Service service, Place place, Task task) {
         if (task.desired() != Desired.READY || !task.alive() || task.attempts().total() > 0) {
             return false;

@@ -18,7 +18,10 @@ final class ReachabilityGate {
         return draft.state().settings().joinsNodes() && !task.addresses().isEmpty() ? draft.revision() : Revision.ZERO;
     }
 
-    /** Whether those nodes have applied the revision that scheduled the task, or the timeout has passed. */
+    /**
+     * Whether the nodes on the task's networks have applied the revision that scheduled the task, or the timeout has
+     * passed.
+     */
     static boolean mayStart(Draft draft, Service service, Task task) {
         if (task.placed().equals(Revision.ZERO) || task.node().isEmpty()) {
             return true;

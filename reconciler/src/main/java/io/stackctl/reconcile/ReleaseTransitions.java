@@ -39,8 +39,8 @@ final class ReleaseTransitions {
     }
 
     /**
-     * Rolls back failed releases. If there is room, this happens in the transaction that detected the failure, so no
-     * request can intervene.
+     * Rolls back failed releases. If the transaction's size limit allows, this happens in the transaction that detected
+     * the failure, so no request can intervene.
      */
     static void undoFailed(Draft draft) {
         for (var stack : draft.state().stacks()) {
@@ -129,7 +129,10 @@ final class ReleaseTransitions {
         return release.fallback().isEmpty() && release.services().anyMatch(service -> !release.drives(service));
     }
 
-    /** Marks the canaries of the other services in such a release as paused by a failure. */
+    /**
+     * After one service has rolled back on its own, marks the canaries of the release's other services as paused by a
+     * failure.
+     */
     private static List<Change> failedCanaries(Draft draft, Release release) {
         return release.services()
                 .filter(service -> service.canary().isPresent() && !service.stopped())

@@ -52,7 +52,10 @@ final class Replacement {
         draft.put(changes);
     }
 
-    /** Stops the slot's selected tasks. If none stays, a replacement waits until it may use their storage again. */
+    /**
+     * Stops the slot's selected tasks. If that empties the slot, creates a replacement, which waits until it may use
+     * their storage again.
+     */
     static void suspend(Draft draft, Service service, Place place, Predicate<Task> selected) {
         var staying = place.staying();
         var changes = new ArrayList<Change>();
@@ -103,9 +106,9 @@ final class Replacement {
     }
 
     /**
-     * Stops redundant tasks, which would otherwise start and take over from a working task. These are outdated tasks
-     * next to an older, up-to-date task, since a rollback keeps the surviving tasks of the previous spec, and all but
-     * the best task left by a superseded update.
+     * Stops redundant tasks, which would otherwise start and take over from a working task. There are two cases. A
+     * rollback keeps the surviving tasks of the previous spec, so the newer, outdated tasks in their slots are stopped.
+     * After a superseded update, all tasks of a slot may be outdated, and only the best one is kept.
      */
     static void dropUnneeded(Draft draft, Service service) {
         for (var place : draft.slotIndex(service).places()) {

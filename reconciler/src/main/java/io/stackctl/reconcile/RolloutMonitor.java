@@ -45,7 +45,10 @@ final class RolloutMonitor {
                         && (release.drives(service) || isInFailedRelease(release, service)));
     }
 
-    /** Another service failed the release in this tick. The undo covers this service too, so it must not roll back on its own. */
+    /**
+     * Another service failed the release in this tick. The release's rollback covers this service too, so it must not
+     * roll back on its own.
+     */
     private static boolean isInFailedRelease(Release release, Service service) {
         return release.revision().result() == StackRevision.Result.FAILED
                 && release.key(service.id()).isPresent()

@@ -117,7 +117,8 @@ final class RolloutOutcome {
             Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
         boolean monitoring = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
         int permanentFailures = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD);
-        // A job starts its last slots only when others have completed, so they never appear if those are stuck.
+        // A job starts its last slots only when others have completed, so the last slots never appear if earlier ones
+        // are stuck.
         boolean slotsMissing = permanentFailures == 0 && slots.all().size() < expectedSlots(draft, service);
         if (monitoring || slotsMissing || onlyOnUnusableNodes(draft, service)) {
             return Optional.empty();

@@ -40,8 +40,8 @@ final class ScheduledRuns {
             startRun(draft, service, schedule, draft.slotIndex(service).places());
             return;
         }
-        // If the clock was set back, an earlier time may be ahead again. It can be used only if it is known not to have
-        // had its run.
+        // If the clock was set back, an earlier scheduled time may be in the future again. That time is used only if
+        // the last run is recorded, so that no run is repeated.
         var lastRun = service.due().isEmpty()
                 ? Optional.of(Due.NEVER)
                 : service.due().get().lastRun();
@@ -52,7 +52,10 @@ final class ScheduledRuns {
         next.ifPresent(known -> draft.wakeAt(service, known.at().minus(draft.wallOffset())));
     }
 
-    /** Whether the schedule started over on a clock that was far behind, and the corrected clock shows a time that has had its run. */
+    /**
+     * Whether the schedule started over on a clock that was far behind, and the corrected clock is back at a time whose
+     * scheduled run has already started.
+     */
     private static boolean returnedToLastRun(Draft draft, Schedule schedule, Due due) {
         var wallTime = wallTime(draft);
         return due.lastRun()
@@ -76,7 +79,10 @@ final class ScheduledRuns {
                 .map(at -> new Due(at, schedule.timetable(), stored));
     }
 
-    /** Whether the time was that of the last run, however late that started, or shortly before it. */
+    /**
+     * Whether the scheduled time has already had its run: it belongs to the last run, however late that run started, or
+     * is shortly before the last run.
+     */
     private static boolean hasRun(Draft draft, Schedule schedule, Instant at, Instant lastRun) {
         return !at.isAfter(lastRun)
                 && (!at.plus(MAX_CLOCK_SETBACK).isBefore(lastRun)

@@ -58,7 +58,10 @@ final class StartOrder {
         }
     }
 
-    /** The order of the service's project, if the service has dependencies and a rollout that must keep it. */
+    /**
+     * The dependency order of the service's project, if the service has dependencies and an unfinished rollout that
+     * must follow that order.
+     */
     Optional<ProjectOrder> project(Service service) {
         boolean unfinished =
                 service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused;
@@ -76,7 +79,10 @@ final class StartOrder {
                 : blockingDependency(service).filter(unmet -> isReplacedOnceOwnerIsUp(service, task, unmet));
     }
 
-    /** A task that lost its namespaces to their owner's update must not return in the old version just before its own update. */
+    /**
+     * When the owner of a shared namespace is updated, the tasks that joined it stop. Such a task must not restart with
+     * its old spec just before its own update.
+     */
     private boolean isReplacedOnceOwnerIsUp(Service service, Task task, UnmetDependency unmet) {
         return task.desired() == Desired.READY
                 && service.progress() instanceof Progress.Rolling
@@ -130,8 +136,8 @@ final class StartOrder {
         for (var dependency :
                 draft.spec(service).dependencies().orElseThrow().on().entrySet()) {
             if (service.preDeploy() && startsLater(service, dependency.getKey())) {
-                // The job stands in for the dependency. If the dependency fails, so does the release, which ends the
-                // wait.
+                // The dependency has not started yet, so the result names the job's own service in its place. If the
+                // dependency fails, so does the release, which ends the wait.
                 return Optional.of(new UnmetDependency(service, dependency.getKey(), dependency.getValue()));
             }
             var other = find(service, dependency.getKey());

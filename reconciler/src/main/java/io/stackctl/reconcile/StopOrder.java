@@ -40,7 +40,10 @@ final class StopOrder {
                 && alive.getFirst().serving() instanceof Serving.In;
     }
 
-    /** Indirect dependents count too, such as an application behind a migration. Those in a cycle with the service do not. */
+    /**
+     * Indirect dependents count too, such as an application that depends on the service through a migration job.
+     * Dependents in a cycle with the service do not count.
+     */
     private static boolean hasStoppingDependent(Draft draft, Service service) {
         var services = new TreeMap<String, Service>();
         Release.of(draft.state(), service)

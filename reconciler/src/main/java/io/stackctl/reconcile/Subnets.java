@@ -71,7 +71,10 @@ final class Subnets {
                 .or(() -> avoidingNodes(state, false, taken -> next(state.settings(), taken)));
     }
 
-    /** Searches far from the nodes' addresses first, then near them, where an operator may have placed the pool. */
+    /**
+     * First avoids the whole address range around each node's addresses. If that finds nothing, avoids only the nodes'
+     * own addresses and routes, because an operator may have placed the pool inside such a range.
+     */
     private static Optional<Subnet> avoidingNodes(
             ClusterState state, boolean wholePools, Function<AddressSpace, Optional<Subnet>> search) {
         return search.apply(AddressSpace.ofNetworks(state)

@@ -27,7 +27,10 @@ import java.util.function.Predicate;
  * no spec, and skips connection draining.
  */
 public final class Teardown {
-    /** A task whose agent has not reported it as stopped by then is dropped. The agent still removes its container. */
+    /**
+     * A task whose agent has not reported it as stopped within this time is deleted from the state. The agent still
+     * removes its container.
+     */
     private static final Duration STOP_TIMEOUT = Duration.ofMinutes(5);
 
     private final Predicate<Service> waitsForAgents;
@@ -76,7 +79,10 @@ public final class Teardown {
         return List.copyOf(changes);
     }
 
-    /** {@code withSpecs}: false if a revision of the service's stack may still refer to them. */
+    /**
+     * {@code withSpecs}: whether to delete the service's specs too; false if a revision of its stack may still refer to
+     * them.
+     */
     private void remove(Service service, boolean withSpecs) {
         for (var task : state.tasks().of(service.id())) {
             if (!waitsForAgents.test(service) || !mayRun(task)) {
@@ -157,7 +163,10 @@ public final class Teardown {
                 .anyMatch(address -> address.network().equals(network));
     }
 
-    /** Once a change does not fit, neither does any later one, so the order above also holds across transactions. */
+    /**
+     * Once a change exceeds the transaction's size limit, so does every later one, so the order above also holds across
+     * transactions.
+     */
     private void put(Change change) {
         if (changes.size() < Limits.CHANGES_PER_TICK) {
             changes.add(change);

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.Optional;
 
 /*
- * A tick has room for a fixed number of changes. If it examined a whole backlog, it would take seconds, the early stages
- * would use up its room, and no task would start until all had been created.
+ * A tick has room for a fixed number of changes. If it examined a whole backlog, it would take seconds, the early
+ * stages would use up that limit, and no task would start until all had been created.
  */
 /** Spreads a large backlog over consecutive ticks, in ID order. A round ends when every awake service has had its turn. */
 final class TickBatches {
@@ -69,7 +69,7 @@ final class TickBatches {
         return new TickWork(batch, allWork.sweeps(), wakeAt);
     }
 
-    /** Records the outcome of the latest batch. A batch that had more changes than fit is examined again. */
+    /** Records the outcome of the latest batch. A batch whose changes exceeded the tick's limit is examined again. */
     void finish(Draft draft) {
         timer = WakeConditions.earliest(timer, draft.wakes().earliestTimer());
         if (draft.isExhausted()) {
@@ -87,9 +87,10 @@ final class TickBatches {
     }
 
     /**
-     * Other services rely on these. {@link VolumeLocator} must record a shared volume before any task that uses it is
-     * placed. Global tasks get the first choice of a node, and {@link StartOrder} assumes that they have been created.
-     * {@link NamespaceJoins} must see every change of a namespace's owner.
+     * Whether the service is in every batch, because other services rely on it being examined. {@link VolumeLocator}
+     * must record a shared volume before any task that uses it is placed. Global tasks get the first choice of a node,
+     * and {@link StartOrder} assumes that they have been created. {@link NamespaceJoins} must see every change of a
+     * namespace's owner.
      */
     private static boolean inEveryTick(ServiceSpec spec) {
         return spec.mode().onEachNode() || VolumeMount.any(spec) || Colocation.hasPeers(spec);

@@ -76,7 +76,10 @@ final class Updater implements Stage {
         }
     }
 
-    /** In a project, the outdated slots in which nothing runs are replaced together. Returns whether there was one. */
+    /**
+     * In a project, the outdated slots in which nothing runs are replaced together. Returns whether there was such a
+     * slot.
+     */
     private static boolean replaceIdle(
             Draft draft, Service service, Rollout policy, SlotRolloutStates slots, int canarySlots) {
         var idle = slots.inStage(SlotRolloutState.Stage.OUTDATED).stream()

@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Records the volumes of tasks that already have a node: after an upgrade, after a volume stops being disposable, and
- * when a node returns before its task has failed over. Runs first, so that no replacement is placed without them.
+ * when a node returns before its task has failed over. Runs first, so that no replacement is placed before its volumes'
+ * locations are recorded.
  */
 final class VolumeLocator implements Stage {
     @Override
@@ -26,7 +27,8 @@ final class VolumeLocator implements Stage {
         }
         var services = draft.services().stream()
                 .filter(service -> !service.removing() && VolumeMount.any(draft.spec(service)))
-                // A pre-deploy command or a run follows its service's data, and says nothing about where that is.
+                // A pre-deploy or `stackctl run` task is placed with its service's data, so its node is no
+                // evidence of where the data is.
                 .filter(service -> RunOnce.source(draft.spec(service)).isEmpty())
                 .sorted(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))))
                 .toList();
@@ -49,7 +51,10 @@ final class VolumeLocator implements Stage {
         }
     }
 
-    /** Earlier runs may have landed beside the data, so a job locates only volumes that nothing else has located. */
+    /**
+     * Earlier runs may have been placed on a node without the data, so a job records only volumes that have no known
+     * location.
+     */
     private static void locateJob(Draft draft, Place place) {
         lastWithData(place)
                 .ifPresent(task -> record(draft, task, volume -> volume.copies().isEmpty()));
@@ -73,7 +78,10 @@ final class VolumeLocator implements Stage {
                 .findFirst();
     }
 
-    /** A retired copy was given up on purpose. */
+    /**
+     * Whether the task's replica has no claim on the volume yet. False if the copy on its node is retired, because that
+     * copy was abandoned deliberately.
+     */
     private static boolean isUnknown(Draft draft, LocalVolume volume, Task task) {
         var node = task.node().orElseThrow();
         return task.slot() instanceof Slot.Replica(int slot)
@@ -82,7 +90,10 @@ final class VolumeLocator implements Stage {
                 && (volume.isOn(node) || !volume.copies().containsKey(node));
     }
 
-    /** {@code filter}: asked about each volume as it is recorded so far. */
+    /**
+     * Records the task's volumes on its node. {@code filter} selects them, and receives each volume's record from
+     * before the change.
+     */
     private static void record(Draft draft, Task task, Predicate<LocalVolume> filter) {
         var state = draft.state();
         for (var change : draft.volumes()

@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Records which stack last declared each volume as its own. The engine's labels cannot tell, because they are fixed when
- * the volume is created, and the specs are gone after {@code rm}.
+ * Records which stack last declared each volume as its own. The engine's volume labels do not show the current owner,
+ * because they are fixed when the volume is created, and the specs are gone after {@code rm}.
  */
 final class VolumeOwners implements Stage {
     private static final int FORMAT = 8;
@@ -76,7 +76,9 @@ final class VolumeOwners implements Stage {
         }
     }
 
-    /** Deleting such a volume leaves its data in the storage that it refers to. */
+    /**
+     * Whether an engine reports the volume as shared storage. Deleting such a volume leaves its data in that storage.
+     */
     private static boolean isShared(Draft draft, String name) {
         return draft.state()
                 .nodes()

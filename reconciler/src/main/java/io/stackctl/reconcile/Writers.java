@@ -25,14 +25,17 @@ import org.jspecify.annotations.Nullable;
 
 /*
  * Two tasks are rivals if they belong to different services, write the same storage, one of them is departing, and no
- * file asked for both. A task never starts while a rival may run. Which of them runs follows from their ranks, which
- * are derived from the state, so a rollback reverses a handover without any record of it.
+ * compose file declares both as writers. A task never starts while a rival may run. Which of them runs follows from
+ * their ranks, which are derived from the state, so a rollback reverses a handover although the handover is not
+ * recorded.
  */
-/** Keeps a departing writer and its successor from using the same storage at once. An instance serves one stage. */
+/**
+ * Keeps a departing writer and its successor from using the same storage at once. An instance is valid for one stage.
+ */
 final class Writers {
     private static final String WAIT_PREFIX = "waiting for exclusive use of ";
 
-    /** A task's right to a storage, lowest first. */
+    /** A task's priority for using the storage, lowest first. */
     private enum Rank {
         REMOVED,
         /** The service's spec no longer writes the storage, or the stack no longer has the service. */
@@ -74,7 +77,10 @@ final class Writers {
                 .anyMatch(storage -> rank(task, storage) != Rank.CURRENT);
     }
 
-    /** Whether a rival of higher rank is prepared and waits only for the storage. A missing image then stops nothing. */
+    /**
+     * Whether a rival of higher rank is prepared and waits only for the storage. The running task is thus not stopped
+     * for a rival whose image is missing.
+     */
     boolean mustYield(Task task) {
         return rivals(task)
                 .filter(otherWriter -> otherWriter.precedence() > 0)
@@ -111,7 +117,10 @@ final class Writers {
         });
     }
 
-    /** Spares services that simply share the storage the comparison of each pair of their tasks. */
+    /**
+     * Whether any of the service's tasks is departing. Avoids comparing every pair of tasks of services that simply
+     * share the storage.
+     */
     private boolean anyDeparts(ServiceId service, List<TaskKey> tasks, WrittenStorage storage) {
         return departures
                 .computeIfAbsent(service, _ -> new TreeMap<>())
@@ -122,7 +131,7 @@ final class Writers {
                                 .anyMatch(task -> rank(task, storage).departs()));
     }
 
-    /** Tasks on a lost node are not waited for elsewhere, as in the replacement of a slot. */
+    /** As when a slot's task is replaced, a task does not wait for a task on a different, lost node. */
     private boolean mayShareStorage(Task task, Task other, WrittenStorage storage) {
         if (task.node().isEmpty() || other.node().isEmpty() || task.node().equals(other.node())) {
             return true;
@@ -152,7 +161,7 @@ final class Writers {
         if (rank == Rank.REMOVED || otherRank == Rank.REMOVED) {
             return true;
         }
-        // A pre-deploy command or a run is meant to work beside the service's running tasks.
+        // A pre-deploy or `stackctl run` task is meant to run alongside the service's running tasks.
         return RunOnce.source(draft.spec(task)).isEmpty()
                 && RunOnce.source(draft.spec(other)).isEmpty()
                 && !declaredTogether(task, other, storage);

@@ -15,7 +15,7 @@ public final class JoinedChange {
         return PREFIX + command + " " + service.name() + DURING + open.number();
     }
 
-    /** The message is the only mark, which keeps a release readable in every log format. */
+    /** Only its message identifies such a revision. No new field is needed, so this works in every log format. */
     static boolean isMarked(StackRevision revision) {
         return revision.message().startsWith(PREFIX) && revision.message().endsWith(DURING + (revision.number() - 1));
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The current release of a stack. This is the only place that interprets the stored revisions, so a state of any log format has a release without
- * a migration.
+ * The current release of a stack. This is the only place that interprets the stored revisions, so the release can be
+ * derived from a state in any log format, without migrating the state.
  *
  * @param revision the stack's current revision; it names the spec that each service should reach
  */
@@ -78,7 +78,10 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 .orElse(true);
     }
 
-    /** Whether the service's rollout is the release's: it then has the release's failure action, and its failure is that of the release. */
+    /**
+     * Whether the release controls the service's rollout. The rollout then uses the release's failure action, and if it
+     * fails, the release fails.
+     */
     public boolean drives(Service service) {
         return undecided()
                 && key(service.id())
@@ -91,7 +94,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
 
     /** The failure action for a service that the release {@link #drives}. */
     public Rollout.OnFailure onFailure(ServiceSpec spec) {
-        // A dependency that fails ends the preparation, so it must not roll back on its own.
+        // While pre-deploy commands run, a failed dependency cancels the release, so it must not roll back on its own.
         return revision.waits() ? Rollout.OnFailure.PAUSE : requestedAction(spec);
     }
 
@@ -172,7 +175,8 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                     .filter(other -> !earlier.contains(other))
                     .flatMap(other -> cluster.spec(other).ports().stream())
                     .toList();
-            // Beyond the revision limit, the revisions that gave the service its port, or took it, may be gone.
+            // Only a limited number of revisions is kept, so those that gave the service its port, or took it, may be
+            // gone.
             boolean gap = next.number() > before.number() + 1;
             if (sameName.isPresent()) {
                 ports.addAll(sameName.get().ports());

@@ -15,7 +15,7 @@ import static io.stackctl.release.Transition.UNDO;
  * The four open states after {@link ReleaseState#PREPARING} share their transitions.
  */
 public enum ReleaseOperation {
-    /** Also each call of {@code docker stack deploy}. */
+    /** A deploy, including each call of {@code docker stack deploy}. */
     DEPLOY(REFUSE, SUPERSEDE, BEGIN),
     PROMOTE(REFUSE, APPLY, APPLY),
     ABORT(CANCEL, UNDO, REFUSE),
@@ -36,7 +36,7 @@ public enum ReleaseOperation {
     RUN(APPLY, APPLY, APPLY),
     /** The removal of a network, secret or config. {@link Claims} decides whether it is in use. */
     REMOVE_OBJECT(APPLY, APPLY, APPLY),
-    /** Also a backup or a restore, which change no spec either. */
+    /** A node drain, rebalance, backup or restore. None of them changes a spec. */
     DRAIN_OR_REBALANCE(APPLY, APPLY, APPLY),
     REMOVE_STACK(APPLY, APPLY, APPLY);
 

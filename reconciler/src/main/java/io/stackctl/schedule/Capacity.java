@@ -36,7 +36,7 @@ public record Capacity(int possible, List<NodeReason> reasons) {
         return beside(state, spec, wanted, running, _ -> true);
     }
 
-    /** The same on the eligible nodes only. */
+    /** The capacity on the eligible nodes only, while the given tasks keep running. */
     public static Capacity beside(
             ClusterState state, SpecKey spec, int wanted, List<Task> running, Predicate<NodeId> eligible) {
         var loads = NodeLoads.ofEmptyNodes(state);

@@ -8,7 +8,9 @@ import java.util.ArrayList;
  * rejects a node is reported. Filters are stateless.
  */
 enum Filter {
-    /** Names one cause for which {@link #READY} also rejects a node. */
+    /**
+     * {@link #READY} also rejects a node with a full disk. This filter comes first so that the message names the cause.
+     */
     DISK("disk full on 1 node", "disk full on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {

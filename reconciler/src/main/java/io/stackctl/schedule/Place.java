@@ -85,7 +85,10 @@ public record Place(Slot slot, List<Task> tasks) {
         return hasStaying() || givenUp().isPresent();
     }
 
-    /** Whether the slot counts toward the service, but has had no live task since that time and gets none by itself. */
+    /**
+     * Whether the slot counts toward the service, but has had no live task since {@code when}, and will not get one
+     * automatically.
+     */
     public boolean endedBy(Instant when) {
         return inUse()
                 && staying().stream().noneMatch(Task::alive)

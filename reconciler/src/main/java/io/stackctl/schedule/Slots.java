@@ -88,7 +88,8 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         if (used.size() <= replicas) {
             return new Slots(used, surplus, freeSlots(used, replicas - used.size()), replicas);
         }
-        // A restarted stack fills the lowest slots, so those must be the ones whose data was in use.
+        // A service with data keeps its lowest slots: a restarted stack fills those slots, and must find the data that
+        // was in use.
         var order = hasData(spec) ? used : ScaleDown.keepFirst(used);
         surplus.addAll(order.subList(replicas, order.size()));
         var kept = new ArrayList<>(order.subList(0, replicas));

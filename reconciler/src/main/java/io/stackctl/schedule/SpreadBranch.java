@@ -66,7 +66,7 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
 
     private Optional<NodeCandidate> placeOnNode(Demand demand) {
         while (!candidates.isEmpty() || !fresh.isEmpty()) {
-            // One for each removal, so the best fresh node is always in the heap.
+            // Add one fresh node for each node taken from the heap, so that the best fresh node is always in the heap.
             if (!fresh.isEmpty()) {
                 candidates.add(service.of(fresh.remove()));
             }

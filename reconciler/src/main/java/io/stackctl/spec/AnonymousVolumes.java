@@ -16,13 +16,16 @@ import java.util.stream.Stream;
  * hold the state, so that recording it replaces no task and a one-off task does not inherit it.
  */
 public final class AnonymousVolumes {
-    /** The service label that keeps the volumes. Its value is their generation, which a renewal increases. */
+    /**
+     * The service label that preserves the volumes when tasks are replaced. Its value is their generation, which a
+     * renewal increases.
+     */
     public static final String LABEL = "io.stackctl.anonymous-volumes";
 
     /** The first generation, which takes over the data of the engine's anonymous volumes. */
     public static final int FIRST_GENERATION = 1;
 
-    /** The most {@code VOLUME}s of a service's images that are kept. */
+    /** The maximum number of image {@code VOLUME}s that are kept for a service. */
     public static final int MAX_IMAGE_PATHS = 64;
 
     /** The prefix of a service label whose value is a {@code VOLUME} of the image, which only a node can find. */
@@ -39,7 +42,10 @@ public final class AnonymousVolumes {
         return ENGINE_NAME.matcher(name).matches();
     }
 
-    /** 0 if each task gets new volumes. The slots of a job have no data of their own. */
+    /**
+     * The generation of the kept volumes, or 0 if each task gets new volumes. The slots of a job have no data of their
+     * own.
+     */
     public static int generation(ServiceSpec spec) {
         var text = spec.labels().get(LABEL);
         return text != null && !spec.mode().job() && GENERATION.matcher(text).matches() ? Integer.parseInt(text) : 0;

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A bound host directory that holds a service's data. The cluster records its node under a volume name and keeps the tasks there, as it
- * does for a local volume. A container label declares it, so the mounts stay ordinary binds for agents and Docker clients.
+ * A bind-mounted host directory that holds a service's data. The cluster records its node under a volume name and keeps
+ * the tasks there, as it does for a local volume. A container label declares it, so the mounts stay ordinary binds for
+ * agents and Docker clients.
  *
  * @param volume the name of its location record
  * @param readOnly whether the service only reads it

@@ -16,7 +16,7 @@ public enum DockerSocket {
 
     public static final String LABEL = "io.stackctl.docker-socket";
 
-    /** Starts the warning of a task whose container was created before nodes mounted the cluster's socket. */
+    /** The prefix of the warning for a task whose container was created before nodes mounted the cluster's socket. */
     public static final String OUTDATED = "a task was started by an earlier version, and its Docker socket";
 
     private static final List<List<String>> ENGINE_PATHS =

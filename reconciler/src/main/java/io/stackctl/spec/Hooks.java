@@ -23,8 +23,8 @@ public record Hooks(List<Hook> preStart, List<Hook> postStart, List<Hook> preSto
     /**
      * One command.
      *
-     * @param command may be empty before the start, to run the image's command
-     * @param image for a hook before the start; absent for the service's image
+     * @param command may be empty for a pre-start hook, to run the image's command
+     * @param image the image of a pre-start hook; absent for the service's image
      * @param environment {@code NAME=value}, added to the service's variables; sorted
      */
     public record Hook(

@@ -32,7 +32,10 @@ public sealed interface MountSpec {
         /** With the value {@code true}, this label lets tasks move away from the volume. {@code x-disposable} sets it. */
         public static final String DISPOSABLE_LABEL = "io.stackctl.disposable";
 
-        /** With the value {@code true}, this label keeps a service's replicas on one copy. {@code --project} sets it. */
+        /**
+         * With the value {@code true}, this label makes all replicas of a service use one copy of the volume. {@code
+         * --project} sets it.
+         */
         public static final String SHARED_LABEL = "io.stackctl.shared";
 
         public Volume {

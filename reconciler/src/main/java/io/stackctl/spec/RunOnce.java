@@ -20,7 +20,7 @@ public final class RunOnce {
         return Optional.ofNullable(spec.labels().get(SOURCE_LABEL));
     }
 
-    /** Only the stack's labels: a proxy that routes by labels must not find the one-off task. */
+    /** Keeps only the stack's labels, because a proxy that routes by labels must not find the one-off task. */
     private static SortedMap<String, String> labels(ServiceSpec service, String name) {
         var labels = new TreeMap<>(service.labels());
         labels.keySet().removeIf(key -> !key.startsWith(STACK_LABELS));

@@ -6,10 +6,12 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a spec was submitted. It never replaces a task, so all forms are equal, and comparing two specs ignores it.
+ * How a spec was submitted. A change to it must never replace a task, so all instances are equal, and comparing two
+ * specs ignores it.
  *
- * @param differences how an Engine API client wrote the spec, where that differs from the normalized spec: list order, spelling, and
- *     which defaults it sent. By JSON path, encoded by {@code io.stackctl.wire.engine.SubmittedJson}. Inspect returns what was sent
+ * @param differences how an Engine API client wrote the spec, where that differs from the normalized spec: list order,
+ *     spelling, and which defaults it sent. Keyed by JSON path, and encoded by {@code
+ *     io.stackctl.wire.engine.SubmittedJson}. This lets an inspect request return what the client sent
  * @param scope set by the leader for a client with the deploy role; clients neither send nor receive it
  */
 public record SubmittedForm(SortedMap<String, String> differences, Optional<DeployScope> scope) {

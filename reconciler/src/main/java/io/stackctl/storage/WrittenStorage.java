@@ -49,7 +49,10 @@ public record WrittenStorage(String name, boolean local) {
                 : Optional.empty();
     }
 
-    /** Writers are compared on one node, so any node will do. The service's name stands in for its ID and its tasks' IDs. */
+    /**
+     * Expands the placeholders. Writers are compared as if they ran on the same node, so the node's fields get fixed
+     * dummy values. The service's name stands in for its ID and its tasks' IDs.
+     */
     private static String expanded(String text, ServiceSpec spec, Slot slot) {
         if (!text.contains("{{")) {
             return text;

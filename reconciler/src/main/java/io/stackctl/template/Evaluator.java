@@ -14,7 +14,7 @@ import java.util.Set;
 
 /** Executes a parsed template on one value. */
 final class Evaluator {
-    /** How the execution of a list of nodes ended. */
+    /** How the execution of a list of nodes ended. ON means normally, without {@code break} or {@code continue}. */
     private enum Flow {
         ON,
         BREAK,

@@ -7,7 +7,10 @@ package io.stackctl.template;
  * @param line counted from 1
  */
 record Token(Kind kind, String text, boolean spaced, int line) {
-    /** The token types. TEXT is everything between two actions. */
+    /**
+     * The token types. TEXT is everything between two actions. OPEN and CLOSE are an action's delimiters; LEFT and
+     * RIGHT are parentheses.
+     */
     enum Kind {
         TEXT,
         OPEN,

@@ -17,7 +17,7 @@ import java.util.SortedMap;
  *     service name resolves to the virtual IP and only {@code tasks.NAME} resolves to the tasks. If several stacks
  *     share the network, each name also has an entry per stack ({@link #ofStack}), so that tasks resolve it within
  *     their own stack. The full name of a service also has a marker entry ({@link #hasService})
- * @param hosts the containers on the network, by address; empty from managers before log format 6
+ * @param hosts the containers on the network, by address; empty if the managers use a log format older than 6
  */
 public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Address, DnsHost> hosts) {
     /** Separates a name from its stack. Neither can contain it. */
@@ -35,7 +35,10 @@ public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Addr
         this(names, Table.empty());
     }
 
-    /** Whether a service on the network has this full name, in lower case, with or without tasks. False from older managers. */
+    /**
+     * Whether a service on the network has this full name, in lower case, with or without tasks. Always false if the
+     * managers are too old to send the marker entries.
+     */
     public boolean hasService(String name) {
         return names.containsKey(serviceKey(name));
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /**
  * What to send to a node for a task whose assignment cannot be computed or encoded. An agent removes the container of a
- * task that it is no longer sent, and a task that is to stop must reach its agent to be reported as stopped.
+ * task that it is no longer sent, and it can report a task as stopped only if it receives the task.
  */
 public final class FallbackAssignments {
     private static final String UNKNOWN = "unknown";

@@ -18,8 +18,8 @@ import java.util.Optional;
  *     the managers allocate it
  * @param park how long to hold a new connection while there are no backends; empty for the node's default
  * @param proxyProtocol whether each connection starts with a PROXY protocol header that carries the client's address
- * @param alsoHeld the virtual IPs and port at which connections from containers are also held, if the user configured
- *     {@code park}
+ * @param alsoHeld the virtual IPs and port at which connections from containers also wait for a serving task, if the
+ *     user configured {@code park}
  */
 public record Frontend(
         int port,

@@ -8,7 +8,10 @@ import io.stackctl.cluster.Task;
 import io.stackctl.cluster.TaskKey;
 import java.util.Optional;
 
-/** The steps of {@link Pictures} that concern one task or service, each with a fallback result in case of a bug. */
+/**
+ * The steps of {@link Pictures} that concern one task or service, each with a fallback result in case a bug makes the
+ * step throw.
+ */
 final class GuardedViews {
     private GuardedViews() {}
 

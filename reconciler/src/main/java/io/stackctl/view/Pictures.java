@@ -306,8 +306,8 @@ public record Pictures(
     }
 
     /**
-     * The services for which a network name may now refer to a different network. Empty if the network only got
-     * addresses.
+     * The services for which a network name may now refer to a different network. A network that only had addresses
+     * allocated affects no service.
      */
     private List<ServiceId> servicesOnRenamedNetworks(ClusterState after, Collection<NetworkId> networks) {
         var changed = new TreeSet<String>();

@@ -81,7 +81,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
 
     /**
      * An alias that several services share resolves to all of them, except that tasks resolve it within their own stack
-     * first. An alias never adds to the full name of another service.
+     * first. An alias never adds addresses to the record for another service's full name.
      */
     private static Zone zone(
             ClusterState state,
@@ -115,7 +115,7 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
                     toTasks.merge(name, tasks, Zones::union);
                     toServices.merge(name, backends, Zones::union);
                 }
-                // A standalone service named db must not take the queries of a stack for its own db.
+                // A standalone service named db must not capture a stack's queries for that stack's own db service.
                 stack.filter(stackName -> nameOwner.isEmpty()
                                 || (!stack(state, nameOwner).equals(stack)
                                         && (!host.contains("_") || fullName.equalsIgnoreCase(stackName + "_" + host))))

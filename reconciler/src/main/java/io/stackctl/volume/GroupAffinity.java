@@ -17,11 +17,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which nodes a service's group allows. An instance serves one tick or one plan. */
+/** Decides which nodes a service's group allows. An instance is valid for one tick or one plan. */
 final class GroupAffinity {
     private static final int MAX_LISTED_SERVICES = 5;
 
-    /** A group that can run on one node, and where it is. */
+    /** A group that can run on one node, and its location. */
     record LocatedGroup(ServiceGroup group, Result location) {}
 
     private final VolumeIndex index;
@@ -111,7 +111,10 @@ final class GroupAffinity {
                 && mayLeave(state, spec, task, nodes);
     }
 
-    /** The task that replaces it would be placed with its data again. */
+    /**
+     * Whether the task's volumes allow any of the target nodes. If not, its replacement would be placed with the data
+     * again.
+     */
     private boolean mayLeave(ClusterState state, ServiceSpec spec, Task task, List<NodeId> targets) {
         return switch (new VolumeAffinity(state, index, spec, task.slot()).nodes()) {
             case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ -> true;

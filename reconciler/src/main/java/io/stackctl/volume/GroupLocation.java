@@ -38,7 +38,7 @@ final class GroupLocation {
         /** {@code volume}: a member's volume that ties the group to the node. */
         record On(NodeId node, Optional<String> volume) implements Result {}
 
-        /** The group is on none of the nodes that could run it. */
+        /** No node has been chosen yet: the group has no task on any of the {@code nodes} that could run it. */
         record Open(SortedSet<NodeId> nodes) implements Result {}
 
         /** No node can run the whole group. {@code reason} includes the remedy. */
@@ -195,7 +195,7 @@ final class GroupLocation {
                                 recorded.stream().noneMatch(data -> (path + "/").startsWith(data.path() + "/")));
     }
 
-    /** The engine's anonymous volumes have no recorded location, and an earlier daemon does not even report them. */
+    /** The engine's anonymous volumes have no recorded location, and an older daemon does not even report them. */
     private boolean mayHaveUnrecordedData(Task task) {
         return task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName)
                 || task.node()

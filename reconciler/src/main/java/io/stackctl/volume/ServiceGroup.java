@@ -18,7 +18,10 @@ import java.util.function.BiPredicate;
 /** The services that are to run on one node, sorted by name. */
 record ServiceGroup(List<Member> members) {
 
-    /** {@code dependent} is false for a service that does not list the group in return. It stays, and the group comes to it. */
+    /**
+     * {@code dependent} is false for a service that a member lists as a peer, but that does not list the member back.
+     * Such a service stays on its node, and the rest of the group moves there.
+     */
     record Member(SpecKey key, ServiceSpec spec, boolean dependent) {
         String name() {
             return spec.name();
@@ -27,7 +30,7 @@ record ServiceGroup(List<Member> members) {
 
     /** The group of a service, or of the service from which a one-off service was derived; empty if it has no peers. */
     static Optional<ServiceGroup> of(ClusterState state, VolumeIndex index, ServiceSpec spec) {
-        // A pre-deploy command belongs to the spec that waits for it.
+        // A pre-deploy job uses the group of the new spec, whose rollout waits for the job.
         return RunOnce.source(spec)
                 .map(source -> waitingMember(state, spec, source).or(() -> currentMember(state, index, spec, source)))
                 .orElseGet(() -> currentMember(state, index, spec, spec.name()))
@@ -36,7 +39,10 @@ record ServiceGroup(List<Member> members) {
                 .map(first -> connectedTo(state, index, first, (_, _) -> true));
     }
 
-    /** The part of the group that shared namespaces connect to the service. Unlike the rest, it cannot run apart. */
+    /**
+     * The part of the group that shared namespaces connect to the service. Unlike the other members, these cannot run
+     * on separate nodes.
+     */
     ServiceGroup sharingNamespaces(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         var name = RunOnce.source(spec).orElse(spec.name());
         var first = members.stream()
@@ -82,7 +88,10 @@ record ServiceGroup(List<Member> members) {
         return index.service(name).map(Service::spec).flatMap(key -> member(state, sibling, key));
     }
 
-    /** A service of the revision that waits for pre-deploy commands. Those create the first volumes, and so choose the node. */
+    /**
+     * A service of the revision that waits for pre-deploy commands. These commands create the first volumes, and so
+     * choose the node.
+     */
     private static Optional<Member> waitingMember(ClusterState state, ServiceSpec sibling, String name) {
         return state.stacks()
                 .values()

@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Finds the writable copies of an upload that a new volume replaces. Only the node of a copy can carry its writes over. */
+/**
+ * Finds the writable copies of an upload that a new volume replaces. Only the node that has a copy can move the written
+ * data into the volume.
+ */
 final class UploadCopies {
     private UploadCopies() {}
 

@@ -21,8 +21,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Gives a location to the volumes that the engines have and the cluster does not know, before services that mount them
- * are planned.
+ * Records the location of volumes that exist in the engines but are unknown to the cluster, before services that mount
+ * them are planned.
  *
  * @param changes the records, to be committed with the services
  * @param notes explain the choices among several copies
@@ -32,7 +32,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
     /** What a node's engine has under a volume's name. */
     public enum Found {
         EMPTY,
-        /** It has data, or the node cannot tell. */
+        /** It has data, or the node cannot determine whether it is empty. */
         DATA,
         /** It is not on the node's disk. */
         SHARED
@@ -62,7 +62,9 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         refusals = List.copyOf(refusals);
     }
 
-    /** The volumes that the nodes must be asked for. Usually there are none, because all have a location. */
+    /**
+     * The volumes whose location must be queried from the nodes. Usually there are none, because all have a location.
+     */
     public static List<String> unlocated(ClusterState state, List<ServiceSpec> services) {
         return List.copyOf(uses(state, services).keySet());
     }
@@ -131,7 +133,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             var withData = nodesWith(name, Found.DATA);
             var empty = nodesWith(name, Found.EMPTY);
             boolean exists = !withData.isEmpty() || !empty.isEmpty();
-            // Old and incomplete copies were given up on purpose.
+            // Old and incomplete copies were abandoned deliberately.
             withData.removeAll(volume.copies().keySet());
             empty.removeAll(volume.copies().keySet());
             if (!withData.isEmpty()) {
@@ -162,7 +164,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             int writableCopies = uses.stream().mapToInt(Use::copies).max().orElse(0);
             var prefix = "volume " + volume.name() + " already has data on " + VolumeReasons.names(state, withData);
             if (writableCopies == 0 && usable.equals(allowed)) {
-                // It was filled on every node that may read it, so it ties nothing down.
+                // The volume has data on every node that may read it, so it does not restrict placement.
                 return;
             }
             if (withData.size() == 1) {

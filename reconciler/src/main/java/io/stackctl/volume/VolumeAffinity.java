@@ -35,7 +35,10 @@ public final class VolumeAffinity {
         /** These nodes keep the task with the volume's other services. If it does not fit there, it gets a copy of its own. */
         record Preferred(SortedSet<NodeId> nodes) implements Nodes {}
 
-        /** These nodes have the data of {@code volume}, and of the task's other volumes. A new volume's data is in writable copies. */
+        /**
+         * These nodes have the data of {@code volume}, and of the task's other volumes. For a new volume, the data is
+         * in the writable copy of an upload that the volume replaces.
+         */
         record Only(SortedSet<NodeId> nodes, String volume) implements Nodes {}
 
         /** No node has all of the task's volumes. */
@@ -103,7 +106,7 @@ public final class VolumeAffinity {
         if (siblings.isEmpty()) {
             return new Nodes.Only(Immutable.sorted(List.of(primary(needed.getFirst(), holders))), name);
         }
-        // A further replica spreads, unless another service's data is what it needs.
+        // An additional replica may go to another node, unless it needs data that it shares with another service.
         var sharers = sharers(needed);
         if (sharers.isEmpty() && !replicasShare()) {
             inheritedNode(needed.getFirst())
@@ -153,7 +156,7 @@ public final class VolumeAffinity {
                 .orElse(holders.first());
     }
 
-    /** Chooses among the nodes where everything that will have to join this task can run. */
+    /** Chooses among the nodes that allow every service that shares volumes with this task, directly or indirectly. */
     private Nodes firstPlacement() {
         var volumes =
                 index.users().connected(mounts.stream().map(VolumeMount::name).toList());
@@ -161,7 +164,8 @@ public final class VolumeAffinity {
         for (var name : volumes) {
             state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
         }
-        // Services that constraints keep apart get a volume each, so only their own copies count.
+        // Services that constraints keep apart each get a separate volume, so only this service's own writable copies
+        // count.
         var others = volumes.stream()
                 .filter(_ -> !common.isEmpty())
                 .flatMap(index.users()::pinned)
@@ -220,7 +224,10 @@ public final class VolumeAffinity {
         return siblingsPerNode().keySet().stream().anyMatch(volume::isOn);
     }
 
-    /** The node of this slot's data. A pre-deploy command or a {@code run} uses the data of its service's first replica. */
+    /**
+     * The node of this slot's data. A pre-deploy or {@code stackctl run} task uses the data of its service's first
+     * replica.
+     */
     private Optional<NodeId> claimedNode(LocalVolume volume) {
         var ownClaim = RunOnce.source(spec).isPresent()
                 ? volume.claims().keys().filter(other -> isOwn(other.service())).findFirst()
@@ -247,7 +254,9 @@ public final class VolumeAffinity {
         return counts;
     }
 
-    /** The nodes where the other services that stay have their data in these volumes. */
+    /**
+     * The nodes where other services have their data in these volumes. Services that wait to be pruned do not count.
+     */
     private SortedSet<NodeId> sharers(List<LocalVolume> volumes) {
         var nodes = new TreeSet<NodeId>();
         for (var volume : volumes) {

@@ -2,7 +2,7 @@ package io.stackctl.volume;
 
 import java.util.Optional;
 
-/** What has become of a volume since a task last used it on a node. */
+/** The state of a volume on a node, compared with when a task last used it there. */
 public enum VolumeCondition {
     /** It is the same volume, or no task has used it there yet. */
     INTACT,

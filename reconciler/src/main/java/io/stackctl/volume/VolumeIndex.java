@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** What placement looks up about the services and nodes of one state. Each part is built when it is first needed. */
+/** Indexes of the services and nodes of one state, for volume placement. Each part is built when it is first needed. */
 final class VolumeIndex {
     private final ClusterState state;
     private @Nullable VolumeUsers users;

@@ -40,7 +40,10 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
         return !DataDirectory.of(spec).isEmpty();
     }
 
-    /** Whether the spec is that of a job, a pre-deploy command or a {@code run}. Their slots have no data of their own. */
+    /**
+     * Whether the spec is that of a job, a pre-deploy command or {@code stackctl run}. Their slots have no data of
+     * their own.
+     */
     public static boolean isOneOff(ServiceSpec spec) {
         return spec.mode().job() || RunOnce.source(spec).isPresent();
     }
@@ -102,7 +105,10 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
                         && volume.name().orElse("").contains("{{"));
     }
 
-    /** Empty if the name depends on the node or on an ID: no later task could find such a volume by moving. */
+    /**
+     * Empty if the name depends on the node or on an ID: placing a later task on the volume's node would not reliably
+     * give it the same volume.
+     */
     private static Optional<String> stableName(String name, ServiceSpec spec, Slot slot) {
         if (!name.contains("{{")) {
             return Optional.of(name);

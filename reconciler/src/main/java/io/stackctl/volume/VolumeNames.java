@@ -27,7 +27,7 @@ public final class VolumeNames {
 
     private static List<String> names(
             ServiceSpec spec, List<MountSpec> mounts, Function<ServiceSpec, List<VolumeMount>> expand) {
-        // Resolved first, so that the volumes of the image are not added again.
+        // Convert anonymous volumes to named ones first, so that the volumes of the image are not added again.
         var filtered =
                 AnonymousVolumes.resolved(spec).withContainer(spec.container().withMounts(mounts));
         return expand.apply(filtered).stream().map(VolumeMount::name).toList();

@@ -65,7 +65,7 @@ public final class VolumeOperations {
                     .flatMap(user -> VolumeMount.of(user.spec()).stream())
                     .filter(VolumeMount::pins)
                     .forEach(mount -> queue.add(mount.name()));
-            // A group that is apart already is brought together by moving its members one by one.
+            // A group that is already split across nodes is brought together by moving its members one by one.
             users.pinned(volume.get().name())
                     .flatMap(user -> groups.of(state, user.spec()).stream())
                     .flatMap(located -> located.group().members().stream())
@@ -113,7 +113,7 @@ public final class VolumeOperations {
                 state, List.of(volume), new Transfer(id, Optional.empty(), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
     }
 
-    /** True for a global service's volume, and for one that may become that because no replica has used it. */
+    /** True for a global service's volume, and for a volume that may become one because no replica has used it. */
     private static boolean hasCopyPerNode(ClusterState state, LocalVolume volume) {
         var users = VolumeUsers.of(state);
         return users.isGlobal(volume.name())
@@ -143,7 +143,8 @@ public final class VolumeOperations {
                 return refused("job " + state.spec(oneOff.get().spec()).name() + " is using volume " + volume.name()
                         + "; wait until it has finished, or stop it");
             }
-            // An old copy stays marked as such, so that a retry does not take it for disposable.
+            // An old copy keeps its mark, so that a retry does not mistake it for an incomplete copy that may be
+            // discarded.
             var marked =
                     volume.copies().containsKey(transfer.to()) ? volume : volume.with(transfer.to(), Copy.INCOMPLETE);
             changes.add(new Change.PutVolume(marked.with(Optional.of(transfer))));
@@ -161,7 +162,10 @@ public final class VolumeOperations {
                 .toList();
     }
 
-    /** The tasks that have yet to stop before the transfer may copy. Those on a node that is down cannot report it. */
+    /**
+     * The tasks that have yet to stop before the transfer may copy. Tasks on a node that is down cannot report that
+     * they stopped, so they count only while they are wanted.
+     */
     public static List<Task> stopping(ClusterState state, String transfer) {
         return of(state, transfer).stream()
                 .flatMap(volume -> tasks(state, volume.name(), volume.transfer().orElseThrow()::involves))
@@ -274,7 +278,10 @@ public final class VolumeOperations {
         return remove(state, name, node, false);
     }
 
-    /** {@code untracked}: other nodes may have the volume without a location, so its owner must stay on record. */
+    /**
+     * {@code untracked}: other nodes may have copies that the cluster has not recorded, so its owner must stay on
+     * record.
+     */
     public static Outcome remove(ClusterState state, String name, NodeId node, boolean untracked) {
         var reason = inUse(state, name, node);
         if (reason.isPresent()) {

@@ -43,7 +43,10 @@ final class VolumeRecords {
                 RunOnce.source(spec).orElse(spec.name()), slot instanceof Slot.Replica(int number) ? number : 1);
     }
 
-    /** Whether tasks leave their data on this node behind, as they do in a cluster that has not switched to waiting. */
+    /**
+     * Whether tasks fail over from this unavailable node without their data. They do so only in a cluster that is not
+     * set to wait for volumes.
+     */
     static boolean failsOver(ClusterState state, NodeId id) {
         return !state.settings().waitsForVolumes()
                 && state.nodes()
@@ -53,7 +56,7 @@ final class VolumeRecords {
                         .orElse(true);
     }
 
-    /** Whether a claim of the service belongs to one of its replicas, and not to a slot that was scaled away. */
+    /** Whether a claim of the service belongs to one of its replicas, and not to a slot that a scale-down removed. */
     static Predicate<Claim> inUse(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         int replicas = spec.mode() instanceof Mode.Replicated(int count) ? count : 0;
         var filled = new TreeSet<Slot>();
@@ -91,7 +94,10 @@ final class VolumeRecords {
         return changed;
     }
 
-    /** A volume that no task writes was filled outside the cluster, usually on every node, and ties nothing down. */
+    /**
+     * A volume that no task writes was populated outside the cluster, usually on every node, and does not restrict
+     * placement.
+     */
     private static boolean holdsData(LocalVolume volume, VolumeIndex index) {
         return !volume.nodes().isEmpty()
                 || index.users()
@@ -99,7 +105,10 @@ final class VolumeRecords {
                         .anyMatch(user -> !user.mount().readOnly());
     }
 
-    /** A new replica takes over the copy of a slot that was scaled away. Claims of removed services are bounded. */
+    /**
+     * A new replica takes over the copy of a slot that a scale-down removed. Claims of removed services are dropped
+     * when the volume reaches its limit of claims.
+     */
     private static LocalVolume withoutUnusedClaims(
             ClusterState state, VolumeIndex index, LocalVolume volume, ServiceSpec spec, NodeId node) {
         var inUse = inUse(state, index, spec);

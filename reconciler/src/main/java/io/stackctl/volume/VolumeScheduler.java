@@ -25,7 +25,7 @@ import java.util.function.Predicate;
 /**
  * Places tasks that mount node-local volumes or must share a node with other services. It places one at a time, because
  * each placement narrows the choice for the next. A task's own data takes precedence over its group.
- * An instance serves one tick or one plan: it indexes the services of the state that it was created for.
+ * An instance is valid for one tick or one plan: it indexes the services of the state that it was created for.
  */
 public final class VolumeScheduler {
     /**
@@ -64,7 +64,10 @@ public final class VolumeScheduler {
                 && ServiceGroup.of(state, index, spec).isPresent();
     }
 
-    /** Whether the task has to move to the node of its service's group. It never has to leave its data for that. */
+    /**
+     * Whether the task has to move to the node of its service's group. False if the move would separate the task from
+     * its data.
+     */
     public boolean isSeparatedFromGroup(ClusterState state, Task task) {
         var spec = currentSpec(state, task.spec());
         return Colocation.hasPeers(spec) && groups.isSeparated(state, spec, task);
@@ -75,7 +78,7 @@ public final class VolumeScheduler {
         return groups.whyNoCommonNode(state, spec, false);
     }
 
-    /** The same for the services that share namespaces with the service. */
+    /** Why the services that share namespaces with the service cannot run on one node; empty if they can. */
     public Optional<String> whyNamespacesCannotShareNode(ClusterState state, ServiceSpec spec) {
         return groups.whyNoCommonNode(state, spec, true);
     }

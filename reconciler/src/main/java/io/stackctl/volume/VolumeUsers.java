@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 public final class VolumeUsers {
     /** A service, and how it mounts the volume. */
     public record User(ServiceSpec spec, VolumeMount mount) {
-        /** Whether it is a pre-deploy command or a {@code run}. */
+        /** Whether it is a pre-deploy command or {@code stackctl run}. */
         public boolean derived() {
             return RunOnce.source(spec).isPresent();
         }
@@ -73,7 +73,10 @@ public final class VolumeUsers {
         return of(volume).stream().anyMatch(user -> user.spec().mode().onEachNode());
     }
 
-    /** The users that are placed with the volume on their own account. */
+    /**
+     * The users that must run where the volume is, excluding pre-deploy and {@code stackctl run} tasks, which only
+     * follow their service.
+     */
     Stream<User> pinned(String volume) {
         return of(volume).stream().filter(user -> user.mount().pins() && !user.derived());
     }

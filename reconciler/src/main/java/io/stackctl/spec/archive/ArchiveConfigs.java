@@ -20,7 +20,7 @@ public final class ArchiveConfigs {
     /** The log format of the first version that unpacks archives. */
     public static final int FORMAT = 7;
 
-    /** The config label with the bound path, relative to the project directory. */
+    /** The config label with the bind mount's source path, relative to the project directory. */
     public static final String SOURCE_LABEL = "io.stackctl.source";
 
     /** The mode of a reference that is mounted read-only. The files' own modes are in the archive. */
@@ -43,7 +43,10 @@ public final class ArchiveConfigs {
 
     private ArchiveConfigs() {}
 
-    /** The version of an archive whose contents are the stored image with this ID. Specs thereby name the image. */
+    /**
+     * The version of an archive whose contents are the stored image with this ID. The version contains the ID, so a
+     * spec that uses the archive also references the image.
+     */
     public static ContentVersion storedVersion(String imageId) {
         return new ContentVersion(imageId + STORED_SUFFIX).templated(Optional.of(DRIVER));
     }
@@ -64,7 +67,7 @@ public final class ArchiveConfigs {
                 .toList();
     }
 
-    /** Whether the stored image holds an archive's contents, and is not for an engine. */
+    /** Whether the stored image holds an archive's contents, rather than a container image for an engine to load. */
     public static boolean holdsFiles(String reference) {
         return reference.startsWith(IMAGE_PREFIX);
     }
@@ -93,7 +96,7 @@ public final class ArchiveConfigs {
         return projectVolumes(mounting).stream().anyMatch(volume -> hasWritableCopy(copying, volume.target()));
     }
 
-    /** Whether the volume stands for a bound directory. */
+    /** Whether the volume replaces a bind-mounted directory of the project. */
     public static boolean isProjectVolume(MountSpec.Volume volume) {
         return volume.onNodeDisk() && volume.labels().containsKey(SOURCE_LABEL);
     }

@@ -2,7 +2,7 @@ package io.stackctl.spec.archive;
 
 /** One item of an archive. There is no entry for devices, pipes or sockets, and none has an owner or a time. */
 public sealed interface ArchiveEntry {
-    /** The path of the bound file or directory itself. */
+    /** The path of the bind-mounted file or directory itself. */
     String ROOT = ".";
 
     /** {@link #ROOT}, or a path below it that starts with {@code ./}. */

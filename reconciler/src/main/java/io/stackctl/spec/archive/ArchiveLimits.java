@@ -5,10 +5,13 @@ public final class ArchiveLimits {
     /** All archives of a stack, compressed. A deploy is one transaction of at most 8 MiB, which also holds the specs. */
     public static final int STACK_BYTES = 7 << 20;
 
-    /** The files of an archive that contains them, uncompressed. */
+    /** The uncompressed size of the files of an archive that embeds their contents. */
     public static final int UNPACKED_BYTES = 64 << 20;
 
-    /** The files of an archive whose contents are in the image store. Each running task keeps a copy in memory. */
+    /**
+     * The size of the files of an archive whose contents are in the image store. Each running task keeps a copy in
+     * memory.
+     */
     public static final int STORED_BYTES = 256 << 20;
 
     /** Files, directories and links in one archive. */

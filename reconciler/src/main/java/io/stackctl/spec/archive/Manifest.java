@@ -111,7 +111,7 @@ public record Manifest(List<ArchiveEntry> entries) {
             throw new InvalidArchive("its files are larger than " + (ArchiveLimits.STORED_BYTES >> 20) + " MiB");
         }
         var manifest = new Manifest(entries);
-        // Each manifest has one spelling, so the length of its text locates the contents.
+        // The text must be canonical, because its length gives the offset of the file contents.
         if (entries.isEmpty() || manifest.text().length() != length) {
             throw damaged();
         }

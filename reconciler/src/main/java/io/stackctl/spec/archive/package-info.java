@@ -1,4 +1,4 @@
-/** Describes the archives in which a project's bound files are stored as configs. */
+/** Describes the archives in which a project's bind-mounted files are stored as configs. */
 @NullMarked
 package io.stackctl.spec.archive;
 

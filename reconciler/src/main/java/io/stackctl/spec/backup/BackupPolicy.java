@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * @param schedule a cron expression
  * @param repository empty for every writable repository
  * @param keep how many backups of each period are kept; never empty
- * @param liveFallback whether files are saved while they change if no consistent copy can be made
+ * @param liveFallback whether to back up the live files, which may be changing, if no consistent copy can be made
  * @param command the shell command that writes a dump; empty for a volume
  */
 public record BackupPolicy(

@@ -58,7 +58,10 @@ public final class Colocation {
         return spec.withLabels(labels);
     }
 
-    /** The host path behind a bind, or behind a volume that is a bind; empty if the path's contents need not move with a service. */
+    /**
+     * The host path of a bind mount, or of a volume whose driver options bind-mount a path; empty if the path's
+     * contents need not move with a service.
+     */
     public static Optional<String> hostPath(MountSpec mount) {
         var path = switch (mount) {
             case MountSpec.Bind bind -> bind.source();

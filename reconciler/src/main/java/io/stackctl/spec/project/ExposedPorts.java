@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The {@code expose} key of a project's service. It opens nothing, but proxies that list containers choose a port by it. */
+/**
+ * The {@code expose} key of a project's service. It publishes no port, but reverse proxies that discover containers use
+ * it to choose a port.
+ */
 public final class ExposedPorts {
     /** The container label, with the comma-separated entries of {@code expose}. */
     public static final String LABEL = "io.stackctl.expose";

@@ -68,7 +68,10 @@ public final class ProjectLifecycle {
                         .anyMatch(dependency.name()::equals);
     }
 
-    /** Whether an unhealthy task is stopped. In a project, it must have been healthy and be sure to get a replacement. */
+    /**
+     * Whether an unhealthy task is stopped. In a project, the task is stopped only if it was healthy before and is
+     * certain to get a replacement.
+     */
     public static boolean stopsUnhealthy(ServiceSpec spec, boolean wasHealthy) {
         var restart = spec.restart();
         return !applies(spec)

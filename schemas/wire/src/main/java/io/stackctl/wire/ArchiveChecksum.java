@@ -31,7 +31,7 @@ public final class ArchiveChecksum {
         return bytes;
     }
 
-    /** {@code tree}: empty if it was not requested. */
+    /** {@code tree}: the digest of the volume's file metadata on disk; empty if it was not requested. */
     public synchronized VolumeDigest digest(String tree) {
         return VolumeDigest.newBuilder()
                 .setBytes(bytes)

@@ -7,7 +7,7 @@ import io.stackctl.wire.proto.PlanMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Repeats a plan's data losses as warnings, for a client that does not know them as a field. */
+/** Repeats a plan's data losses as warnings, for a client that is too old to read the data loss field. */
 public final class DataLossWarnings {
     private static final int FORMAT = 8;
 

@@ -53,7 +53,10 @@ public final class DesiredNodeStateCodec {
         return toMessage(delta, Optional.empty(), Comparisons.ANEW);
     }
 
-    /** {@code knownTransit}: the routing mesh that the receiver has, if it accepts changes to it instead of the complete list of nodes. */
+    /**
+     * {@code knownTransit}: the routing mesh state that the receiver already has, if the receiver accepts a delta
+     * instead of the complete list of nodes.
+     */
     public static Assignments.Builder toMessage(
             PictureDelta delta, Optional<Transit> knownTransit, Comparisons comparisons) {
         var message = Assignments.newBuilder();
