@@ -27,7 +27,10 @@ final class KeepDns {
     /** How often the saved state is read. The daemon keeps changing it before and after its restart. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
-    /** How long the daemon may take after the command. By then, the managers have given up on the node's tasks. */
+    /**
+     * How long to wait, after the command has exited, for the daemon to serve DNS. By then, the managers have given up
+     * on the node's tasks.
+     */
     private static final Duration DAEMON_TIMEOUT = Duration.ofSeconds(60);
 
     private final ProcessBuilder command;

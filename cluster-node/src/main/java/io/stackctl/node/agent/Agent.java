@@ -66,7 +66,10 @@ public final class Agent implements AutoCloseable {
     private final Thread describeThread;
     private volatile Optional<AgentSession> current = Optional.empty();
 
-    /** Kept only in memory, like the secrets that belong to it. Used only by the session thread. */
+    /**
+     * The desired state that the next session can resume from. Kept only in memory, like the secrets that belong to it.
+     * Used only by the session thread.
+     */
     private Optional<AgentSession.Resumable> resumable = Optional.empty();
 
     /** The latest revision found on disk when the daemon started. */
@@ -197,7 +200,9 @@ public final class Agent implements AutoCloseable {
         return description.flatMap(Node.Description::dataPath).flatMap(_ -> applier.transit());
     }
 
-    /** The node description is renewed whenever the engine's event stream breaks or returns, and periodically. */
+    /**
+     * The node description is renewed whenever the engine's event stream disconnects or reconnects, and periodically.
+     */
     private Optional<String> engineProblem() throws IOException {
         var latest = description.orElseThrow(() -> new IOException("the engine has not been asked yet"));
         return latest.engine().isPresent()
@@ -225,7 +230,10 @@ public final class Agent implements AutoCloseable {
         current.ifPresent(session -> session.reportCertified(root));
     }
 
-    /** The condition lags, and also covers the daemon's directory, so the engine's disk is measured again. */
+    /**
+     * The {@code DISK_LOW} condition is delayed and also covers the daemon's data directory, so this measures the
+     * engine's disk again.
+     */
     private boolean needsSpace(ContainerRuntime runtime) {
         try {
             if (!worker.cleansImages() || !conditions().has(NodeCondition.Kind.DISK_LOW)) {

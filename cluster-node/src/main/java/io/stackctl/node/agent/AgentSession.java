@@ -95,7 +95,9 @@ final class AgentSession {
     /** What the next session can resume from. Used only by the receiving thread. */
     private Optional<Resumable> resumable = Optional.empty();
 
-    /** A desired state that the node has in full, and the point by which managers know it. */
+    /**
+     * A desired state that the node has received completely, and the resume point that identifies it to the managers.
+     */
     record Resumable(ResumePoint point, NodePicture nodeState) {}
 
     private long heartbeatNumber;
@@ -398,7 +400,7 @@ final class AgentSession {
             return Optional.of(message.setApplied(AppliedRevision.newBuilder().setRevision(sentRevision.value()))
                     .build());
         }
-        // Added here because whatever blocks the node may also block the thread that describes it.
+        // The sync error is added here, because its cause may also block the thread that builds the node description.
         var current = description.map(known -> known.withSyncError(applier.syncError()));
         var conditionReport =
                 formats < NodeCondition.FORMAT ? Optional.<ConditionReport>empty() : Optional.of(conditions.report());

@@ -19,8 +19,8 @@ record ClientRequests(TaskLogs logs, TaskCommands commands, VolumeCommands volum
     }
 
     /**
-     * Cancels log requests, which the next manager repeats. Commands have their own streams and may outlive the
-     * session.
+     * Cancels volume commands, and log requests, which the next manager repeats. Container commands have their own
+     * streams and may outlive the session.
      */
     void sessionEnded() {
         volumes.cancelAll();

@@ -7,8 +7,8 @@ import java.util.function.Supplier;
 
 /*
  * Managers do not wait for a node that they have marked down after a number of missed heartbeats. They may keep sending
- * until they close its session, so the node starts counting that much later and uses a lower threshold. Overestimating
- * an outage is safe: tasks only wait for other tasks to stop.
+ * messages until they close its session, so the node sees a shorter outage than they do and uses a lower threshold.
+ * Overestimating an outage is safe: tasks only wait for other tasks to stop.
  */
 /** Tracks how long the node was disconnected from the managers before each session. */
 public final class DisconnectionTracker {

@@ -394,7 +394,7 @@ public final class Worker implements AutoCloseable {
                 .map(assignment -> new NamedContainer(assignment.key(), Labels.containerName(assignment)));
     }
 
-    /** The name under which work for this task counts against shared limits; empty text for an unknown task. */
+    /** The stack that this task counts toward in a {@link FairLimit}; an empty string for an unknown task. */
     synchronized String stack(String task) {
         return Optional.ofNullable(byTask.get(task))
                 .map(runners::get)

@@ -30,7 +30,7 @@ public final class ClockCheck implements ConditionCheck {
         }
     }
 
-    /** The next leader has another clock. */
+    /** Discards the samples, because the next leader has a different clock. */
     public synchronized void sessionEnded() {
         origins.clear();
     }
@@ -40,7 +40,7 @@ public final class ClockCheck implements ConditionCheck {
         if (origins.size() < ConditionLimits.CLOCK_SAMPLES) {
             throw new IOException("too few heartbeats from the leader");
         }
-        // A heartbeat that was delayed makes the leader's clock seem late, never early.
+        // Use the latest estimate: a delayed heartbeat makes the leader's clock appear behind, never ahead.
         var leaderTime = origins.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
         var skew = Duration.between(leaderTime, clock.instant());
         if (skew.abs().compareTo(TrustLimits.CLOCK_SKEW_WARNING) <= 0) {

@@ -10,7 +10,7 @@ public interface ConditionCheck {
      * Returns what is wrong and what to do about it, or empty if nothing is. Each change of the text is a write to the
      * Raft log, so it should contain no changing numbers.
      *
-     * @throws IOException if the check cannot tell; the previous verdict then stays
+     * @throws IOException if the check is inconclusive; the previous verdict is then kept
      */
     Optional<String> problem() throws IOException, InterruptedException;
 }

@@ -11,7 +11,8 @@ final class ConditionLimits {
     static final Duration HOLD_TIME = Duration.ofSeconds(10);
 
     /**
-     * A condition that returns within this time must be gone twice as long as before to end again, up to this time.
+     * Flap damping: if a condition recurs within this window, the time that the problem must be absent for the
+     * condition to end is doubled, up to the length of the window.
      */
     static final Duration FLAP_WINDOW = Duration.ofMinutes(10);
 
@@ -26,7 +27,7 @@ final class ConditionLimits {
     /** The number of recent heartbeats from which the leader's time is estimated. */
     static final int CLOCK_SAMPLES = 3;
 
-    /** The number of nodes that must all be silent for a node's overlay network to count as broken. */
+    /** The number of nodes that must all fail to respond for a node's overlay network to count as broken. */
     static final int OVERLAY_NEIGHBORS = 4;
 
     private ConditionLimits() {}

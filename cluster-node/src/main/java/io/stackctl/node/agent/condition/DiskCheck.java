@@ -19,7 +19,7 @@ public final class DiskCheck {
     private final ContainerRuntime runtime;
     private final ReentrantLock queryLock = new ReentrantLock();
 
-    /** Kept while the engine does not respond, which a full disk can cause. */
+    /** The last known value is kept while the engine is unresponsive, which a full disk can cause. */
     private volatile Optional<Path> engineDirectory = Optional.empty();
 
     private long nextQueryAt = System.nanoTime();

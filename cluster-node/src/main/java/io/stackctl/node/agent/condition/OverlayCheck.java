@@ -57,7 +57,7 @@ public final class OverlayCheck implements ConditionCheck {
                         .anyMatch(other -> throughTunnel.test(network.get().own(), other.getKey()))) {
             return Optional.empty();
         }
-        // A host that is off or still booting is silent too, until the leader marks it down.
+        // A host that is off or still booting does not respond either, and is probed until the leader marks it down.
         if (others.stream().noneMatch(other -> daemonListens.test(other.getValue()))) {
             throw new IOException("the other nodes do not respond outside the tunnel either");
         }
@@ -79,7 +79,7 @@ public final class OverlayCheck implements ConditionCheck {
                 .toList();
     }
 
-    /** The other kernel refuses the connection, so this needs nothing from its daemon. */
+    /** A refused connection counts as a response. It comes from the other host's kernel, so its daemon need not run. */
     private static boolean responds(Ipv4Address localAddress, Ipv4Address other) {
         try (var socket = new Socket()) {
             // Fails without the tunnel interface. The packet would otherwise leave by the default route.

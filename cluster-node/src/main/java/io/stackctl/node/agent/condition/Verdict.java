@@ -5,7 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/** The damped result of one check. Every change is a Raft write and may notify a person. Not thread-safe. */
+/** The debounced result of one check. Every change is a Raft write and may send a notification. Not thread-safe. */
 final class Verdict {
     private boolean decided;
     private Optional<String> problem = Optional.empty();
@@ -27,7 +27,7 @@ final class Verdict {
         return problem;
     }
 
-    /** Records that the check could not tell. */
+    /** Records that the check was inconclusive. */
     void skip() {
         streak = Optional.empty();
     }

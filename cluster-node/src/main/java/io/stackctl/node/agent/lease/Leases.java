@@ -92,7 +92,10 @@ public final class Leases {
         }
     }
 
-    /** The managers may replace a task from now on, and the next session can renew the lease before it says so. */
+    /**
+     * Marks the assignments as outdated: the managers may now replace a task, and the next session can renew the lease
+     * before it reports the replacement.
+     */
     public void sessionEnded() {
         assignmentsCurrent = false;
     }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Finds the paths that do not exist on this host, without hanging on an unresponsive network file system. */
 final class MissingPaths {
-    /** At most one thread is ever stuck in the kernel. */
+    /** Set while a check runs, so that at most one thread is ever blocked in the kernel. */
     private final AtomicBoolean stuck = new AtomicBoolean();
 
     /** Returns no paths if the file system does not respond in time. */

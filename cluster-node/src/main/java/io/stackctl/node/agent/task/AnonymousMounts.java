@@ -47,12 +47,15 @@ final class AnonymousMounts {
         paths.addAll(AnonymousVolumes.paths(spec));
     }
 
-    /** The assignment with the volumes of its image, of which the managers may not know yet. */
+    /** The assignment plus the volumes that its image declares, which the managers may not know about yet. */
     TaskAssignment task() {
         return task;
     }
 
-    /** Gives the container, which was defined from {@link #task}, the data that it is to inherit. */
+    /**
+     * Passes the anonymous volume data of the slot's earlier tasks to the container, which was defined from {@link
+     * #task}.
+     */
     ContainerDefinition inherit(ContainerDefinition container) throws RuntimeFailure {
         if (paths.isEmpty()) {
             return container;
@@ -73,7 +76,10 @@ final class AnonymousMounts {
         return container;
     }
 
-    /** Moves the data of an earlier task's anonymous volume into the named volume, unless that has been used. */
+    /**
+     * Moves the data of an earlier task's anonymous volume into the named volume, unless the named volume has already
+     * been used.
+     */
     private void adopt(EngineVolumes engine, MountSpec.Volume mount) throws RuntimeFailure {
         var name = mount.name().orElseThrow();
         if (!mount.onNodeDisk() || !engine.users(name).isEmpty()) {

@@ -22,7 +22,9 @@ final class ContainerStart {
         neverRan = container.condition() == ContainerState.Condition.CREATED;
     }
 
-    /** Whether the container may be recreated if it is gone: the task still cannot run twice. */
+    /**
+     * Whether the container has never run, so that it can be recreated if it is removed without running the task twice.
+     */
     boolean neverRan() {
         return neverRan;
     }
@@ -34,7 +36,7 @@ final class ContainerStart {
                 : Optional.of("waiting for a manager to confirm this node's lease");
     }
 
-    /** Starts nothing if the task is told to stop, or loses its lease, while it waits for its turn. */
+    /** Starts nothing if the task is told to stop, or loses its lease, while it waits in the start queue. */
     void run(TaskAssignment task, ContainerState container, StartQueue queue)
             throws RuntimeFailure, InterruptedException {
         var spec = task.spec().container();

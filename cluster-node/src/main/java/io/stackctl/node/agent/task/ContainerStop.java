@@ -59,7 +59,10 @@ final class ContainerStop {
         stuck = Optional.empty();
     }
 
-    /** Reports the failure of {@link #run}, and ends the task once that is due and safe. The runner keeps trying to stop it. */
+    /**
+     * Reports the failure of {@link #run}, and abandons the task once the kill timeout has passed, if that is safe. The
+     * runner keeps trying to stop the container.
+     */
     void report(Instructions instructions, TaskStatusTracker tracker) {
         var task = instructions.assignment();
         var state = stuck.orElseThrow();

@@ -32,10 +32,13 @@ public final class Contents {
 
     private volatile Optional<BlobStore> downloads = Optional.empty();
 
-    /** The large archives whose layers were last retained; empty before the first time. */
+    /** The large archives whose layers the last cleanup kept; empty before the first cleanup. */
     private Optional<Set<ContentKey>> retained = Optional.empty();
 
-    /** The one exception: a project's files in a writable directory are written to its volume. */
+    /**
+     * The only contents that are written to disk: a project's files in a writable directory go to that directory's
+     * volume.
+     */
     ProjectVolumes volumes() {
         return volumes;
     }

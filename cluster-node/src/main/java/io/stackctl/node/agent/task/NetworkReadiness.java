@@ -12,9 +12,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /*
- * Runners and the data plane receive a desired state at the same time, and either may be faster. The state that lets a
- * task run is the first that is sure to route to its dependencies. Only the node can keep this order: the managers do
- * not wait for a node that is out of sync, and release some tasks before they schedule them.
+ * Runners and the data plane receive a desired state at the same time, and either may be faster. The desired state that
+ * lets a task run is the first one guaranteed to route to the task's dependencies, so it must be applied before the
+ * task starts. Only the node can enforce this order: the managers do not wait for a node that is out of sync, and allow
+ * some tasks to run before they schedule them.
  */
 /** Tracks the tasks whose first DNS query and first connection this node can serve. Thread-safe. */
 public final class NetworkReadiness {

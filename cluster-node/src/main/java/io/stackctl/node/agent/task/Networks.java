@@ -72,7 +72,10 @@ public final class Networks {
         var _ = ensure(network, () -> false);
     }
 
-    /** Returns false if the network does not exist and {@code postpone} held before it was this caller's turn. */
+    /**
+     * Returns false if the network does not exist and {@code postpone} became true before this caller acquired the
+     * lock.
+     */
     private boolean ensure(NetworkAssignment network, BooleanSupplier postpone)
             throws RuntimeFailure, InterruptedException {
         while (reportedRemovals.get() > 0 || !network.equals(created.get(network.id()))) {
@@ -118,7 +121,10 @@ public final class Networks {
         return needed;
     }
 
-    /** The event may stem from the agent's own recreation of a network; only the engine's list shows what is missing. */
+    /**
+     * A removal event may come from the agent's own recreation of a network; only the engine's network list shows which
+     * networks are missing.
+     */
     private void forgetRemoved() throws RuntimeFailure {
         int reported = reportedRemovals.get();
         if (reported > 0) {
@@ -135,7 +141,7 @@ public final class Networks {
     }
 
     /**
-     * Creates the wanted networks. Once {@code overdue} holds, it postpones the rest, but only if the engine has made
+     * Creates the wanted networks. Once {@code overdue} is true, it postpones the rest, but only if the engine has made
      * progress: a node whose engine hangs must fall out of sync.
      */
     public Setup ensureAll(BooleanSupplier overdue) throws InterruptedException {
@@ -213,7 +219,8 @@ public final class Networks {
             }
             try {
                 created.remove(id);
-                // Check again: a thread that has just come to want the network may have seen it as created.
+                // Check again: the network may have just become desired, and another thread may have seen it as
+                // created.
                 if (!desired.containsKey(id)) {
                     runtime.removeNetwork(name);
                     completed.incrementAndGet();

@@ -5,7 +5,10 @@ import io.stackctl.node.docker.Labels;
 import io.stackctl.spec.DockerSocket;
 import io.stackctl.spec.ServiceSpec;
 
-/** Warns about a container that an earlier version created with the socket as specified. An upgrade does not restart it. */
+/**
+ * Warns about a container that an earlier version created without redirecting its socket mount to the cluster's socket.
+ * An upgrade does not restart the container.
+ */
 final class OutdatedSocketCheck {
     private OutdatedSocketCheck() {}
 

@@ -72,7 +72,7 @@ final class PreStartHooks {
         }
     }
 
-    /** Returns what prevents the start for now. */
+    /** Starts the hook, or returns what it is waiting for. */
     private Optional<String> start(TaskAssignment task, ContainerState main, int index)
             throws RuntimeFailure, InterruptedException {
         var hook = hooks(task).get(index);

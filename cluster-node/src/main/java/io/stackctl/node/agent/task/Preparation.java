@@ -31,7 +31,10 @@ final class Preparation {
     private boolean pulled;
 
     private final Map<String, Images.Pull> downloads = new HashMap<>();
-    /** Whether {@link #pull} falls back on the local image, so that its success proves no access to the registry. */
+    /**
+     * Whether {@link #pull} falls back to the local image, in which case its success does not prove access to the
+     * registry.
+     */
     private boolean refreshing;
 
     /** {@code signal} is called when a wait ends. */

@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the project's files in the volumes that stand for bound directories. A volume gets the files of a task's revision just before
- * that task starts, because its container is created while its predecessor still runs.
+ * Keeps the project's files in the volumes that replace bind-mounted directories. A volume gets the files of a task's
+ * revision just before that task starts, because its container is created while its predecessor still runs.
  */
 final class ProjectVolumes {
     private static final int MAX_LISTED_FILES = 3;
@@ -58,7 +58,10 @@ final class ProjectVolumes {
                 .allMatch(file -> context.contents().find(file.content()).isPresent());
     }
 
-    /** Replaces subpaths with binds on an engine that lacks them. {@link #beforeStart} mounts their sources. */
+    /**
+     * Replaces volume subpath mounts with bind mounts if the engine does not support subpaths. {@link #beforeStart}
+     * mounts their sources.
+     */
     static ContainerDefinition withSubpaths(TaskRunnerContext context, ContainerDefinition container)
             throws RuntimeFailure {
         var mounts = new ArrayList<>(container.mounts());
@@ -124,7 +127,7 @@ final class ProjectVolumes {
                 restore(context, task, mount, others);
             }
             for (var other : others) {
-                // A copy whose task still counted as running was not marked as imported.
+                // Import again: a writable copy is not marked as imported while its task still counts as running.
                 if (isSameSlot(task, other)) {
                     var _ = importCopies(context, other);
                 }
@@ -176,7 +179,10 @@ final class ProjectVolumes {
         });
     }
 
-    /** Imports the copies that the slot's tasks on this node had where this task has a volume. A failed attempt leaves several. */
+    /**
+     * Imports into this task's volumes the writable copies that the slot's tasks on this node had at the same mount
+     * targets. A failed attempt leaves several copies.
+     */
     private List<String> importCopies(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         var warnings = new ArrayList<String>();
         var slotTasks = desired.stream()

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Checks a task that a client with the deploy role deployed against what only its node knows: the expanded mounts, the volumes that
- * exist, and the images that are already present.
+ * Enforces the deploy role's restrictions on a task that was deployed with that role, using what only its node knows:
+ * the expanded mounts, the volumes that exist, and the images that are already present.
  */
 record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
     private static final String REFUSED = "the deploy role does not permit this task: ";
@@ -91,7 +91,10 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
                 Optional.of(new MountSpec.Driver(driver, found.options())));
     }
 
-    /** Records that the task's stack may use the image. The record does not expire, so it needs a pull, a lookup or an adoption. */
+    /**
+     * Records that the task's stack may use the image. The record does not expire, so call this only after a successful
+     * pull or registry lookup, or for an adopted container.
+     */
     void recordAccess(String image) {
         // Docker Hub's official images have no slash and are public. The managers check stored images.
         if (ImageUsers.repository(image).contains("/") && !image.startsWith(StoredReference.PREFIX)) {
@@ -110,7 +113,8 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
     void recordAdopted() {
         var container = task.spec().container();
         recordAccess(container.image());
-        // The hooks of a scoped task record their own images, and may not have passed the check.
+        // Under the deploy role, hooks record their images themselves, because those images may not have passed the
+        // check.
         if (policy().isEmpty()) {
             container.command().hooks().preStart().forEach(hook -> hook.image().ifPresent(this::recordAccess));
         }

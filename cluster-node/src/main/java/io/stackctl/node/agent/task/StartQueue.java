@@ -37,9 +37,13 @@ final class StartQueue {
         return !inbox.instructions().mustStop();
     }
 
-    /** Reports a long wait, and clears the reason of any wait once it is the task's turn. Returns empty if the task is told to stop meanwhile. */
+    /**
+     * Waits for a start permit. Reports a long wait in the task's status, and clears any waiting message once the
+     * permit is acquired. Returns empty if the task is told to stop meanwhile.
+     */
     Optional<FairLimit.Permit> await(TaskAssignment task) throws InterruptedException {
-        // Otherwise the first container of a large service would start only after all others were created.
+        // Starts take priority over creations, or the first container of a large service would start only after all
+        // others were created.
         var priority = tracker.phase() == Phase.STARTING ? FairLimit.Priority.HIGH : FairLimit.Priority.NORMAL;
         var permit = context.startLimit()
                 .acquire(FairLimit.stackOf(task.spec()), priority, AgentLimits.START_WAIT_REPORT_DELAY, () -> {

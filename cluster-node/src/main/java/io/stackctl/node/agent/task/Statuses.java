@@ -117,7 +117,7 @@ public final class Statuses {
         return ended(before, Phase.SHUTDOWN, at, "shutdown", Optional.empty(), exitCode);
     }
 
-    /** The container cannot be stopped, and no longer stands in the way of another task. */
+    /** The container cannot be stopped, and no longer blocks a replacement task. */
     static Status abandoned(Status before, boolean requested, Instant at, String error) {
         return ended(
                 before,

@@ -87,7 +87,10 @@ public final class TaskContainer {
         }
     }
 
-    /** For a task that must not run. Its replacement may already use its address and volumes, so the grace period is short. */
+    /**
+     * Stops the container of a task that must not run. Its replacement may already use its address and volumes, so the
+     * grace period is short.
+     */
     void stopIfRunning(Optional<ContainerState> container) throws RuntimeFailure {
         if (container.isPresent() && container.get().condition() == Condition.RUNNING) {
             if (!stop.isStuck()) {

@@ -49,7 +49,10 @@ final class TaskHooks {
         return preStart.step(task, container);
     }
 
-    /** For a started container whose task is not running yet. A daemon restart in that phase repeats the hooks. */
+    /**
+     * Runs the {@code post_start} hooks of a started container whose task is not running yet. A daemon restart in that
+     * phase repeats the hooks.
+     */
     PostStart afterStart(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         if (!preStartRemoved) {
             preStart.remove(task);
@@ -89,7 +92,7 @@ final class TaskHooks {
         }
     }
 
-    /** Ends the hooks of the task's start, and removes their containers. */
+    /** Cancels the {@code pre_start} and {@code post_start} hooks, and removes the hook containers. */
     void cancel(TaskAssignment task) throws RuntimeFailure {
         postStart.ifPresent(ExecHooks::abandon);
         if (!preStartRemoved) {

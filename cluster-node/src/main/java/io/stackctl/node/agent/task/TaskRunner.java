@@ -230,7 +230,10 @@ public final class TaskRunner implements Runnable {
         };
     }
 
-    /** A task that joins namespaces is ready without a container, which can be created only once their owners run. */
+    /**
+     * A task that joins other tasks' namespaces becomes ready without a container, because its container can be created
+     * only once those tasks run.
+     */
     private Next awaitOwners(Instructions instructions) {
         if (instructions.assignment().desired() == Desired.READY) {
             return tracker.phase() == Phase.PREPARING ? advance(Phase.READY, "prepared") : Next.SIGNAL;
@@ -241,7 +244,7 @@ public final class TaskRunner implements Runnable {
         return Next.SIGNAL;
     }
 
-    /** Polls, because the volume can return without an event, as when its disk is mounted late. */
+    /** Polls, because a missing volume can reappear without an event, for example when its disk is mounted late. */
     private boolean waitsForVolume(TaskAssignment task) throws RuntimeFailure {
         boolean mustWait = volumes.mustWait(task);
         if (mustWait) {
@@ -250,7 +253,7 @@ public final class TaskRunner implements Runnable {
         return mustWait;
     }
 
-    /** The container may wait here for a long time, during which a prune removes it or an operator starts it. */
+    /** The container may wait here for a long time, during which a prune may remove it or an operator may start it. */
     private Next stepReady(Instructions instructions) throws RuntimeFailure, InterruptedException {
         var found = inspect(instructions);
         if (found.isPresent() && found.get().condition() != Condition.CREATED) {
@@ -294,7 +297,7 @@ public final class TaskRunner implements Runnable {
         if (!queue.awaitNetwork(task)) {
             return Next.SIGNAL;
         }
-        // Creating the container has recreated a volume that disappeared after the first check.
+        // Check again: if a volume disappeared after the first check, creating the container has recreated it empty.
         if (waitsForVolume(task)) {
             return Next.SIGNAL;
         }
@@ -314,7 +317,7 @@ public final class TaskRunner implements Runnable {
         return Next.AGAIN;
     }
 
-    /** Writes the project's files to the task's volumes, or returns what that waits for. */
+    /** Writes the project's files to the task's volumes, or returns the reason to wait. */
     private Optional<String> fillVolumes(TaskAssignment task) throws RuntimeFailure {
         if (!ProjectVolumes.hasContents(context, task)) {
             waitsForState = true;
@@ -383,7 +386,7 @@ public final class TaskRunner implements Runnable {
         };
     }
 
-    /** Reports only the first output, because every report is a write to the cluster state. */
+    /** Reports only the first failed health check's output, because every report is a write to the cluster state. */
     private Next keepUnhealthy(ContainerState container) {
         if (tracker.isBlocked()) {
             return Next.AGAIN; // This step clears the engine failure, and with it any error that is set now.

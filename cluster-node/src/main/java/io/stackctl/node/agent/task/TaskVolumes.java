@@ -28,7 +28,7 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
         return false;
     }
 
-    /** Called when the task's container starts, and when a restarted daemon finds that it has. */
+    /** Called when the task's container starts, and when a restarted daemon finds that it has already started. */
     void recordUse(TaskAssignment task) {
         VolumeNames.guarded(task.spec(), task.slot()).forEach(context.volumes()::remember);
     }

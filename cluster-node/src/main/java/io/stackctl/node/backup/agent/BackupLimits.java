@@ -6,7 +6,7 @@ import java.time.Duration;
 final class BackupLimits {
     static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(2);
 
-    /** The time for a dump command, and for a local copy of volumes. */
+    /** The timeout for a dump command, and for a local copy of volumes. */
     static final Duration COPY_TIMEOUT = Duration.ofHours(12);
 
     static final Duration MEASURE_TIMEOUT = Duration.ofMinutes(10);

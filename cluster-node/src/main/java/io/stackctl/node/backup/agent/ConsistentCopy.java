@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Brings the mirrors of several volumes to one instant, by pausing the containers that write to them.
+ * Makes the mirrors of several volumes a consistent point-in-time copy, by pausing the containers that write to them.
  *
  * @param pauseLock held during a pause, because two backups may involve the same container
  */
@@ -90,7 +90,10 @@ record ConsistentCopy(
         return instant.map(time -> new Result(time, since(startedAt)));
     }
 
-    /** Returns the instant that the mirrors show; empty if a container started or resumed, or something else wrote. */
+    /**
+     * Returns the point in time that the mirrors capture; empty if a container started or resumed, or another process
+     * wrote to a volume.
+     */
     private Optional<Instant> complete(List<String> paused) throws IOException, RuntimeFailure, InterruptedException {
         var instant = Instant.now();
         TimeUnit.NANOSECONDS.sleep(TICK.toNanos());
@@ -110,7 +113,7 @@ record ConsistentCopy(
     private boolean mayHaveChanged(Instant instant, List<String> paused)
             throws IOException, RuntimeFailure, InterruptedException {
         for (var container : paused) {
-            // A stop resumes a container, which may then write through mmap and exit.
+            // Stopping a paused container unpauses it, and it may then write through mmap and exit.
             if (runtime.inspect(container).filter(ContainerState::paused).isEmpty()) {
                 return true;
             }

@@ -51,7 +51,9 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
         }
     }
 
-    /** The engine starts no command in a container that another backup has paused. */
+    /**
+     * Takes the pause lock, because the engine cannot start a command in a container that another backup has paused.
+     */
     private ContainerCommand start() throws RuntimeFailure, InterruptedException {
         pauseLock.lockInterruptibly();
         try {

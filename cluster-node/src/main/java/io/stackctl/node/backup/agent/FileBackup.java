@@ -24,7 +24,7 @@ import java.util.concurrent.locks.Lock;
 /** Saves the files of volumes as one snapshot. */
 record FileBackup(
         ContainerRuntime runtime, EngineVolumes engine, UsedVolumes usedVolumes, Lock pauseLock, VolumeBackup command) {
-    /** The start of the tag that has the {@link TreeDigest} of a snapshot's directory. */
+    /** The prefix of the tag that holds the {@link TreeDigest} of a snapshot's directory. */
     static String treeTag(String directory) {
         return BackupSnapshot.tag("tree", directory + ":");
     }
@@ -84,7 +84,7 @@ record FileBackup(
                 Supervised.deadline(
                         BackupLimits.COPY_TIMEOUT,
                         "the local copy did not finish in " + BackupLimits.COPY_TIMEOUT.toHours() + " hours"));
-        // A volume may have been replaced meanwhile.
+        // Check the volumes again: one may have been replaced during the copy.
         var names = List.copyOf(directories().keySet());
         var tags = new ArrayList<>(command.getTagsList());
         long size = 0;

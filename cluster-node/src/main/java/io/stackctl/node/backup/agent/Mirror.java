@@ -20,11 +20,12 @@ import java.util.Set;
 /*
  * A pass deletes from the copy whatever may have changed since the previous pass began, and lets GNU cp add what is
  * missing. Changes are found by ctime, which a program cannot set. A write through mmap updates it only if the page was
- * clean, so a pass begins by syncing the file system. Where that is not known to work, the last pass copies everything.
+ * clean, so a pass begins by syncing the file system. On file systems where that is not known to work, the last pass
+ * copies everything.
  */
 /** A local copy of a directory that is in use, which can be brought up to date quickly once its writers are paused. */
 final class Mirror {
-    /** The magic numbers of ext4, XFS and btrfs. */
+    /** The magic numbers of ext4, XFS and btrfs, on which ctime is known to reflect writes through mmap. */
     private static final Set<String> TRACKING_MMAP = Set.of("ef53", "58465342", "9123683e");
 
     /** Covers coarse timestamps, and a write that has set the ctime but not yet stored its data. */
@@ -115,7 +116,7 @@ final class Mirror {
     }
 
     private void dropChanged() throws IOException, InterruptedException {
-        // This is the earlier of the two if the clock was set back.
+        // If the clock was set back, this is earlier than passStartedAt.
         var byElapsedTime = Instant.now().minusNanos(System.nanoTime() - passStartNanos);
         var since = FileTime.from(
                 Collections.min(List.of(passStartedAt, byElapsedTime)).minus(margin));

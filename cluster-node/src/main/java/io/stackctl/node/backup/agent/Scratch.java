@@ -34,7 +34,7 @@ record Scratch(Path path) implements AutoCloseable {
                 var name = String.valueOf(entry.getFileName());
                 if (NAME.matcher(name).matches() && !name.startsWith(PROCESS_PREFIX)) {
                     try (var _ = new Scratch(entry)) {
-                        // An engine that has restarted takes every directory here for a volume.
+                        // An engine that has restarted treats every directory here as a volume.
                         engine.remove(name);
                     } catch (RuntimeFailure failure) {
                         LOG.warn("cannot remove volume {}: {}", name, failure.text());
@@ -44,7 +44,10 @@ record Scratch(Path path) implements AutoCloseable {
         }
     }
 
-    /** Leaves the live data half of the space and inodes below which a disk counts as low. */
+    /**
+     * Fails unless, after {@code bytes} are written, the free space and inodes stay above half of the low-disk
+     * threshold. That reserve is for the live data.
+     */
     void requireSpace(long bytes) throws IOException {
         var disk = DiskUsage.of(path);
         if (new DiskUsage(disk.bytes(), 2 * Math.max(0, disk.freeBytes() - bytes), disk.inodes(), 2 * disk.freeInodes())
@@ -54,7 +57,7 @@ record Scratch(Path path) implements AutoCloseable {
         }
     }
 
-    /** Ends the work if space runs short, also if it is the live data that grows. */
+    /** Aborts the work if disk space runs low, even if the cause is growth of the live data. */
     <T> T runWithSpaceCheck(Supervised.Work<T> work) throws IOException, InterruptedException {
         requireSpace(0);
         return Supervised.call(work, () -> requireSpace(0));

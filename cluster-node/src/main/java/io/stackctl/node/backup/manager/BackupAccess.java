@@ -13,7 +13,10 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeUsers;
 import java.util.List;
 
-/** What a caller may do with backups. A target can be a stack, a service or a volume, so a call's rule cannot decide that. */
+/**
+ * What a caller may do with backups. A target can be a stack, a service or a volume, so the call's authorization rule
+ * cannot decide this on its own.
+ */
 record BackupAccess(Principal caller, ClusterState state) {
     /** A stack of another cluster may have the same name and another owner. */
     boolean canSee(BackupSnapshot snapshot) {
@@ -53,7 +56,7 @@ record BackupAccess(Principal caller, ClusterState state) {
         }
     }
 
-    /** Reading a snapshot's data needs the same right in its services, as far as they still exist. */
+    /** Reading a snapshot's data needs the right to {@code exec} in those of its services that still exist. */
     void requireContents(BackupSnapshot snapshot) throws StatusException {
         for (var service : state.services()) {
             if (snapshot.services().contains(service.name())) {

@@ -9,7 +9,7 @@ final class BackupLimits {
     /** The size of a repository's location, credentials and CA certificate. */
     static final int MAX_ACCESS_BYTES = 64 << 10;
 
-    /** Concurrent commands of clients. Each may run restic on the leader. */
+    /** The maximum number of concurrent client commands. Each may run restic on the leader. */
     static final int MAX_CALLS = 8;
 
     /** Scheduled backups and resumed restores that run at a time, for each repository. */
@@ -18,7 +18,7 @@ final class BackupLimits {
     /** How often the leader checks what is due. */
     static final Duration SCHEDULE_INTERVAL = Duration.ofSeconds(1);
 
-    /** How often a wait checks whether it is still needed. */
+    /** How often a waiting operation checks whether it can continue or was canceled. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** How long a command waits for another one on the same volume, node or repository. */

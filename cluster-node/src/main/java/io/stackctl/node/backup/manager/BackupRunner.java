@@ -35,7 +35,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         try {
             attempt(job, id, operation);
         } catch (StatusException failure) {
-            // A client that has left, or a new leader, is no failure of the backup.
+            // A client disconnect or a leader change is not recorded as a failure of the backup.
             operation.check();
             var error = BackupSchedule.summary(Operation.reason(failure));
             LOG.warn("{} failed: {}", description, error);

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 final class BackupScheduler implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
 
-    /** In a large cluster, the pause grows to this multiple of the time that finding the jobs takes. */
+    /** In a large cluster, the poll interval grows to this multiple of the time taken to find the jobs. */
     private static final int PAUSE_PER_WORK = 50;
 
     private static final Backoff RESTORE_BACKOFF =
@@ -130,7 +130,7 @@ final class BackupScheduler implements Runnable {
         }
         for (var job : BackupSchedule.due(operation.state(), jobs, now)) {
             var _ = start(job.repository(), Needs.of(job), threads, () -> {
-                // It may have completed between the reading of the state and the reservation.
+                // The job may have completed after the state was read and before the reservation was acquired.
                 if (!BackupSchedule.due(operation.state(), List.of(job), now).isEmpty()) {
                     runner.run(job, BackupRunner.newId(), operation);
                 }
@@ -155,7 +155,7 @@ final class BackupScheduler implements Runnable {
                     try {
                         work.run();
                     } catch (StatusException _) {
-                        // The failure is in the state, or the next leader repeats the work.
+                        // The failure is recorded in the cluster state, or the next leader repeats the work.
                     } catch (InterruptedException _) {
                         Thread.currentThread().interrupt();
                     }

@@ -23,8 +23,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Saves the cluster state and the stored images as one snapshot. The state is a file as from {@code cluster backup}, so
- * the key that nodes have for the repository does not open it.
+ * Saves the cluster state and the stored images as one snapshot. The state is saved in the encrypted file format of
+ * {@code cluster backup}, so the nodes' repository key cannot decrypt it.
  *
  * @param images this manager's directory of image layers; empty if it has no disk
  */
@@ -39,7 +39,7 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
                 .toList();
     }
 
-    /** The names of the images of which the directory lacks a layer. */
+    /** The names of the images that have a layer missing from the directory. */
     static List<String> incompleteImages(ClusterState state, Path directory) {
         return state.images()
                 .values()
@@ -81,7 +81,7 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
                 Files.deleteIfExists(file);
             }
         });
-        // A layer can also be collected during the upload.
+        // A layer can also be garbage-collected during the upload.
         missing.addAll(incompleteImages(state, layers));
         if (!missing.isEmpty()) {
             throw Refusals.refused("the state was saved without image " + missing.first()

@@ -40,7 +40,7 @@ final class OpenRepository {
                 .orElseThrow(() -> Replies.notFound("no such backup repository; see `stackctl backup repository ls`"));
     }
 
-    /** The repository of that name, or all if it is empty. */
+    /** The name of that repository, or the names of all repositories if {@code name} is empty. */
     static List<String> names(ClusterState state, String name) throws StatusException {
         if (state.backupRepositories().isEmpty()) {
             throw Refusals.refused(
@@ -76,7 +76,7 @@ final class OpenRepository {
         return new ContentVault(state.settings().contentKey().orElseThrow());
     }
 
-    /** The space keeps it apart from the name of any secret. */
+    /** The encryption context. It contains a space, so it cannot collide with the name of a secret. */
     private static String purpose(String name) {
         return "backup repository " + name;
     }

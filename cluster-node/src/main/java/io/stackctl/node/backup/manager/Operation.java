@@ -25,7 +25,9 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One backup operation on the leader. It ends when its client is gone, or when this manager's term does. */
+/**
+ * One backup operation on the leader. It is aborted when its client disconnects or this manager's term as leader ends.
+ */
 record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optional<ClientProgress> client)
         implements Guard {
     private static final Logger LOG = LoggerFactory.getLogger(Operation.class);

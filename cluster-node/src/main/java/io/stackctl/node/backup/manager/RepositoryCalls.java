@@ -94,7 +94,7 @@ final class RepositoryCalls {
                 .map(other -> "the cluster already has this repository, as " + other.name());
     }
 
-    /** New credentials must neither end the schedule nor allow deletions unnoticed. */
+    /** Replacing a repository's credentials must not silently drop its default schedule or make it read-write. */
     private static Outcome put(ClusterState state, BackupRepository added) {
         return new Outcome.Accepted(List.of(new Change.PutBackupRepository(state.backupRepositories()
                 .get(added.name())

@@ -48,7 +48,7 @@ public final class RepositoryRecovery implements AutoCloseable {
         this.staging = images.toAbsolutePath().resolveSibling("recovery-staging");
     }
 
-    /** Returns the saved state, with a restore for each volume of a node that does not return. */
+    /** Returns the saved state, with a restore for each volume of a node that does not stay in the cluster. */
     public BackupFile.Content download() throws StatusException, StoreException, IOException, InterruptedException {
         if (options.getReadOnly() && options.getKeepWorkers()) {
             throw Refusals.refused(
@@ -101,7 +101,10 @@ public final class RepositoryRecovery implements AutoCloseable {
         return new BackupFile.Content(content.label(), state.with(plan.changes()));
     }
 
-    /** The repository may have another location or other credentials by now. A drill also sends no notifications. */
+    /**
+     * Updates the repository, whose location or credentials may have changed since the backup. A recovery drill ({@code
+     * --read-only}) also makes all repositories read-only and removes the webhooks.
+     */
     private ClusterState withRepositories(ClusterState saved, String id, BackupRepositorySecrets secrets) {
         var existing = saved.backupRepositories()
                 .values()

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 final class Reservations {
     private final List<Reservation> held = new ArrayList<>();
 
-    /** The names that an operation needs for itself, and those that it can share with others. */
+    /** The names of the resources that an operation locks exclusively, and of those that it can share with others. */
     record Needs(List<String> exclusive, List<String> shared) {
         /** A node takes one backup at a time, which limits the space for mirrors. Restic prunes only an unused repository. */
         static Needs of(BackupJob job) {
@@ -44,7 +44,10 @@ final class Reservations {
             return new Needs(List.of(), List.of("repository " + name));
         }
 
-        /** A cancellation would let a task start on a directory that is about to be swapped out. */
+        /**
+         * Keeps a swap and a cancellation from overlapping: the cancellation would let a task start on a directory that
+         * is about to be swapped out.
+         */
         static Needs toSwap(List<PlannedRestore> restores) {
             return new Needs(
                     restores.stream().map(planned -> "swap " + planned.volume()).toList(), List.of());

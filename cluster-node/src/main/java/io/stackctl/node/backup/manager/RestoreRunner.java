@@ -72,7 +72,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         }
     }
 
-    /** Completes restores that are in the state. */
+    /** Completes the unfinished restores that the cluster state records. */
     void resume() throws StatusException, InterruptedException {
         var calls = new ArrayList<NodeCall>();
         try {
@@ -140,7 +140,8 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                             () -> stack(planned, snapshot)
                                     .ifPresent(stack -> command.addAllLabels(
                                             Pairs.toMessages(new TreeMap<>(Map.of(Namespace.LABEL, stack))))));
-            // A container that is not a task would make this swap fail after others have succeeded.
+            // Check early: a standalone container that uses the volume would make this swap fail after others have
+            // succeeded.
             var _ = NodeCopies.query(state, nodes, planned.node(), List.of(planned.volume()), false, guard);
             operation.step("Downloading " + describe(state, planned, snapshot));
             calls.add(nodes.open(planned.node(), VolumeCommand.newBuilder().setRestore(command), guard));
@@ -148,7 +149,10 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         }
     }
 
-    /** The stack that a volume is named after, which has the place of the backup's stack in its name. */
+    /**
+     * The stack of the restored volume: the prefix of its name that replaces the stack name in the backed-up volume's
+     * name.
+     */
     private static Optional<String> stack(PlannedRestore planned, BackupSnapshot snapshot) {
         var directory = planned.restore().directory();
         return snapshot.stacks().stream()
@@ -195,7 +199,10 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         return results;
     }
 
-    /** Waits until the slots that mount the volumes have running tasks. One that waits for other data is only reported. */
+    /**
+     * Waits until the slots that mount the volumes have running tasks. A service that waits for another volume only
+     * causes a warning.
+     */
     void awaitServices() throws StatusException, InterruptedException {
         var state = operation.state();
         var users = VolumeUsers.of(state);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 /**
  * The snapshots that a selector allows and the caller may see, oldest first.
  *
- * @param snapshots of all targets
+ * @param snapshots the matching snapshots, not yet filtered by the selector's target
  * @param failures why repositories could not be read
  */
 record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots, List<String> failures) {
@@ -76,7 +76,10 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
                 .toList();
     }
 
-    /** Fails unless the newest backup is certain. That of a new cluster may be of an empty volume with the same name. */
+    /**
+     * Fails unless all repositories were read and the target's backups come from one cluster. Otherwise the newest
+     * backup could be a new cluster's backup of an empty volume with the same name.
+     */
     SnapshotSelection unambiguous() throws StatusException {
         if (!failures.isEmpty()) {
             throw Refusals.refused(failures.getFirst()

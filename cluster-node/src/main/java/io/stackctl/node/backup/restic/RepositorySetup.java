@@ -14,7 +14,7 @@ import javax.crypto.spec.PBEKeySpec;
 
 /** Opens or initializes a repository, and gives it a key for the nodes. The passphrase also encrypts the cluster state, so nodes must not learn it. */
 record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
-    /** Part of the stored format: another value gives another password. */
+    /** The PBKDF2 iteration count. It is part of the stored format: changing it changes the nodes' password. */
     private static final int ROUNDS = 600_000;
 
     private static final int KEY_BITS = 256;

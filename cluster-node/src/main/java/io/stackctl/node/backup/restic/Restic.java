@@ -41,6 +41,7 @@ public final class Restic {
 
     private enum Source {
         IMMUTABLE,
+        /** The files do not change during the backup, but may have changed since the last one. */
         STILL,
         LIVE
     }
@@ -122,7 +123,10 @@ public final class Restic {
                 .orElseThrow(Restic::unexpectedOutput);
     }
 
-    /** Saves entries of the directory as {@code /NAME}, and returns the snapshot's ID. It reads every file, whatever its times say. */
+    /**
+     * Saves entries of the directory as {@code /NAME}, and returns the snapshot's ID. It reads every file, regardless
+     * of its timestamps.
+     */
     public String backup(Path directory, List<String> names, List<String> tags)
             throws IOException, InterruptedException {
         return backup(directory, names, tags, Source.STILL);
@@ -145,7 +149,10 @@ public final class Restic {
         return save(new ResticProcess(access, limits.transfer(), directory, List.of(), ""), names, tags, source);
     }
 
-    /** Saves directories that are in use, each under its key. Restic cannot rename, so they are mounted in {@code scratch}, visible only to it. */
+    /**
+     * Saves directories that are in use, each under its key. Restic cannot rename paths, so the directories are
+     * bind-mounted under {@code scratch}, in restic's own mount namespace.
+     */
     public String backupLive(Path scratch, Map<String, Path> directories, List<String> tags)
             throws IOException, InterruptedException {
         var launcher =
@@ -182,7 +189,10 @@ public final class Restic {
         return id;
     }
 
-    /** The final warning shows that no message was cut off. */
+    /**
+     * Whether the only errors are for files that were deleted during the backup. Restic's final warning proves that the
+     * messages were not truncated.
+     */
     private static boolean onlyVanished(String messages) {
         var others = messages.lines()
                 .filter(line -> !line.isBlank() && !line.endsWith("no such file or directory"))
@@ -190,7 +200,10 @@ public final class Restic {
         return others.size() == 1 && others.getFirst().startsWith("Warning: ");
     }
 
-    /** Removal fails in an append-only repository, and while another backup runs. */
+    /**
+     * Removes an incomplete snapshot, or marks it as incomplete if removal fails, as it does in an append-only
+     * repository and while another backup runs.
+     */
     private void revoke(String id) throws IOException, InterruptedException {
         try {
             transfer.run("forget", id);

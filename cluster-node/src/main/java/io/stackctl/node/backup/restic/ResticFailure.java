@@ -11,7 +11,10 @@ final class ResticFailure extends IOException {
     private static final long serialVersionUID = 1;
     private static final int EXIT_NOT_FOUND = 127;
 
-    /** Restic before 0.17 has one exit code for all of these, and asks whether there is a repository after any error. */
+    /**
+     * Restic before 0.17 has one exit code for all of these, and prints the same hint about a missing repository after
+     * any error.
+     */
     enum Reason {
         PASSWORD("wrong password or no key found", "check the passphrase"),
         LOCKED(

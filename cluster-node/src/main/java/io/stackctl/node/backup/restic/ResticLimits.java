@@ -15,10 +15,10 @@ record ResticLimits(Duration query, Duration transfer, Duration lock) {
 
     static final Duration COMMAND_TIMEOUT = Duration.ofDays(2);
 
-    /** The time to remove its lock after an interrupt. */
+    /** How long restic gets to remove its lock after an interrupt. */
     static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The memory for a list of snapshots. */
+    /** The memory limit for a list of snapshots. */
     static final long MAX_LISTING_BYTES = 64 << 20;
 
     static final int MAX_OUTPUT_BYTES = 1 << 20;

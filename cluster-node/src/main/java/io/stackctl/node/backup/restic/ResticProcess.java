@@ -21,11 +21,14 @@ import java.util.regex.Pattern;
  * Runs one restic command.
  *
  * @param stallTimeout how long it may make no progress
- * @param launcher a command that runs its remaining arguments, or nothing
+ * @param launcher a wrapper command that runs its remaining arguments; empty for none
  * @param input its stdin
  */
 record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory, List<String> launcher, String input) {
-    /** Java encodes the environment in the locale's character set, which would silently alter a passphrase. */
+    /**
+     * Passes the location and passphrase through stdin. Java encodes the environment in the locale's character set,
+     * which would silently alter a passphrase.
+     */
     private static final String SCRIPT = """
     IFS= read -r RESTIC_REPOSITORY && IFS= read -r RESTIC_PASSWORD || exit
     export RESTIC_REPOSITORY RESTIC_PASSWORD
@@ -83,7 +86,7 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
                 stdin.write(String.join("\n", AccessRules.location(access), access.getPassword(), input)
                         .getBytes(StandardCharsets.UTF_8));
             } catch (IOException _) {
-                // The result has the reason.
+                // The process has exited; its result reports why.
             }
             var progress = new StallCheck(restic.process(), stallTimeout);
             var deadline = Supervised.deadline(

@@ -13,12 +13,15 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.json.JsonMapper;
 
-/** Parses the output of {@code restic snapshots --json} in bounded memory. Every writer of the repository controls it. */
+/**
+ * Parses the output of {@code restic snapshots --json} in bounded memory. Anyone who can write to the repository
+ * controls that output.
+ */
 final class SnapshotList {
     private static final int OBJECT_BYTES = 100;
     private static final int REFERENCE_BYTES = 8;
 
-    /** Most tags repeat. */
+    /** Interned strings, because most tags repeat. */
     private final Map<String, String> strings = new HashMap<>();
 
     private long bytes;

@@ -37,7 +37,7 @@ final class StallCheck {
                     .mapToLong(line -> Long.parseLong(line.substring("rchar: ".length())))
                     .sum();
         } catch (IOException _) {
-            // The process has ended, or the kernel does not count.
+            // The process has ended, or the kernel has no I/O accounting.
             return false;
         }
         var used = process.info().totalCpuDuration().orElse(cpu);

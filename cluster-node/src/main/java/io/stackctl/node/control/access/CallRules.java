@@ -49,8 +49,9 @@ final class CallRules {
     }
 
     /**
-     * Whether a permitted call is logged. A waiting CLI and the other managers request a diagnosis by themselves, and it
-     * contains no key or user data. The method decides this, and nothing that a client sends, so a client cannot hide a call.
+     * Whether a permitted call is logged. Diagnoses are not: a waiting CLI and the other managers request them
+     * automatically, and they contain no key or user data. This depends only on the method, not on anything that a
+     * client sends, so a client cannot hide a call.
      */
     static boolean isAudited(CallRule<?> rule) {
         return rule.minRole() == Grant.Role.ADMIN && !rule.method().equals(ControlGrpc.getDiagnoseMethod());
@@ -177,7 +178,10 @@ final class CallRules {
                 imageWrite(ImagesGrpc.getRemoveImageMethod(), request -> request.getStack()));
     }
 
-    /** A shared image changes what a name means in every stack. */
+    /**
+     * Writing an image without a stack needs the admin role, because it changes what the image name refers to in every
+     * stack.
+     */
     private static <Q> CallRule<Q> imageWrite(MethodDescriptor<Q, ?> method, Function<Q, String> stack) {
         return new CallRule<>(
                 method,

@@ -88,7 +88,10 @@ final class ContentListings {
         return message.build();
     }
 
-    /** The retained versions of a few archives would exceed the size of a message, so only a lookup returns their content. */
+    /**
+     * The retained versions of a few archives would exceed the message size limit, so only a lookup by name or ID
+     * returns their content.
+     */
     private static ContentSummaryMessage listingSummary(ClusterState state, StoredConfig config) {
         var summary = summary(state, config);
         return ArchiveConfigs.isArchive(config.version())

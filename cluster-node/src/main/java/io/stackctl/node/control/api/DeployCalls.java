@@ -91,7 +91,7 @@ final class DeployCalls {
                 : plan;
     }
 
-    /** Returns warnings. The planner's reasons for a refusal take precedence over a missing source. */
+    /** Returns warnings. The planner's reasons for a refusal take precedence over a missing bind mount source. */
     private List<String> checkBinds(DeployRequest message, StackSpec stack, Supplier<Planned> plan)
             throws StatusException, InterruptedException {
         var findings = bindFindings(message, stack);

@@ -89,8 +89,8 @@ final class DeployRequests {
     }
 
     /**
-     * An older CLI uploads every bound directory that has files, even if it has a volume. Only a current CLI labels a project's
-     * services to keep their anonymous volumes.
+     * An older CLI uploads every bind-mounted directory that has files, even one that is stored in a volume. It is
+     * recognized by a missing label: only a current CLI labels a project's services to keep their anonymous volumes.
      */
     static void refuseOlderClient(List<ServiceSpec> requested, List<ServiceSpec> running) throws DecodeException {
         for (var spec : requested) {

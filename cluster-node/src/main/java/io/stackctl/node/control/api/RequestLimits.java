@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Applies {@link SpecLimits} to the requests of both APIs, before a registry, a node or the control loop works on them. */
+/**
+ * Applies {@link SpecLimits} to the requests of the gRPC API and the Docker Engine API, before a registry, a node or
+ * the control loop works on them.
+ */
 final class RequestLimits {
     private RequestLimits() {}
 

@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 /**
  * Computes the desired node states so that a bug affects only the workload that triggers it. Not thread-safe.
  *
- * <p>A bug in the views of one service leaves its previous views in place. A bug in a view that services share is
- * traced to workloads by bisection, and they are left out of that view; every transaction then costs a full
- * computation.
+ * <p>Desired node states are built from views, which are data derived from the cluster state. A bug in the views of one
+ * service leaves its previous views in place. A bug in a view that services share is traced to workloads by bisection,
+ * and they are left out of that view; every transaction then costs a full computation.
  */
 public final class ContainedNodeStates {
     private final Quarantines quarantines;

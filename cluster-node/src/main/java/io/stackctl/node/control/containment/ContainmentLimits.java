@@ -12,7 +12,7 @@ public final class ContainmentLimits {
     /** How often the leader retries a workload that failed in the reconciler. */
     public static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
-    /** Workloads that are retried in one turn of the control loop. */
+    /** Workloads that are retried in one iteration of the control loop. */
     public static final int RETRIES_PER_TURN = 16;
 
     /** How often the same bug is logged. */

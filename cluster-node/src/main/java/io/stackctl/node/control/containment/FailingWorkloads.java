@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds the workloads that make a computation fail, by bisection. Each trial includes everything that has passed so far, so
- * the search also finds a failure that needs two workloads, and what remains has passed together.
+ * Finds the workloads that make a computation fail, by bisection. Each trial includes everything that has passed so
+ * far, so the search also finds a failure that needs two workloads, and the remaining workloads are known to pass
+ * together.
  */
 public final class FailingWorkloads<E extends Exception> {
 

@@ -89,7 +89,7 @@ public final class Quarantines {
         }
     }
 
-    /** A request changes the workload in that revision, so it is tried again. */
+    /** Records that a request changes the workload in that revision, and lifts its quarantine. */
     public synchronized void changed(Workload workload, Revision revision) {
         changedIn.put(workload, revision);
         lift(workload);

@@ -130,7 +130,10 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
             Thread.ofVirtual().name("command-wait").start(() -> failAfterTimeout(state, node));
         }
 
-        /** A shell in a privileged container that an admin deployed would be root on its node. */
+        /**
+         * Refuses access to a container that the caller may not deploy: a shell in a privileged container that an admin
+         * deployed would be root on its node.
+         */
         private Task requireAccess(ClusterState state, Task task) throws StatusException {
             var refusal = PolicyRefusals.ofAccess(principal.grant(), state, state.spec(task.spec()));
             if (refusal.isPresent()) {

@@ -129,7 +129,7 @@ final class Relay<Q, R> extends ServerCall.Listener<Q> {
         }
 
         /**
-         * Until {@code onward} is set, this callback only signals that the call has started, and nothing may be
+         * Until {@code outgoing} is set, this callback only signals that the call has started, and nothing may be
          * requested from the caller.
          */
         @Override

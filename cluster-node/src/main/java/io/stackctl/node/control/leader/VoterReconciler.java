@@ -86,7 +86,10 @@ public final class VoterReconciler implements AutoCloseable {
         };
     }
 
-    /** Attempts are spaced out, because no write is accepted during one. */
+    /**
+     * Transfers leadership if this manager's disk is full. Attempts are rate-limited, because no write is accepted
+     * during a transfer.
+     */
     private void transferLeadership(ClusterState state, Quorum group) throws InterruptedException {
         var successor = VoterPlan.successor(state, group.responsiveVoters(), self);
         if (successor.isPresent() && System.nanoTime() - nextTransferAt >= 0) {

@@ -24,7 +24,7 @@ final class ChangeScope {
         var after = before.with(changes);
         return changes.stream()
                 .flatMap(change -> Stream.of(
-                        // Whether a standalone object may be adopted is a question for the spec policy.
+                        // Whether a standalone object may be adopted is decided by the spec policy.
                         stack(before, change)
                                 .filter(stack ->
                                         !stack.isEmpty() || stack(after, change).isEmpty()),

@@ -65,7 +65,7 @@ final class ContainedReconciler {
         reconciler = reconcilers.get();
     }
 
-    /** When quarantined workloads need the next turn: for a retry, or for the timeout of a removal. */
+    /** When the control loop must next run for quarantined workloads: for a retry, or for the timeout of a removal. */
     Optional<Instant> wakeAt(Instant now) {
         return quarantines.workloads().isEmpty()
                 ? Optional.empty()

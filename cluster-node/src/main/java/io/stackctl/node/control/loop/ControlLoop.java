@@ -125,7 +125,10 @@ public final class ControlLoop implements AutoCloseable {
         return term;
     }
 
-    /** Returns the time on which the times in the state are based, or empty if this manager is not the leader. */
+    /**
+     * Returns the time on the leader's clock, which timestamps in the cluster state use, or empty if this manager is
+     * not the leader.
+     */
     public Optional<Instant> leaderTime() {
         return leaderClock.map(LeaderClock::now);
     }

@@ -11,7 +11,10 @@ import java.util.function.LongSupplier;
  * changes. Cron schedules follow the wall clock, through {@link #wallOffset}.
  */
 final class LeaderClock {
-    /** Smaller differences arise from reading two clocks one after the other. */
+    /**
+     * The smallest change of the offset that counts as a wall clock adjustment. Smaller differences arise from reading
+     * two clocks one after the other.
+     */
     private static final Duration MIN_STEP = Duration.ofMillis(500);
 
     private final InstantSource wallClock;

@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * A turn takes the queued messages, computes one transaction from the state that the previous turn left, proposes it,
- * waits for the result and notifies the waiters. Only one proposal is ever in flight, so no change is computed from
- * speculative state. A rejected transaction (unreadable or too large) must not block other work, so its messages are
- * retried in halves, without the leader's own changes. This isolates the message that the Raft log rejects, and only
- * that message fails: a request gets an error, and a node's report is dropped. If the reconciler's own changes are
- * rejected, their workload is quarantined. Any other rejection that involves no message terminates the process, which
- * would otherwise propose the same transaction forever.
+ * A turn (one iteration of the control loop) takes the queued messages, computes one transaction from the state that
+ * the previous turn left, proposes it, waits for the result and notifies the waiters. Only one proposal is ever in
+ * flight, so no change is computed from speculative state. A rejected transaction (unreadable or too large) must not
+ * block other work, so its messages are retried in halves, without the leader's own changes. This isolates the message
+ * that the Raft log rejects, and only that message fails: a request gets an error, and a node's report is dropped. If
+ * the reconciler's own changes are rejected, their workload is quarantined. Any other rejection that involves no
+ * message terminates the process, which would otherwise propose the same transaction forever.
  */
 /** This manager's work during one term as leader. Used only by the control loop's thread. */
 final class Leadership {
@@ -96,7 +96,7 @@ final class Leadership {
     }
 
     /**
-     * Processes the messages and reconciles once. Must not be called while a previous turn is {@link #hasRemainder}.
+     * Processes the messages and reconciles once. Must not be called while {@link #hasRemainder} is true.
      *
      * @return when to run the next turn if no message arrives; empty for never
      */
@@ -175,7 +175,10 @@ final class Leadership {
         return refused.map(_ -> Bug.described("the Raft log rejected the reconciler's changes"));
     }
 
-    /** Finishes the removals that the reconciler does not, and copies the quarantines into the state. */
+    /**
+     * Finishes the removals that the reconciler skips, in safe mode or for quarantined workloads, and copies the
+     * quarantines into the state.
+     */
     private void updateQuarantines(LoopIteration iteration) {
         if (safeMode) {
             iteration.add("remove in safe mode", Teardown.immediately(iteration.draft()));

@@ -46,14 +46,14 @@ final class LoopIteration {
 
     void add(String reason, List<Change> added) {
         if (!added.isEmpty()) {
-            // First, so that an exception leaves the turn as it was.
+            // Update the draft first, so that an exception leaves the iteration unchanged.
             draft = draft.with(added);
             reasons.add(reason);
             changes.addAll(added);
         }
     }
 
-    /** Adds a request's changes with their verified caller, if every manager can read that. */
+    /** Adds a request's changes with their verified caller, if the log format can store the caller. */
     void add(String reason, List<Change> added, String caller) {
         if (caller.isEmpty() || added.isEmpty() || before.settings().format() < Grant.FORMAT) {
             add(reason, added);

@@ -9,7 +9,10 @@ public final class LoopLimits {
     /** Capacity of the control loop's queue, with room for a report and an acknowledgement from every node. Senders block while it is full. */
     public static final int QUEUE_CAPACITY = 8192;
 
-    /** Maximum messages per turn, and therefore per transaction. Those about the progress of updates change no state and do not count. */
+    /**
+     * Maximum messages per turn (control loop iteration), and therefore per transaction. {@code RevisionApplied} and
+     * {@code UpdateDelayed} messages change no state and do not count.
+     */
     public static final int MESSAGES_PER_TURN = 1024;
 
     /**

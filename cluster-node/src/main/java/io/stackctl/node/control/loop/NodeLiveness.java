@@ -221,8 +221,9 @@ final class NodeLiveness {
     }
 
     /**
-     * While all nodes of a large cluster connect to a new leader, probes are late and new sessions break. A node is
-     * then waited for until a probe has failed, and none has succeeded recently.
+     * While all nodes of a large cluster connect to a new leader, probes are late and new sessions break. The leader
+     * therefore does not mark a node down during that time unless its latest probe failed and no probe has succeeded
+     * recently.
      */
     private Instant reconnectDeadline(ClusterState state, Node node, Duration timeout) {
         if (state.nodes().size() < NodeLimits.LARGE_CLUSTER) {
@@ -235,7 +236,10 @@ final class NodeLiveness {
         return last == null ? termStart : Collections.min(List.of(last.plus(timeout), reconnectWindowEnd(state)));
     }
 
-    /** How long the nodes need to reconnect depends on the leader's speed, so the time grows while they keep connecting. */
+    /**
+     * How long the nodes need to reconnect depends on the leader's speed, so the window is extended while they keep
+     * connecting.
+     */
     private Instant reconnectWindowEnd(ClusterState state) {
         int nodes = state.nodes().size();
         return later(

@@ -22,7 +22,7 @@ final class NodeReports {
         return state.nodes().get(id).stream()
                 .map(node -> node.with(mergeHello(node.description(), description), now)
                         .with(new Node.NodeStatus(Node.State.READY, Lag.of(node).message(), address), now))
-                // A daemon that was downgraded would never end its conditions.
+                // A daemon that was downgraded to a version without conditions would never clear them.
                 .map(node -> description.formats() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
                 // Every node reconnects after a leader change, and each changed node makes the reconciler examine its
                 // services.
@@ -74,7 +74,7 @@ final class NodeReports {
                 .toList();
     }
 
-    /** The leader's clock dates a condition, because the node's clock may be the problem. */
+    /** A condition's start time comes from the leader's clock, because the node's clock may be the problem. */
     static List<Change> conditionsReported(ClusterState state, NodeId id, ConditionReport report, Instant now) {
         var node = state.nodes().get(id);
         if (node.isEmpty() || state.settings().format() < NodeCondition.FORMAT) {

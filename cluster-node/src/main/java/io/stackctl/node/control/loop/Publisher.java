@@ -51,7 +51,10 @@ public final class Publisher implements Store.Listener {
     private final ContainedNodeStates containedStates;
     private final TermStartState termStart = new TermStartState();
 
-    /** False while {@link #nodeStates} holds only the state: in safe mode, or after a bug that belongs to no service. */
+    /**
+     * False while {@link #nodeStates} holds only the cluster state, without desired node states: in safe mode, or after
+     * a bug that belongs to no service.
+     */
     private volatile boolean hasNodeStates;
 
     /** Used only by the store's thread. */
@@ -195,7 +198,7 @@ public final class Publisher implements Store.Listener {
             quarantines().startLeading();
             if (hasNodeStates) {
                 containedStates.reportFailing(state());
-                // The substitutes for a quarantined workload differ between managers.
+                // Nodes cannot resume during a quarantine: the fallback views of that workload differ between managers.
                 if (quarantines().workloads().isEmpty() && state().quarantines().isEmpty()) {
                     termStart.termStarted(nodeStates, lastChanges);
                 }

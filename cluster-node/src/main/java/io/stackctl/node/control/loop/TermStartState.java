@@ -14,23 +14,23 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /*
- * Followers compute the same desired node states as the leader. If nothing concerned a node between its last update and
- * the start of this term, this manager therefore knows what the node has, and can send only the changes since then.
+ * Followers compute the same desired node states as the leader. If no change affected a node between its last update
+ * and the start of this term, this manager therefore knows what the node has, and can send only the changes since then.
  */
 /** The desired node states at the start of this manager's term, from which nodes resume. Only the store's thread updates it. */
 public final class TermStartState {
-    /** Keeping an old state costs memory, and the nodes that were up have reconnected by then. */
+    /** How long the state is kept. It costs memory, and the nodes that were up have reconnected by then. */
     private static final Duration RETENTION = Duration.ofMinutes(10);
 
     /** A node whose last update is more revisions ago than this gets its complete state. */
     private static final int REMEMBERED_REVISIONS = 16_384;
 
-    /** Another build may derive other desired states. */
+    /** Identifies this build in resume points, because another build may derive different desired states. */
     private static final String ORIGIN = Build.CURRENT.toString();
 
     /**
      * The times of the latest revisions, indexed by revision. A restore or a recovery from loss of quorum reuses
-     * revisions, so only the time shows that a point belongs to this history.
+     * revisions, so only the timestamp shows that a resume point belongs to this history.
      */
     private final long[] times = new long[REMEMBERED_REVISIONS];
 
@@ -66,7 +66,10 @@ public final class TermStartState {
                 .build();
     }
 
-    /** Returns the desired state that the node received at that point, if this manager is sure of it. */
+    /**
+     * Returns the desired state that the node received at that resume point, if this manager can determine it with
+     * certainty.
+     */
     public Optional<NodePicture> find(NodeId node, ResumePoint point) {
         return start.filter(known -> known.follows(point))
                 .flatMap(known -> Optional.of(known.nodeStates.picture(node))

@@ -62,8 +62,8 @@ final class NotificationBodies {
     }
 
     /**
-     * A code span turns off formatting, and the entities turn off Slack's links and mentions. Compatible services also find a plain
-     * {@code @name}, so a zero-width space breaks that.
+     * A code span turns off formatting, and the entities turn off Slack's links and mentions. Slack-compatible services
+     * also treat a plain {@code @name} as a mention, which a zero-width space prevents.
      */
     private static String slackLiteral(String line) {
         return "`"

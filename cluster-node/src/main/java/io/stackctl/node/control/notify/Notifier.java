@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
 public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
-    /** In a large cluster, the pause grows to this multiple of the time that finding the problems takes. */
+    /** In a large cluster, the poll interval grows to this multiple of the time taken to find the problems. */
     private static final int PAUSE_PER_WORK = 50;
 
     private final Supplier<ClusterState> state;

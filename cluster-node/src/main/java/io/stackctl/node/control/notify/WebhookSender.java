@@ -41,7 +41,7 @@ final class WebhookSender {
                 .orElseThrow(() -> new IllegalStateException("an initialized cluster has a content key")));
     }
 
-    /** Cannot collide with a secret name. */
+    /** The encryption context, which cannot collide with a secret name. */
     private static String label(String name) {
         return "webhook/" + name;
     }

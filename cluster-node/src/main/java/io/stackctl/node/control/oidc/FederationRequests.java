@@ -120,7 +120,7 @@ final class FederationRequests {
                 return refused(
                         RequestError.Kind.DENIED, "Permission denied: trust rule " + rule.name() + " was removed");
             }
-            // The token may have expired since it was verified, and the record of its use with it.
+            // The token may have expired since it was verified, and the record of its use expires at the same time.
             if (!context.now().isBefore(usableUntil)) {
                 return refused(
                         RequestError.Kind.DENIED,

@@ -14,7 +14,7 @@ final class IssuerException extends Exception {
         this.throttled = throttled;
     }
 
-    /** Whether the issuer was not asked, because it was asked a moment ago. */
+    /** Whether the request to the issuer was skipped because of the rate limit. */
     boolean throttled() {
         return throttled;
     }
