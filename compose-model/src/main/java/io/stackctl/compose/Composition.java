@@ -94,7 +94,7 @@ final class Composition {
                         : file);
     }
 
-    /** The context for work on merged files. */
+    /** Returns the context for the phases that run after merging. */
     Context context(String directory, Environment environment) {
         return new Context(ComposeVersion.LATEST, reading, directory, environment, files, diagnostics);
     }

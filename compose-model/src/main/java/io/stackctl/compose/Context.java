@@ -8,7 +8,7 @@ import io.stackctl.yaml.Yaml;
 import java.util.Optional;
 
 /**
- * The inputs that a {@link Form} needs besides its value.
+ * The inputs that a {@link Form} needs besides the value to normalize.
  *
  * @param directory the absolute base directory for relative paths in all files
  */

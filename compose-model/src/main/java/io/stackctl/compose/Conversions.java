@@ -113,7 +113,7 @@ final class Conversions {
                 .orElseGet(() -> new TypeMismatch(kind.get().text));
     }
 
-    /** Whether the text is a number or a boolean for some key. */
+    /** Whether the text could be converted to a number or a boolean, if its key requires one. */
     static boolean mayConvert(String text) {
         return text.length() <= MAX_NUMBER_LENGTH
                 && (value(Kind.REAL, text).isPresent()

@@ -68,7 +68,10 @@ final class DependencyForm {
         return lists ? Merger.deepMerge(base, override) : Merger.deepMerge(mapping(base), mapping(override));
     }
 
-    /** Adds the dependency that another key implies, unless the service already has one on that service. */
+    /**
+     * Adds a {@code service_started} dependency on {@code other}, as keys such as {@code links} imply, unless the
+     * service already depends on it.
+     */
     static Yaml.Mapping withStarted(Yaml.Mapping service, String other, Span span) {
         Yaml.Mapping existing = service.get(KEY)
                 .map(declared -> (Yaml.Mapping) mapping(declared))

@@ -30,7 +30,7 @@ final class EnvFileComparison {
                 .noneMatch(note -> note.code() == Code.INVALID_ENV_FILE);
     }
 
-    /** {@code lines}: the file as docker stack reads it. */
+    /** {@code lines} is the file as docker stack reads it. */
     void warn(List<EnvFile.Line> lines, byte[] content, Function<String, Optional<String>> variables) {
         Map<Integer, String> compose = new HashMap<>();
         DotEnv.parse(0, path, content, variables).lines().forEach(line -> compose.put(line.lineNumber(), line.value()));
@@ -40,7 +40,10 @@ final class EnvFileComparison {
                 .forEach(this::warn);
     }
 
-    /** Where Compose rejects the line it has no other value, except that a quoted value is always worth a warning. */
+    /**
+     * If Compose rejects the line, there is no value to compare, so the line counts as different only if its value is
+     * quoted.
+     */
     private static boolean differs(EnvFile.Line line, Optional<String> compose) {
         if (line.value().isEmpty()) {
             return compose.isPresent() && line.name().contains(":");

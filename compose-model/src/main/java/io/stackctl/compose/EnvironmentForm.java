@@ -89,8 +89,9 @@ final class EnvironmentForm {
     }
 
     /**
-     * A bare name takes any variable of that name. An empty value stays empty in Compose, but docker stack fills it from the process
-     * environment, and deployed files rely on that. Neither fills it from {@code .env}.
+     * A name without a value inherits the variable of that name, from the process environment or {@code .env}. An empty
+     * value stays empty in Compose, but docker stack fills it from the process environment, and deployed files rely on
+     * that. Neither fills an empty value from {@code .env}.
      */
     private static Yaml fromClient(String name, Yaml value, Context context) {
         Optional<String> written = Forms.print(value);
@@ -111,7 +112,7 @@ final class EnvironmentForm {
         return found.<Yaml>map(text -> Yaml.Scalar.text(text, value.span())).orElse(value);
     }
 
-    /** Gives variables without a value that of the environment, and drops those that are not set there. */
+    /** Fills in variables without a value from the environment, and drops those that are not set there. */
     static Yaml.Mapping withInheritedValues(Yaml.Mapping variables, Context context) {
         List<Yaml.Entry> entries = new ArrayList<>();
         variables

@@ -103,7 +103,7 @@ final class Forms {
         return size(value, context).map(bytes -> Yaml.Scalar.number(Long.parseLong(textOrEmpty(bytes)), value.span()));
     }
 
-    /** The form of a key that is unknown outside of {@link Reading#PROJECT}. */
+    /** Wraps the normalizer of a key that is supported only for {@link Reading#PROJECT}. */
     record ProjectOnly(Form form) implements Form {
         @Override
         public Optional<Yaml> apply(Yaml value, Context context) {
@@ -111,7 +111,7 @@ final class Forms {
         }
     }
 
-    /** Wraps the form of a key that Docker silently drops. */
+    /** Wraps the normalizer of a key that Docker silently drops. */
     static Form stackctlOnly(Form form) {
         return (value, context) -> {
             if (context.reading() != Reading.PEER) {
@@ -193,7 +193,7 @@ final class Forms {
                 : Optional.empty();
     }
 
-    /** A list whose items have the given form; omitted if empty. */
+    /** A list whose items are normalized by {@code item}; omitted if empty. */
     static Form list(Form item) {
         return (value, context) -> {
             if (!(value instanceof Yaml.Sequence sequence)) {

@@ -60,7 +60,9 @@ final class HookForm {
         return new Hooks(bind(service, PRE_START), bind(service, "post_start"), bind(service, "pre_stop"));
     }
 
-    /** A hook that names the service's image gets the same version of it as the service, also if it is built. */
+    /**
+     * A hook that names the service's image gets the same version of it as the service, even if that image is built.
+     */
     private static List<Hooks.Hook> bind(ValueReader service, String key) {
         return service.mappings(key).stream()
                 .map(hook -> new Hooks.Hook(

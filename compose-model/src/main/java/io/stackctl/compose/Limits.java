@@ -31,7 +31,7 @@ public final class Limits {
     /** The maximum number of ports in all ranges of one file: every TCP and every UDP port. */
     static final int MAX_RANGE_PORTS_PER_FILE = 2 * MAX_PORTS_PER_RANGE;
 
-    /** The longest chain of services that borrow mounts from each other. */
+    /** The longest chain of services that inherit mounts through {@code volumes_from}. */
     static final int MAX_VOLUMES_FROM_DEPTH = 20;
 
     /** The maximum number of mounts that one {@code volumes_from} entry copies. */

@@ -139,7 +139,8 @@ final class MountForms {
         if (context.reading() != Reading.PROJECT) {
             return Optional.of(mount.with("source", Yaml.Scalar.text(resolved, span)));
         }
-        // Only the written form shows whether a path means the project's files or the node's.
+        // Keep the original source: only the path as written shows whether it refers to the project's files or the
+        // node's.
         Yaml.Mapping bind = mount.with("source", new Yaml.Scalar(new ScalarValue.Text(resolved), span, source));
         return Optional.of(absolute ? bind : withCreateHostPath(bind));
     }

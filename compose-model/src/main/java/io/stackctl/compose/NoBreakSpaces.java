@@ -14,11 +14,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Names the no-break space behind an error. Text copied from a web page often has one, YAML does not treat it as white space, and the
- * resulting error can be of any kind and looks wrong to a reader who sees a space.
+ * Extends an error message to point out the no-break space that caused it. Text copied from a web page often has one,
+ * YAML does not treat it as white space, and the resulting error can be of any kind and looks wrong to a reader who
+ * sees a space.
  */
 final class NoBreakSpaces {
-    /** In the indentation, after a list dash, around a key's colon, or after a one-word value. */
+    /**
+     * Matches a no-break space in the indentation, after a list dash, around a key's colon, or after a one-word value.
+     */
     private static final Pattern MISPLACED =
             Pattern.compile("[ -]*+(?:[\\w./-]++ *+(?:: *+)?[\\w./:-]*+)?([\\u00a0\\u2007\\u202f])");
 

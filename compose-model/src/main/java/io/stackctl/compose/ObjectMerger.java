@@ -31,7 +31,7 @@ final class ObjectMerger {
     /** @param section the section name, such as {@code volumes} */
     Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
         Yaml.Mapping merged = definition(section, key, base, override);
-        // A backup policy is replaced as a whole, also by `false`, and is kept when the volume becomes external.
+        // A backup policy is replaced as a whole, even by `false`, and is kept when the volume becomes external.
         return override.get(BackupForm.KEY)
                 .or(() -> base.get(BackupForm.KEY))
                 .filter(_ -> section.equals("volumes"))

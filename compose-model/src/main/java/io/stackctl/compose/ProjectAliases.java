@@ -19,7 +19,7 @@ final class ProjectAliases {
     /** The new aliases, by service and then by network. */
     private final Map<String, Map<String, List<Located<String>>>> aliases = new HashMap<>();
 
-    /** The service that a link's name stands for, by network and name. */
+    /** The target service of each link alias, by network and alias. */
     private final Map<List<String>, String> linked = new HashMap<>();
 
     private final Map<String, Integer> nameCounts = new HashMap<>();
@@ -149,7 +149,10 @@ final class ProjectAliases {
                 byService.span());
     }
 
-    /** A service name cannot contain a dot. If the other spelling could be another service's, the name is refused later. */
+    /**
+     * A service name cannot contain a dot. Dots become dashes, unless that would collide with another service's name;
+     * then the name is left unchanged and is rejected later.
+     */
     private String clusterName(String name) {
         if (name.indexOf('.') < 0) {
             return name;

@@ -25,7 +25,10 @@ final class ProjectDefaults {
                 expose(pullPolicy(networkMode(healthcheck(restartWith(restart(name, service))))), context), context);
     }
 
-    /** Compose does not restart a container unless the file says so. Jobs and schedules keep their own defaults. */
+    /**
+     * Compose does not restart a container unless the file sets a restart policy. Jobs and schedules keep their own
+     * defaults.
+     */
     private static Yaml.Mapping restart(Yaml.Key name, Yaml.Mapping service) {
         ValueReader reader = ValueReader.of(service);
         ValueReader deploy = reader.section("deploy");

@@ -37,7 +37,7 @@ final class ProjectForms {
 
     private ProjectForms() {}
 
-    /** Returns the forms of a stack with those of a project laid over them. */
+    /** Returns the normalizers for a stack, overridden by those for a project. */
     static Map<String, Form> overlay(Map<String, Form> stackForms) {
         Map<String, Form> keys = new HashMap<>(stackForms);
         keys.putAll(KEYS);
@@ -51,7 +51,10 @@ final class ProjectForms {
                 .or(() -> Optional.of(new Yaml.Sequence(isNull ? List.of() : ifEmpty, value.span())));
     }
 
-    /** The files are read after merging, so each path must keep the directory of its own file. */
+    /**
+     * The files are read after merging, so each path is resolved now, against the directory of the compose file that
+     * declares it.
+     */
     private static Optional<Yaml> envFiles(Yaml value, Context context) {
         Form file = (item, _) -> {
             Yaml.Mapping longForm = ValueReader.asMapping(item)
@@ -68,7 +71,7 @@ final class ProjectForms {
         return Forms.print(value).map(path -> Yaml.Scalar.text(context.local(path), value.span()));
     }
 
-    /** The engine takes the content of a seccomp profile; the path is one of this host. */
+    /** The engine takes the content of a seccomp profile, so the file is read here, on the CLI's host. */
     private static Optional<Yaml> securityOption(Yaml value, Context context) {
         String[] parts = Forms.textOrEmpty(value).split("[:=]", 2);
         if (parts.length < 2

@@ -52,7 +52,7 @@ final class ProjectNamespaces {
             Optional<String> owner = owner(name, kind, mode.get());
             if (owner.isPresent()) {
                 joins.add(new Join(name, kind, owner.get(), span));
-                // The cluster's name of a service has no dots.
+                // In the cluster, dots in a service name are replaced with dashes.
                 Yaml label = Yaml.Scalar.text(owner.get().replace('.', '-'), span);
                 result = DependencyForm.withStarted(
                         Trees.put(result, List.of("labels", kind.label()), label), owner.get(), span);

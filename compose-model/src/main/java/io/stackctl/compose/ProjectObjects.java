@@ -39,7 +39,7 @@ final class ProjectObjects {
         return kept.isEmpty() ? file.without(section) : file.with(section, Yaml.Mapping.of(kept, objects.span()));
     }
 
-    /** On one host, all containers that mount a volume see the same data. */
+    /** Labels the volume as shared, because in Compose all containers that mount a volume see the same data. */
     private static Yaml volume(Yaml.Mapping volume, Context context) {
         ValueReader reader = ValueReader.of(volume);
         ValueReader options = reader.section("driver_opts");

@@ -10,7 +10,7 @@ public enum Reading {
     /** stackctl's rules, but with the meaning of {@code docker compose} where it differs from {@code docker stack}. */
     PROJECT,
 
-    /** Like {@link #OURS}, but services with {@code build} get their images from it. */
+    /** Like {@link #OURS}, but builds the images of services that have a {@code build} key. */
     OURS_WITH_BUILDS;
 
     /** Whether {@code build} is applied instead of ignored. */

@@ -14,7 +14,7 @@ final class SchemaFormats {
     private SchemaFormats() {}
 
     /**
-     * A format.
+     * A schema format that {@link ValueFormats} checks.
      *
      * @param numbers whether integers are also checked, as strings; other types are left to the type check
      */

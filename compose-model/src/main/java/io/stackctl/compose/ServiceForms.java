@@ -213,7 +213,7 @@ final class ServiceForms {
 
     private static final int OCTAL = 8;
 
-    /** Adds a form for each {@link NumberOption}. */
+    /** Adds a normalizer for each {@link NumberOption}. */
     private static Map<String, Form> withOptions(Map<String, Form> keys) {
         var all = new HashMap<>(keys);
         for (var option : NumberOption.values()) {

@@ -168,7 +168,7 @@ final class Template {
                 .orElseThrow());
     }
 
-    /** {@code dollars}: the indexes in the result at which a dollar is inserted. */
+    /** Inserts a dollar sign at each index of the result that is set in {@code dollars}. */
     private static String withDollars(CharSequence text, BitSet dollars) {
         StringBuilder out = new StringBuilder();
         for (int from = 0; from < text.length() || dollars.get(out.length()); ) {

@@ -61,7 +61,7 @@ final class ValueReader {
         return mapping.get(key).flatMap(Forms::print);
     }
 
-    /** Returns the text that a normalized value was derived from, where its form has kept that. */
+    /** Returns the text that a normalized value was derived from, if its normalizer preserved that text. */
     Optional<String> originalText(String key) {
         return mapping.get(key)
                 .flatMap(value -> value instanceof Yaml.Scalar scalar ? scalar.template() : Optional.empty());

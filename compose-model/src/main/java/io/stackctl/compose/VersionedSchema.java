@@ -39,7 +39,7 @@ final class VersionedSchema {
      */
     static final String SPECIFICATION = "spec";
 
-    /** A {@code since} value for what only {@link Reading#PROJECT} reads. */
+    /** A {@code since} value for the keys and types that only {@link Reading#PROJECT} accepts. */
     private static final String PROJECT = "project";
 
     private record Key(ComposeVersion version, Reading reading) {}

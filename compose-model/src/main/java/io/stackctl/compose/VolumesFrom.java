@@ -24,7 +24,7 @@ final class VolumesFrom {
     private final Yaml.Mapping services;
     private final Context context;
 
-    /** The final mounts of each service that lends or borrows. */
+    /** The final mounts of each service, including those that it inherits through {@code volumes_from}. */
     private final Map<String, List<Yaml>> mounts = new HashMap<>();
 
     private final Set<String> sourceServices = new HashSet<>();
@@ -64,7 +64,7 @@ final class VolumesFrom {
         return UniqueEntries.apply(result);
     }
 
-    /** Borrowed mounts come first, so that the service's own win at the same target. */
+    /** Inherited mounts come first, so that the service's own mounts override those with the same target. */
     private List<Yaml> mounts(String name) {
         List<Yaml> cached = mounts.get(name);
         if (cached != null) {

@@ -143,7 +143,7 @@ final class ContainerConverter {
                 security.readOnly(),
                 security.privileged(),
                 security.securityOptions().stream().distinct().toList(),
-                Optional.empty(), // Set with the other options.
+                Optional.empty(), // Set later, with each NumberOption.
                 security.isolation());
     }
 

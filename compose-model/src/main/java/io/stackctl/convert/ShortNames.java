@@ -42,7 +42,10 @@ final class ShortNames {
         assignKeys("configs", configs);
     }
 
-    /** In a collision, the name that the key implies keeps the key, and the others are numbered. */
+    /**
+     * If several names shorten to the same key, the name {@code STACK_key} keeps the key, and the others get a numeric
+     * suffix.
+     */
     private void assignKeys(String section, Set<String> names) {
         var owners = new HashMap<String, String>();
         names.forEach(name -> owners.merge(shorten(name), name, (first, next) -> isImplied(next) ? next : first));

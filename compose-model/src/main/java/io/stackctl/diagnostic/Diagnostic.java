@@ -39,6 +39,7 @@ public record Diagnostic(
         return new Diagnostic(code, message, Optional.of(span), Optional.empty(), List.of(), List.of());
     }
 
+    /** Creates a diagnostic without a source position. */
     public static Diagnostic nowhere(Code code, String message) {
         return new Diagnostic(code, message, Optional.empty(), Optional.empty(), List.of(), List.of());
     }
@@ -67,7 +68,7 @@ public record Diagnostic(
         return code.severity() == Severity.ERROR;
     }
 
-    /** Hashes only the message and position, which rarely coincide. */
+    /** Hashes only the message and position, because different diagnostics rarely share both. */
     @Override
     public int hashCode() {
         return message.hashCode() * 31 + span.map(Span::hashCode).orElse(0);

@@ -12,6 +12,7 @@ public enum Severity {
         this.word = word;
     }
 
+    /** The name that is displayed, such as {@code error}. */
     public String word() {
         return word;
     }

@@ -32,9 +32,10 @@ public record LogFile(Path path, long maxBytes) {
     private static final int O_APPEND = 0x400;
 
     /**
-     * Empty unless the process appends its standard error to such a file. Without O_APPEND, truncation would leave a hole.
+     * Returns the log file, or empty unless the process appends its standard error to a regular file named {@code
+     * stackd.log}. Without O_APPEND, truncation would leave a hole.
      *
-     * @param process its directory below /proc
+     * @param process the process's directory in /proc
      */
     public static Optional<LogFile> of(Path process) {
         try {
@@ -81,8 +82,8 @@ public record LogFile(Path path, long maxBytes) {
         if (Files.size(path) < maxBytes) {
             return;
         }
-        // Copied first, so that a full disk does not cost the older files. The copy gets the permissions of the
-        // original.
+        // Copied first, so that a full disk does not cause the older files to be lost. The copy gets the permissions of
+        // the original.
         Files.copy(path, rotatedFile(0), StandardCopyOption.REPLACE_EXISTING);
         try (var file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             file.truncate(0);

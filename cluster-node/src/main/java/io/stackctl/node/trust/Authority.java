@@ -266,8 +266,8 @@ public final class Authority implements Issuer {
     }
 
     /**
-     * Identifies the issuer by key only. With its serial number, the cross-signed certificate of the same CA would not
-     * match.
+     * Identifies the issuer by key only. If the identifier included the issuer's serial number, the cross-signed
+     * certificate of the same CA would not match.
      */
     private void addKeyIdentifiers(X509v3CertificateBuilder builder, PublicKey subject) throws IOException {
         try {

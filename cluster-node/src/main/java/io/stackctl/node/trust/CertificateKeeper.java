@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/* The lock guards the wanted role and issuer. Only the keeper's thread replaces the certificate. */
+/* The lock guards the desired role and issuer. Only the keeper's thread replaces the certificate. */
 /**
  * Renews a node's certificate before it expires, and immediately when its role changes. Also installs new root
  * certificates. Everything is saved to disk before it is used.
@@ -73,7 +73,7 @@ public final class CertificateKeeper implements AutoCloseable {
         /** Called for each new certificate once it is in use. */
         void renewed(NodeCertificate certificate);
 
-        /** Called with the wanted root's digest once the node trusts that root and its certificate chains to it. */
+        /** Called with the desired root's digest once the node trusts that root and its certificate chains to it. */
         void certified(String root);
     }
 

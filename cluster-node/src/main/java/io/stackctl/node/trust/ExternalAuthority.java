@@ -83,7 +83,10 @@ public final class ExternalAuthority implements Issuer {
         }
     }
 
-    /** Rejects a root that differs from the root to sign for. Both are PEM; nothing is compared if either is empty. */
+    /**
+     * Rejects an external CA whose {@code cacert=} option ({@code root}) differs from the root that it would sign for.
+     * Both are PEM; nothing is compared if either is empty.
+     */
     public static void check(String url, String root, String signedFor) throws TrustException {
         if (!root.isEmpty() && !signedFor.isEmpty() && !Pem.certificates(root).equals(Pem.certificates(signedFor))) {
             throw new TrustException("the cacert= of external CA " + url

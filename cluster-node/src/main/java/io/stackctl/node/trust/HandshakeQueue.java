@@ -86,7 +86,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** An agent has given up by then. */
+    /** After the dial timeout, a connecting agent has already given up. */
     private boolean oldestHasExpired() {
         return !waiting.isEmpty()
                 && System.nanoTime() - waiting.getFirst().queuedAt() > TrustLimits.DIAL_TIMEOUT.toNanos();

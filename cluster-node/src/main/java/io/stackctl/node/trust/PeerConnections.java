@@ -96,7 +96,7 @@ final class PeerConnections {
 
     /**
      * Closes the connections of callers that were removed or demoted, or whose certificates expired. A former manager
-     * that has called only since its demotion keeps its connection, because it needs a worker certificate.
+     * keeps a connection that it has never used as a manager, because it needs to request a worker certificate.
      */
     void closeUnauthorized(ClusterState state, Instant now) {
         if (state.settings().id().isEmpty()) {

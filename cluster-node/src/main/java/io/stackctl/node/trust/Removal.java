@@ -19,7 +19,7 @@ public final class Removal {
      */
     public static StatusException refusal(NodeId node, ClusterState state) {
         if (state.settings().id().isEmpty() && !state.settings().removedNodes().containsKey(node)) {
-            // The first manager leads a moment before it has added its own node.
+            // The first manager becomes leader shortly before it has added its own node.
             return Status.UNAVAILABLE
                     .withDescription("the cluster is still being initialized")
                     .asException();
@@ -39,8 +39,8 @@ public final class Removal {
     }
 
     /**
-     * The error for a command that an unknown manager forwards. A manager that replays its log after a start does not know the
-     * later members yet, so the client has to try again.
+     * The error for a command that an unknown manager forwards. A manager that replays its log after a restart does not
+     * yet know the members that joined later, so the client has to try again.
      */
     static StatusException refusalOfForwardedCall(NodeId manager, ClusterState state) {
         return state.settings().removedNodes().containsKey(manager)

@@ -39,7 +39,10 @@ public final class TrustLimits {
     /** How long a joining host waits for a busy manager, or for the managers to elect a leader. */
     public static final Duration JOIN_TIMEOUT = Duration.ofSeconds(30);
 
-    /** The most connection resets in one join. A busy manager takes {@link #DIAL_TIMEOUT} for each, and a wrong address no time. */
+    /**
+     * The maximum number of connection resets in one join. A busy manager resets a connection after {@link
+     * #DIAL_TIMEOUT}, whereas a wrong address resets it immediately.
+     */
     public static final int MAX_JOIN_RESETS = 10;
 
     /** The delay between join attempts. */

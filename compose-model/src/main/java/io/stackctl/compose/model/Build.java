@@ -13,7 +13,7 @@ import java.util.SortedMap;
  * @param dockerfile relative to the context, unless it is absolute
  * @param inline the text of the Dockerfile
  * @param secrets references to top-level secrets; the target is the secret's ID in the Dockerfile
- * @param platforms the platforms that the file asks for; empty for those of the eligible nodes
+ * @param platforms the platforms that the file specifies; if empty, the platforms of the eligible nodes are used
  * @param tags further names for the image
  * @param contexts named contexts; {@code service:NAME} is the image that another service builds
  */
@@ -50,7 +50,7 @@ public record Build(
             boolean noCache,
             boolean pull) {}
 
-    /** The name of the image of a service that has no {@code image} key, as Compose forms it. */
+    /** The name of the image of a service that has no {@code image} key, as Compose generates it. */
     public static String defaultImage(String stack, String service) {
         return (stack + "-" + service).toLowerCase(Locale.ROOT).replaceAll("[._-]{2,}", "-") + ":latest";
     }

@@ -30,7 +30,7 @@ public record Mount(
     }
 
     /**
-     * What decides how a project's bind is deployed.
+     * The settings that determine how a project's bind mount is deployed.
      *
      * @param written the source before it was made absolute
      * @param choice the value of {@code x-bind}

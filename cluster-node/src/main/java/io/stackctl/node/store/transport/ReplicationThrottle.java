@@ -10,8 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 public final class ReplicationThrottle extends RaftOptions {
     /**
-     * The minimum, because replies can arrive out of order and jraft restarts replication when more than this many are
-     * pending.
+     * The per-peer message limit while throttled. It cannot be lower, because replies can arrive out of order and jraft
+     * restarts replication when more replies than the limit are pending.
      */
     private static final int MIN_IN_FLIGHT = 2;
 

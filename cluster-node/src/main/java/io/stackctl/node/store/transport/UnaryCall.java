@@ -32,7 +32,8 @@ final class UnaryCall {
         // jraft allows 10 s per snapshot chunk, and restarts the snapshot after the third attempt.
         var deadline = isChunk ? SnapshotLimits.CHUNK_TIMEOUT : timeout;
         var options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
-        // Raft only passes replies to its own threads, but a snapshot chunk is decrypted first.
+        // Replies can run on the network thread, because jraft only hands them to its own threads. A snapshot chunk
+        // needs the executor, because it is re-encrypted first.
         var call = channel.newCall(RaftGrpc.getCallMethod(), isChunk ? options : options.withExecutor(Runnable::run));
         ClientCalls.asyncUnaryCall(call, envelope, new StreamObserver<>() {
             @Override

@@ -29,7 +29,10 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
     /** How many chunks are sent directly between two progress reports. */
     private static final int CHUNKS_PER_REPORT = 8;
 
-    /** The time for measuring all volumes of a listing. Those that are not reached have no size. */
+    /**
+     * The timeout for measuring all volumes of a listing. Volumes that are not measured in time are listed without a
+     * size.
+     */
     private static final Duration SIZE_TIMEOUT = Duration.ofSeconds(8);
 
     void list(VolumeQuery query) throws RuntimeFailure, IOException, LinkBroken, InterruptedException {

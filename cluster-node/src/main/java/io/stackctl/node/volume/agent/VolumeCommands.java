@@ -47,7 +47,10 @@ public final class VolumeCommands {
         direct = transfers;
     }
 
-    /** Starts the command without blocking. A virtual thread would occupy its carrier while it waits for a pipe. */
+    /**
+     * Starts the command without blocking. Uses a platform thread, because a virtual thread would occupy its carrier
+     * while it waits for a pipe.
+     */
     public void start(ExecRequest request) {
         var thread =
                 Thread.ofPlatform().daemon().name("volume-" + request.getId()).unstarted(() -> run(request));
@@ -117,7 +120,7 @@ public final class VolumeCommands {
         }
     }
 
-    /** Keeps an empty replacement from being moved or backed up as if it were the data. */
+    /** Prevents an empty volume that replaced a lost one from being moved or backed up as if it held the data. */
     private void requireIntact(List<String> names) throws RuntimeFailure, IOException {
         for (var name : names) {
             var obstacle =
@@ -132,7 +135,10 @@ public final class VolumeCommands {
         void run() throws RuntimeFailure, IOException, LinkBroken, InterruptedException;
     }
 
-    /** Waits for an abandoned transfer of the volume to delete its staging directory. */
+    /**
+     * Runs the change under the volume's lock. An abandoned transfer may hold the lock until it has deleted its staging
+     * directory.
+     */
     private void exclusively(String volume, Change change)
             throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
         synchronized (writing) {

@@ -50,7 +50,7 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
     final class Transfer implements AutoCloseable {
         private final Key key;
         private final Sink sink;
-        /** A virtual thread would occupy its carrier while it waits for a pipe. */
+        /** Uses a platform thread, because a virtual thread would occupy its carrier while it waits for a pipe. */
         private final ExecutorService writer = Executors.newSingleThreadExecutor(
                 Thread.ofPlatform().daemon().name("volume-receiver").factory());
 

@@ -11,11 +11,14 @@ import java.util.List;
 import tools.jackson.databind.JsonNode;
 
 /**
- * Lists the engine's volumes that are not on this node's disk, such as NFS exports. A service that declares one as
- * external does not say so, and would otherwise be tied to one node.
+ * Lists the engine's volumes that are not on this node's disk, such as NFS exports. If a service declares such a volume
+ * as external, its spec does not show that the volume is shared, so without this list the service would be tied to one
+ * node.
  */
 public final class SharedVolumes {
-    /** Listing volumes calls every volume plugin, so it is repeated less often than the rest of the description. */
+    /**
+     * Listing volumes calls every volume plugin, so it is repeated less often than the rest of the node description.
+     */
     private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(20);
 
     private final EngineHttp http;

@@ -18,7 +18,7 @@ public final class ArchiveReader implements AutoCloseable {
         return tar.output().readNBytes(buffer, 0, buffer.length);
     }
 
-    /** Fails unless the archive is complete. {@code live} accepts files that changed meanwhile. */
+    /** Fails unless the archive is complete. {@code live} accepts files that changed while they were read. */
     public void finish(boolean live) throws IOException, InterruptedException {
         var result = tar.await();
         if (result.code() != 0 && !(live && result.code() == EXIT_FILES_CHANGED)) {

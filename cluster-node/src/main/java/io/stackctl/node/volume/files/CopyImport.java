@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Carries what a task wrote to its own copy of an upload over to the volume that replaces the copy. */
+/** Merges the changes that a task made to its writable copy of an upload into the volume that replaces the copy. */
 public final class CopyImport {
     private final VolumeWriter volume;
     private final Version uploaded;
@@ -24,8 +24,8 @@ public final class CopyImport {
     /**
      * Where the volume has another version of a file, the task's version is saved next to it.
      *
-     * @param uploaded what the copy started with; without it, every file counts as written by the task
-     * @param subpath the place of the copy in the volume
+     * @param uploaded the manifest of the copy's initial content; if empty, every file counts as written by the task
+     * @param subpath the copy's path within the volume
      */
     public static void apply(VolumeWriter volume, Path copy, Optional<Manifest> uploaded, Optional<String> subpath)
             throws IOException {
@@ -91,7 +91,7 @@ public final class CopyImport {
             if (!directory.isDirectory()) {
                 return;
             }
-            // An entrypoint often hands the directory to the program's user.
+            // An entrypoint often changes the directory's owner to the application's user.
             directory.setOwner(source.owner());
             directory.setMode(source.mode());
             for (var child : directory.list()) {

@@ -21,8 +21,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file, directory or link in a tree that a container can change at any time. It is held by an {@code O_PATH} descriptor, which follows
- * no link and opens no device or pipe. Its path therefore means the same inode whatever the container renames or replaces.
+ * A file, directory or link in a tree that a container can change at any time. It is held by an {@code O_PATH}
+ * descriptor, which follows no link and opens no device or pipe. Its path therefore refers to the same inode, even if
+ * the container renames or replaces files.
  */
 public final class PinnedFile implements AutoCloseable {
     /** Permissions and the sticky bit. */
@@ -52,7 +53,7 @@ public final class PinnedFile implements AutoCloseable {
         return linker.downcallHandle(linker.defaultLookup().find(name).orElseThrow(), type, options);
     }
 
-    /** With the process ID, child processes can use the paths too. */
+    /** Uses the process ID instead of {@code /proc/self}, so that child processes can use the paths too. */
     private static Path descriptors() {
         return Path.of("/proc", Long.toString(ProcessHandle.current().pid()), "fd");
     }
@@ -92,7 +93,10 @@ public final class PinnedFile implements AutoCloseable {
         return isDirectory() ? open(entry(name)) : Optional.empty();
     }
 
-    /** Pins a relative path below this directory; empty if it is missing or a link leads to it. */
+    /**
+     * Pins a relative path below this directory; empty if it is missing or one of its parent directories is a symbolic
+     * link.
+     */
     Optional<PinnedFile> descendant(String relative) throws IOException {
         var current = open(path().resolve("."));
         for (var name : names(relative)) {

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** A running program of the host. Closing it kills it. */
+/** A child process on the host. Closing it kills it. */
 public final class Program implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 8 << 10;
     private static final int MAX_REPORTED_LINES = 3;

@@ -32,7 +32,7 @@ public final class ProjectSync {
         this.owner = owner;
     }
 
-    /** For an archive that contains its files. */
+    /** Syncs a self-contained archive, which needs no layers. */
     public static void apply(VolumeWriter volume, byte[] archive, Owner owner) throws IOException, InvalidArchive {
         apply(volume, archive, StoredArchive.Layers.NONE, owner);
     }
@@ -147,7 +147,7 @@ public final class ProjectSync {
         }
     }
 
-    /** A mode or owner that a task has set stays until the project changes its own. */
+    /** A mode or owner that a task has set is kept until the project changes that file's mode or owner. */
     private void updateAttributes(ArchiveEntry entry) throws IOException {
         boolean newMode = previousVersions.stream()
                 .flatMap(version -> version.entryAt(entry.path()).stream())

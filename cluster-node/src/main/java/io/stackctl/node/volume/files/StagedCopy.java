@@ -64,14 +64,14 @@ public final class StagedCopy implements AutoCloseable {
         try {
             tar.input().close();
         } catch (IOException _) {
-            // The result has the reason.
+            // Tar's result, which is checked below, reports the cause.
         }
         Tar.checkExtraction(tar.await());
         FileSystemCalls.syncFileSystem(staging);
         return data;
     }
 
-    /** Makes the new data the volume's. No container may have the volume mounted. */
+    /** Replaces the volume's data with the staged data. No container may have the volume mounted. */
     public void activate() throws IOException {
         if (volume.isEmpty()) {
             // This works on every file system.

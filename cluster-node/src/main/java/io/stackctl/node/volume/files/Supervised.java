@@ -19,7 +19,7 @@ public final class Supervised {
         T run() throws IOException, RuntimeFailure, InterruptedException;
     }
 
-    /** Ends the work by throwing. */
+    /** Polled while the work runs. Throws to abort the work. */
     public interface Check {
         void run() throws IOException, InterruptedException;
     }

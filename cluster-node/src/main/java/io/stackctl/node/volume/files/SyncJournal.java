@@ -19,8 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Records which project files a volume has. It is a directory in the volume, so it follows a move, an export and an import. Containers can
- * change it, so a damaged record counts as missing; the volume's files then count as the tasks' own.
+ * Records which project files a volume has. It is a directory in the volume, so it is included when the volume is
+ * moved, exported or imported. Containers can change it, so a damaged record counts as missing; the volume's files then
+ * count as written by tasks.
  */
 record SyncJournal(PinnedFile directory) {
     static final String NAME = ".stackctl";
@@ -45,7 +46,10 @@ record SyncJournal(PinnedFile directory) {
         }
     }
 
-    /** The version of the last complete sync, then those of interrupted ones. Any file may be at any of them. */
+    /**
+     * The version of the last complete sync, then the versions of interrupted syncs. Each file may be at any of these
+     * versions.
+     */
     List<Version> versions() throws IOException {
         var versions = new ArrayList<>(List.of(read(CURRENT)));
         for (var name : pending().stream().limit(MAX_PENDING).toList()) {
@@ -82,7 +86,10 @@ record SyncJournal(PinnedFile directory) {
         }
     }
 
-    /** Durably announces a version before the first of its files is written. Returns the argument for {@link #commit}. */
+    /**
+     * Durably records a pending version before the first of its files is written. Returns the argument for {@link
+     * #commit}.
+     */
     String begin(Manifest manifest, Owner owner) throws IOException {
         var text = (manifest.text() + owner.uid() + ":" + owner.gid()).getBytes(StandardCharsets.US_ASCII);
         var name = PENDING + ArchiveCodec.digest(text);

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Runs GNU tar. Java's file API and tar libraries cannot carry holes, device nodes, extended attributes outside the
- * {@code user} namespace, or names that are not UTF-8.
+ * Runs GNU tar. Java's file API and tar libraries cannot preserve holes in sparse files, device nodes, extended
+ * attributes outside the {@code user} namespace, or names that are not UTF-8.
  */
 final class Tar {
     /** ACLs are copied as extended attributes, which keeps their IDs numeric. SELinux labels belong to the host, and
@@ -30,8 +30,9 @@ final class Tar {
     }
 
     /**
-     * The directory must be empty, and closed to other users. Then nothing is written outside it: tar strips a leading
-     * slash, rejects names with {@code ..}, and creates symbolic links that lead outside only after all files.
+     * The directory must be empty, and inaccessible to other users. Then nothing is written outside it: tar strips a
+     * leading slash, rejects names with {@code ..}, and creates symbolic links that point outside it only after all
+     * files.
      */
     static Program extract(Path directory) throws IOException {
         return Program.start(command(

@@ -77,7 +77,7 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
         var unix = Files.readAttributes(file, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
         // An archive cannot hold a socket, and one is useless without its process.
         if (unix.get("mode") instanceof Integer mode && (mode & FILE_TYPE_MASK) != SOCKET) {
-            // A URI ends with a slash if a link leads to a directory, which can differ between hosts.
+            // A URI ends with a slash if a link points to a directory, which can differ between hosts.
             var entry =
                     name(file).substring(prefixLength).replaceFirst("/$", "") + " " + mode + " " + unix.get("uid") + " "
                             + unix.get("gid") + " " + (basic.isRegularFile() ? basic.size() : 0) + " "

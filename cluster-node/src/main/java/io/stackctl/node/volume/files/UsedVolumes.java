@@ -14,10 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * The engine gives a volume no identity: its creation time is a directory's ctime, and labels cannot be added later. So a
- * marker file beside _data, which the engine deletes with the volume, tells the original from a replacement. An entry in
- * the daemon's data directory outlives both. It is a directory that holds a marker too once the volume's own is on disk,
- * so neither a crash nor a volume that the daemon cannot reach looks like a replacement.
+ * The engine gives a volume no identity: its creation time is a directory's ctime, and labels cannot be added later. So
+ * a marker file beside _data, which the engine deletes with the volume, distinguishes the original from a replacement.
+ * An entry in the daemon's data directory outlives both the volume and its marker. The entry is a directory, which gets
+ * a second marker only after the volume's marker is on disk. So neither a crash nor a volume that the daemon cannot
+ * access looks like a replacement.
  */
 /** Remembers which volumes hold the data of tasks on this node, to notice when one disappears. */
 public final class UsedVolumes {
@@ -67,7 +68,7 @@ public final class UsedVolumes {
         }
     }
 
-    /** Takes the volume as it is now for the original, or forgets it if the engine does not have it. */
+    /** Records the existing volume as the original, or forgets it if the engine does not have it. */
     public void accept(String name) throws RuntimeFailure, IOException {
         var entry = entry(name);
         if (entry.isEmpty()) {

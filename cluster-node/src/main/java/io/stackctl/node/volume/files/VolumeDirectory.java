@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/** The directory that holds the data of a volume, as this process reaches it. */
+/** The directory that holds the data of a volume, at the path through which this process can access it. */
 public record VolumeDirectory(Path path) {
     /** The host's file system, for a daemon that runs in a container with the host's PID namespace. */
     private static final String HOST_ROOT = "/proc/1/root";
@@ -46,8 +46,9 @@ public record VolumeDirectory(Path path) {
     }
 
     /**
-     * Makes this directory that of an empty, unused volume, and leaves an empty one in its place. A running container
-     * keeps writing to the moved directory. Does nothing the second time, which would replace that directory.
+     * Moves this directory over that of {@code target}, an empty and unused volume, and leaves an empty directory in
+     * its place. A running container keeps writing to the moved directory. A repeated call does nothing, because a
+     * second move would replace the moved directory.
      */
     public void moveTo(VolumeDirectory target) throws IOException {
         var marker = path.resolveSibling("stackctl-moved");

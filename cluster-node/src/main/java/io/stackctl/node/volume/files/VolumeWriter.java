@@ -35,12 +35,12 @@ public final class VolumeWriter {
         return root;
     }
 
-    /** The paths of the tasks' files that were moved out of the way. */
+    /** The paths of the tasks' files that were saved under another name because of a conflict. */
     public List<String> saved() {
         return List.copyOf(saved);
     }
 
-    /** Pins a file or directory for a mount. A missing one becomes a directory, as it does for a bind. */
+    /** Pins a file or directory for a mount. A missing one becomes a directory, as it does for a bind mount. */
     public PinnedFile mountSource(String relative) throws IOException {
         var source = root.descendant(relative);
         if (source.isEmpty()) {
@@ -56,7 +56,7 @@ public final class VolumeWriter {
     /**
      * Pins a directory, and creates its missing parts with the owner of their parent.
      *
-     * @param displacing whether a file or link in the way is saved under another name, instead of being an error
+     * @param displacing whether a conflicting file or link is saved under another name, instead of being an error
      */
     PinnedFile directory(String relative, boolean displacing) throws IOException {
         var current = root.descendant("").orElseThrow(() -> notDirectory(relative));

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Drops from a plan's losses the discarded anonymous volumes that their nodes report as empty. */
+/** Filters a plan's data loss warnings: omits the discarded anonymous volumes that their nodes report as empty. */
 final class EmptyVolumes {
     private record Copy(NodeId node, String name) {}
 

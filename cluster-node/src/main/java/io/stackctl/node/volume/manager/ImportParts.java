@@ -8,7 +8,10 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** The messages of an importing client. One is requested for each that is taken, which bounds the queue. */
+/**
+ * The messages of an importing client. One new message is requested for each message that is consumed, which bounds the
+ * queue.
+ */
 final class ImportParts implements StreamObserver<ImportVolumePart> {
     private final ServerCallStreamObserver<?> call;
     private final BlockingQueue<ImportVolumePart> parts = new LinkedBlockingQueue<>();

@@ -19,7 +19,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     private final String hostname;
     private final Guard guard;
     private final Runnable onEnd;
-    /** One message is requested for each that is taken, which bounds the queue. */
+    /** One new message is requested for each message that is consumed, which bounds the queue. */
     private final BlockingQueue<ExecOutput> received = new LinkedBlockingQueue<>();
     /** gRPC's observer is not thread-safe, so it is used only under this object's lock. */
     private Optional<ServerCallStreamObserver<ExecInput>> node = Optional.empty();

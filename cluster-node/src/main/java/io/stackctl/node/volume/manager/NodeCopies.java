@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
 
-/** What a node has of a transfer's volumes. It is checked before any task is stopped; the node checks again later. */
+/**
+ * A node's copies of the volumes in a transfer. They are checked before any task is stopped; the node checks again
+ * later.
+ */
 public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolumeMessage> found) {
     /**
      * Fails if a container that the cluster cannot stop mounts one of the volumes.

@@ -185,7 +185,10 @@ final class TransferLease implements Guard, AutoCloseable {
         }
     }
 
-    /** Switches the location, reports {@code result}, and unless detached waits for the services. */
+    /**
+     * Records the volumes' new location and reports {@code result}. Unless {@code detach} is set, waits for the
+     * services to start.
+     */
     void commit(String result, boolean detach) throws StatusException, InterruptedException {
         renewer.interrupt();
         renewer.join();
@@ -213,7 +216,10 @@ final class TransferLease implements Guard, AutoCloseable {
         }
     }
 
-    /** A task on the target waits for another of its volumes, as after the loss of the engine's data directory. */
+    /**
+     * Returns the reason if a task on the target waits for another of its volumes, such as after the loss of the
+     * engine's data directory.
+     */
     private Optional<String> missingVolume(ClusterState state, String service) {
         return state.tasks()
                 .values()

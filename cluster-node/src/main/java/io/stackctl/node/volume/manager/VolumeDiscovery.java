@@ -37,7 +37,7 @@ public final class VolumeDiscovery {
 
     /** What the nodes reported about the volumes of these services. */
     public record Findings(List<ServiceSpec> services, VolumeAdoption.Survey survey) {
-        /** The state on which the services would be planned. */
+        /** Returns the state with the discovered volume locations, against which the services would be planned. */
         public ClusterState applyLocations(ClusterState state) throws StatusException {
             var adoption = VolumeAdoption.of(state, services, survey);
             if (!adoption.refusals().isEmpty()) {
@@ -50,7 +50,7 @@ public final class VolumeDiscovery {
             return VolumeAdoption.of(state, services, survey).notes();
         }
 
-        /** The request, which then also records the locations. Nothing is recorded if it is refused. */
+        /** Wraps the request so that it also records the volume locations. Nothing is recorded if it is refused. */
         public <T> Request<T> wrap(Request<T> request) {
             return services.isEmpty() ? request : new Located<>(request, this);
         }
@@ -111,7 +111,7 @@ public final class VolumeDiscovery {
         return new Findings(names.isEmpty() ? List.of() : permitted, new VolumeAdoption.Survey(found));
     }
 
-    /** Leaves out the discarded anonymous volumes that are empty. {@code before}: the state that the plan changes. */
+    /** Omits the discarded anonymous volumes that are empty. {@code before} is the state that the plan changes. */
     public List<DataLossMessage> withData(List<DataLossMessage> losses, ClusterState before) {
         return EmptyVolumes.without(losses, before, nodes);
     }
@@ -123,7 +123,7 @@ public final class VolumeDiscovery {
         return volume.getEmpty() ? Found.EMPTY : Found.DATA;
     }
 
-    /** The result tells where a volume is, so it is limited to the volumes that the caller may mount. */
+    /** Discovery reveals which node has a volume, so it is limited to the volumes that the caller may mount. */
     private static List<ServiceSpec> permitted(ClusterState state, List<ServiceSpec> services) {
         var grant = Principal.current().grant();
         var policy = new SpecPolicy(grant);

@@ -67,7 +67,10 @@ public final class VolumeListing {
         return reply.build();
     }
 
-    /** The volumes of the tasks that wait on their nodes. Those of a global service have no location to be listed by. */
+    /**
+     * The volumes that assigned tasks are waiting for, with the tasks' nodes. A global service's volumes have no
+     * recorded location, so they would otherwise not be listed.
+     */
     private static Map<String, SortedSet<NodeId>> awaited(ClusterState state) {
         var awaited = new TreeMap<String, SortedSet<NodeId>>();
         state.tasks()

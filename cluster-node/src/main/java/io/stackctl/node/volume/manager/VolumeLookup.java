@@ -42,7 +42,7 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
             return Optional.of(resolveNode(requested));
         }
         var candidates = currentNodes();
-        // The copies of a global service have no location.
+        // The copies of a global service have no recorded location.
         if (candidates.isEmpty() || (VolumeUsers.of(state).isGlobal(volume) && !isClaimed())) {
             nodes.survey(VolumeQuery.newBuilder().addNames(volume).build())
                     .volumes()

@@ -61,7 +61,7 @@ public final class VolumeNodes {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
         }
         var id = UUID.randomUUID().toString();
-        // A stream does not notice a cut cable, but the session does.
+        // The stream does not detect a network partition, but the session does.
         Guard connected = () -> {
             guard.check();
             if (!agents.session(node).equals(Optional.of(session))) {
@@ -131,7 +131,10 @@ public final class VolumeNodes {
         return found;
     }
 
-    /** Lets tasks start with the node's volume as it is now. An older agent holds no task back. */
+    /**
+     * Lets tasks start with the node's volume as it is now. Skipped for an agent older than {@code GUARDING_FORMAT},
+     * which never blocks tasks because of a missing volume.
+     */
     void accept(NodeId node, String name) throws StatusException, InterruptedException {
         if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).formats() >= GUARDING_FORMAT) {
             try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {

@@ -74,7 +74,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                                     .<VolumeOperations.Outcome>map(VolumeOperations.Outcome.Refused::new)
                                     .orElseGet(() -> new VolumeOperations.Outcome.Accepted(List.of())))
                     .apply(loop);
-            // The record goes last, so that it is kept if the data is.
+            // The record is removed last, so that it remains if deleting the data fails.
             if (publisher.state().nodes().contains(node)) {
                 try (var call = nodes.open(node, VolumeCommand.newBuilder().setRemove(name), () -> {})) {
                     call.finish();
@@ -89,7 +89,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
         });
     }
 
-    /** Asks the nodes only if the record of the volume's owner would go with this copy. */
+    /** Queries the nodes only if removing this copy would also delete the record of the volume's owner. */
     private boolean mayHaveUntrackedCopies(String name, NodeId removed) {
         if (publisher
                 .state()
@@ -120,7 +120,8 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                 try {
                     nodes.accept(node, name);
                 } catch (StatusException failure) {
-                    // A released location is all that the tasks need to start elsewhere, as when the engine is down.
+                    // This can fail, for example if the engine is down. Unless tasks wait on this node, that is
+                    // harmless: with the location forgotten, they can start elsewhere.
                     if (VolumeOperations.nodesWaitingFor(publisher.state(), name)
                             .contains(node)) {
                         throw failure;

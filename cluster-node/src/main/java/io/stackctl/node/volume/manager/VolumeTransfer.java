@@ -69,7 +69,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         }
     }
 
-    /** The location stays, but the copy there may have replaced one that disappeared. */
+    /** Accepts the copy at the volume's current location, which may have replaced a copy that disappeared. */
     private void acceptInPlace(String name, NodeId node) throws StatusException, InterruptedException {
         var state = publisher.state();
         var hostname = VolumeReasons.name(state, node);
