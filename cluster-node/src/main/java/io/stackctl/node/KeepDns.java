@@ -53,7 +53,7 @@ final class KeepDns {
     private void serve(NodeConfig config) throws IOException, StoreException, RuntimeFailure, InterruptedException {
         var identity = NodeIdentity.read(config.dataDirectory())
                 .orElseThrow(() -> new IOException("there is no node in " + config.dataDirectory()));
-        var disk = new LocalState(DataFiles.assignment(config.dataDirectory()));
+        var disk = new LocalState(DataFiles.desiredState(config.dataDirectory()));
         try (var loops = EventLoops.start(1);
                 var engine =
                         new DockerRuntime(URI.create(config.engine()), new Owner(identity.cluster(), identity.node()));

@@ -97,7 +97,7 @@ public final class NodeDaemon implements AutoCloseable {
 
     /** Adds what a manager offers to remote clients. */
     private void serveRemotely(Membership manager) {
-        manager.alsoServe(new RemoteDaemonService(operations));
+        manager.serveToOperators(new RemoteDaemonService(operations));
         RemoteEngineApi.serve(config, manager, api);
     }
 

@@ -113,7 +113,7 @@ class TwoNodesTest {
         assertThat(fatal).isNotDone();
     }
 
-    private JoinClient.Joined join(JoinToken token) throws TrustException {
+    private JoinClient.JoinOutcome join(JoinToken token) throws TrustException {
         var request = new JoinClient.JoinParameters(
                 "request-" + System.nanoTime(),
                 token,
@@ -275,7 +275,7 @@ class TwoNodesTest {
                 .hasMessageStartingWith("cannot reach manager 127.0.0.1:");
     }
 
-    private JoinClient.Joined joinAfter(BusyRelay.Failure failure, int failures) throws Exception {
+    private JoinClient.JoinOutcome joinAfter(BusyRelay.Failure failure, int failures) throws Exception {
         try (var relay = new BusyRelay(address, failure, failures)) {
             var parameters = new JoinClient.JoinParameters(
                     "request-busy",

@@ -23,7 +23,7 @@ final class AwaitedServices {
         Set<String> awaited = new HashSet<>();
         services.stream()
                 .flatMap(service -> ValueReader.asMapping(service.value()).stream())
-                .flatMap(service -> DependencyForm.bind(ValueReader.of(service)).stream())
+                .flatMap(service -> DependencyNormalizer.bind(ValueReader.of(service)).stream())
                 .filter(dependency -> dependency.condition() == ServiceSpec.Dependencies.Condition.COMPLETED)
                 .forEach(dependency -> awaited.add(dependency.service().value()));
         if (awaited.isEmpty()) {

@@ -64,7 +64,7 @@ final class ComposeReader {
         }
         Yaml version = declared.get();
         if (!(version instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
-            String written = Forms.print(version).orElse("3.8");
+            String written = Normalizers.scalarText(version).orElse("3.8");
             diagnostics.add(
                     Diagnostic.at(version.span(), Code.WRONG_TYPE, "`version` must be a string, not " + version.kind())
                             .withLabel("write \"" + written + "\" in quotes"));
@@ -93,7 +93,7 @@ final class ComposeReader {
     /** Versions 2.x are read as the latest version, which includes the Compose Specification, a superset of 2.x. */
     static boolean isVersionTwo(Yaml.Mapping root) {
         return root.get("version")
-                .map(Forms::textOrEmpty)
+                .map(Normalizers::textOrEmpty)
                 .filter(text -> text.matches("2(\\.[0-9]+)?"))
                 .isPresent();
     }

@@ -87,7 +87,7 @@ final class Composition {
             first.ifPresent(earlier -> VersionCheck.compare(earlier, file, diagnostics));
             first = first.or(() -> Optional.of(file));
         }
-        return merged.map(file -> reading.builds() ? BuildForm.withDefaults(file, directory) : file)
+        return merged.map(file -> reading.builds() ? BuildNormalizer.withDefaults(file, directory) : file)
                 // An included project reads its files with its own variables.
                 .map(file -> reading == Reading.PROJECT && !including.isEmpty()
                         ? ProjectTranslator.readFiles(file, context(directory, environment))
@@ -134,7 +134,7 @@ final class Composition {
         Yaml.Mapping validated = new SchemaCheck(reading, diagnostics)
                 .check(interpolated, file.get().version());
         Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);
-        return Optional.of(new Part(path, file.get(), validated, Normalizer.normalize(validated, context), context));
+        return Optional.of(new Part(path, file.get(), validated, FileNormalizer.normalize(validated, context), context));
     }
 
     Interpolator interpolator(Environment environment) {

@@ -8,7 +8,7 @@ import io.stackctl.yaml.Yaml;
 import java.util.Optional;
 
 /**
- * The inputs that a {@link Form} needs besides the value to normalize.
+ * The inputs that a {@link ValueNormalizer} needs besides the value to normalize.
  *
  * @param directory the absolute base directory for relative paths in all files
  */
@@ -34,7 +34,7 @@ record Context(
     }
 
     /** Like {@link #absolute}, but {@code ~} stands for the home directory, as in Compose. */
-    String local(String path) {
+    String absoluteWithHome(String path) {
         boolean inHome = path.equals("~") || path.startsWith("~/");
         return absolute(environment
                 .get("HOME")

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Reading#OURS} also converts every other field whose schema allows a number or boolean but not a string.
  */
 final class Conversions {
-    private static final List<Rule> RULES = withOptions(
+    private static final List<Rule> RULES = withNumberOptions(
             new Rule("services.*.configs.*.mode", Kind.WHOLE),
             new Rule("services.*.secrets.*.mode", Kind.WHOLE),
             new Rule("services.*.healthcheck.retries", Kind.WHOLE),
@@ -47,7 +47,7 @@ final class Conversions {
 
     private Conversions() {}
 
-    private static List<Rule> withOptions(Rule... rules) {
+    private static List<Rule> withNumberOptions(Rule... rules) {
         return Stream.concat(
                         Stream.of(rules),
                         Stream.of(NumberOption.values())

@@ -51,7 +51,7 @@ final class CrossCheck {
         if (reading != Reading.PEER) {
             file.networks().values().forEach(this::checkSubnets);
             new DependencyCheck(file, diagnostics).check();
-            BackupForm.check(file, diagnostics);
+            BackupExtension.check(file, diagnostics);
         }
         checkContents("secret", file.deployedSecrets(), Limits.SECRET_BYTES);
         checkContents("config", file.configs(), Limits.CONFIG_BYTES);

@@ -88,7 +88,7 @@ final class DeployCheck {
                 .progressDeadline()
                 .ifPresent(deadline -> checkMinDuration("x-progress-deadline", deadline, Duration.ofSeconds(1)));
         service.pace().lease().ifPresent(this::checkLease);
-        service.schedule().ifPresent(schedule -> ScheduleForm.check(schedule, deploy, diagnostics));
+        service.schedule().ifPresent(schedule -> ScheduleExtension.check(schedule, deploy, diagnostics));
         checkPorts();
     }
 
@@ -223,8 +223,8 @@ final class DeployCheck {
                         "add `mode: host`, or use vip");
             }
             port.park().ifPresent(time -> checkPark(port, time));
-            requireOneOf(PortForms.PROXY_PROTOCOL, port.proxyProtocol(), PROXY_PROTOCOLS);
-            port.proxyProtocol().ifPresent(setting -> requireIngressTcp(port, PortForms.PUBLISH, setting.span()));
+            requireOneOf(PortNormalizer.PROXY_PROTOCOL, port.proxyProtocol(), PROXY_PROTOCOLS);
+            port.proxyProtocol().ifPresent(setting -> requireIngressTcp(port, PortNormalizer.PUBLISH, setting.span()));
             long number = port.published().orElse(0L);
             String key = number + "/" + port.protocol().map(Located::value).orElse("tcp");
             Optional<Span> earlier =

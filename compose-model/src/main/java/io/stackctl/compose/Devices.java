@@ -14,11 +14,11 @@ final class Devices {
     private Devices() {}
 
     /** Normalizes each device to a string. */
-    static Optional<Yaml> form(Yaml value, Context context) {
+    static Optional<Yaml> normalize(Yaml value, Context context) {
         List<Yaml> devices = new ArrayList<>();
         if (value instanceof Yaml.Sequence sequence) {
             sequence.items()
-                    .forEach(item -> Forms.print(item)
+                    .forEach(item -> Normalizers.scalarText(item)
                             .or(() -> ValueReader.asMapping(item).map(Devices::text))
                             .ifPresent(text -> devices.add(Yaml.Scalar.text(text, item.span()))));
         }

@@ -18,13 +18,13 @@ import java.util.function.Function;
 final class DotEnv {
     private static final String ESCAPES = "abfnrtv\\\"";
     private static final String ESCAPED = "\u0007\b\f\n\r\t\u000B\\\"";
-    private static final int MAX_NOTES = 100;
+    private static final int MAX_PROBLEMS = 100;
 
     private final String text;
     private final Function<String, Optional<String>> outer;
     private final Map<String, String> defined = new HashMap<>();
     private final List<Line> lines = new ArrayList<>();
-    private final List<Note> notes = new ArrayList<>();
+    private final List<Problem> problems = new ArrayList<>();
 
     /** The file's text without values, which is safe to show in diagnostics. */
     private final StringBuilder redacted = new StringBuilder();
@@ -46,10 +46,10 @@ final class DotEnv {
     }
 
     /** An error or warning about the statement that starts on this line. */
-    record Note(Code code, int line, String message, String label) {}
+    record Problem(Code code, int line, String message, String label) {}
 
     /** @param source the lines without the values, so that messages can show them */
-    record Parsed(Source source, List<Line> lines, List<Note> notes) {}
+    record Parsed(Source source, List<Line> lines, List<Problem> problems) {}
 
     /**
      * Parses a whole file.
@@ -59,13 +59,13 @@ final class DotEnv {
     static Parsed parse(int ordinal, String name, byte[] bytes, Function<String, Optional<String>> outer) {
         return switch (EnvText.decode(bytes)) {
             case EnvText.Undecodable(var line, var reason) -> {
-                Note note = new Note(Code.INVALID_ENV_FILE, line, reason, "this is not a valid text file");
+                Problem note = new Problem(Code.INVALID_ENV_FILE, line, reason, "this is not a valid text file");
                 yield new Parsed(Source.of(ordinal, name, ""), List.of(), List.of(note));
             }
             case EnvText.Decoded(var text) -> {
                 DotEnv file = new DotEnv(text, outer);
                 file.parse();
-                yield new Parsed(Source.of(ordinal, name, file.redacted.toString()), file.lines, file.notes);
+                yield new Parsed(Source.of(ordinal, name, file.redacted.toString()), file.lines, file.problems);
             }
         };
     }
@@ -202,7 +202,7 @@ final class DotEnv {
         Function<String, Optional<String>> variables =
                 name -> outer.apply(name).or(() -> Optional.ofNullable(defined.get(name)));
         return switch (DotEnvVariables.interpolate(value, variables)) {
-            case Template.Replaced(var replaced, var unset, var _) -> {
+            case Template.Interpolated(var replaced, var unset, var _) -> {
                 unset.forEach(use -> note(
                         Code.UNSET_VARIABLE,
                         startLine,
@@ -233,8 +233,8 @@ final class DotEnv {
     }
 
     private void note(Code code, int line, String message, String label) {
-        if (notes.size() < MAX_NOTES) {
-            notes.add(new Note(code, line, message, label));
+        if (problems.size() < MAX_PROBLEMS) {
+            problems.add(new Problem(code, line, message, label));
         }
     }
 

@@ -2,7 +2,7 @@ package io.stackctl.compose;
 
 import io.stackctl.compose.Template.Malformed;
 import io.stackctl.compose.Template.Missing;
-import io.stackctl.compose.Template.Replaced;
+import io.stackctl.compose.Template.Interpolated;
 import io.stackctl.compose.Template.Result;
 import io.stackctl.compose.Template.SuspiciousForm;
 import io.stackctl.compose.Template.Use;
@@ -30,7 +30,7 @@ final class DotEnvVariables {
     static Result interpolate(String text, Function<String, Optional<String>> variables) {
         return Template.hasVariables(text)
                 ? new DotEnvVariables(variables).interpolate(text, Braces.of(text), 0)
-                : new Replaced(text, List.of(), List.of());
+                : new Interpolated(text, List.of(), List.of());
     }
 
     private Result interpolate(String text, Braces braces, int depth) {
@@ -59,13 +59,13 @@ final class DotEnvVariables {
             String name = text.substring(start, nameEnd);
             Result value =
                     end == nameEnd ? plain(name, dollar, from) : withOperator(text, name, nameEnd, end, braces, depth);
-            if (!(value instanceof Replaced replaced)) {
+            if (!(value instanceof Interpolated replaced)) {
                 return value;
             }
             out.append(replaced.text());
         }
         out.append(text, from, text.length());
-        return new Replaced(out.toString(), List.copyOf(unset), List.of());
+        return new Interpolated(out.toString(), List.copyOf(unset), List.of());
     }
 
     private Result plain(String name, int start, int end) {
@@ -73,7 +73,7 @@ final class DotEnvVariables {
         if (value.isEmpty()) {
             unset.add(new Use(name, false, false, SuspiciousForm.NONE, start, end - start));
         }
-        return new Replaced(value.orElse(""), List.of(), List.of());
+        return new Interpolated(value.orElse(""), List.of(), List.of());
     }
 
     private Result withOperator(String text, String name, int nameEnd, int end, Braces braces, int depth) {
@@ -85,11 +85,11 @@ final class DotEnvVariables {
         }
         Optional<String> value = variables.apply(name).filter(found -> !emptyIsUnset || !found.isEmpty());
         if (value.isPresent() != (operator == '+')) {
-            return new Replaced(value.orElse(""), List.of(), List.of());
+            return new Interpolated(value.orElse(""), List.of(), List.of());
         }
         String operand = text.substring(operatorIndex + 1, end);
         Result result = interpolate(operand, braces.within(operatorIndex + 1, operand), depth + 1);
-        return operator == '?' && result instanceof Replaced(var message, var _, var _)
+        return operator == '?' && result instanceof Interpolated(var message, var _, var _)
                 ? new Missing(name, message, nameEnd, end - nameEnd)
                 : result;
     }

@@ -26,7 +26,7 @@ final class EnvFileComparison {
     }
 
     static boolean composeAccepts(byte[] content, Function<String, Optional<String>> variables) {
-        return DotEnv.parse(0, "", content, variables).notes().stream()
+        return DotEnv.parse(0, "", content, variables).problems().stream()
                 .noneMatch(note -> note.code() == Code.INVALID_ENV_FILE);
     }
 

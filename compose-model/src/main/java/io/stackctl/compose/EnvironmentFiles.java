@@ -88,7 +88,7 @@ public final class EnvironmentFiles {
 
     private Source add(String name, int ordinal, Files.Content.Found content) {
         DotEnv.Parsed parsed = DotEnv.parse(ordinal, name, content.bytes(), this::get);
-        parsed.notes()
+        parsed.problems()
                 .forEach(note ->
                         diagnostics.add(Diagnostic.at(line(parsed.source(), note.line()), note.code(), note.message())
                                 .withLabel(note.label())));

@@ -125,7 +125,7 @@ final class ExtendsResolver {
 
     private static Target target(Composition.Part part, Yaml declared) {
         if (!(declared instanceof Yaml.Mapping mapping)) {
-            return new Target(part.path(), Forms.textOrEmpty(declared), declared.span());
+            return new Target(part.path(), Normalizers.textOrEmpty(declared), declared.span());
         }
         ValueReader extension = ValueReader.of(mapping);
         return new Target(

@@ -46,7 +46,7 @@ final class IncludeResolver {
     private Optional<Yaml.Mapping> included(Yaml entry, Context context, List<String> includeChain) {
         Optional<ValueReader> longForm = ValueReader.asMapping(entry).map(ValueReader::of);
         List<String> paths =
-                longForm.map(form -> texts(form, "path")).orElseGet(() -> List.of(Forms.textOrEmpty(entry))).stream()
+                longForm.map(form -> texts(form, "path")).orElseGet(() -> List.of(Normalizers.textOrEmpty(entry))).stream()
                         .map(context::absolute)
                         .toList();
         if (paths.stream().anyMatch(includeChain::contains) || includeChain.size() > Limits.MAX_FILES) {

@@ -67,7 +67,7 @@ final class Interpolator {
                                 diagnostics.add(missing(variable, locator.part(variable.at(), variable.length()))));
                 yield scalar;
             }
-            case Template.Replaced(var replaced, var uses, var dropped) -> {
+            case Template.Interpolated(var replaced, var uses, var dropped) -> {
                 dropped.stream()
                         .limit(Limits.MAX_WARNINGS_PER_VALUE)
                         .forEach(offset -> warnDroppedDollar(locator.part(offset, 1)));
@@ -120,11 +120,11 @@ final class Interpolator {
                 .withLabel("write `$$` for a literal dollar sign"));
     }
 
-    private void warn(Template.Use use, boolean suspicious, ValueLocator locator) {
-        if (suspicious && reading != Reading.PROJECT) {
+    private void warn(Template.Use use, boolean withinWarningLimit, ValueLocator locator) {
+        if (withinWarningLimit && reading != Reading.PROJECT) {
             warnIfSuspicious(use, locator);
         }
-        if (use.isEmpty() && warned.add(use.name())) {
+        if (use.isUnsetWithoutDefault() && warned.add(use.name())) {
             diagnostics.add(Diagnostic.at(
                             locator.part(use.at(), use.length()),
                             Code.UNSET_VARIABLE,

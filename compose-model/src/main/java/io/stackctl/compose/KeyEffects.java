@@ -98,7 +98,7 @@ final class KeyEffects {
         ValueReader reader = ValueReader.of(service);
         for (Yaml.Entry entry : service.entries().values()) {
             String key = entry.key().name();
-            if ((key.equals(BuildForm.KEY) && reading.builds())
+            if ((key.equals(BuildNormalizer.KEY) && reading.builds())
                     || (project.isPresent() && project.get().report(reader, entry))) {
                 continue;
             }

@@ -11,22 +11,22 @@ import java.util.Optional;
  */
 final class LimitAliases {
     private static final List<Alias> ALIASES = List.of(
-            new Alias("cpus", List.of("deploy", "resources", "limits", "cpus"), Forms::text),
-            new Alias("mem_limit", List.of("deploy", "resources", "limits", "memory"), Forms::size),
-            new Alias("mem_reservation", List.of("deploy", "resources", "reservations", "memory"), Forms::size),
+            new Alias("cpus", List.of("deploy", "resources", "limits", "cpus"), Normalizers::text),
+            new Alias("mem_limit", List.of("deploy", "resources", "limits", "memory"), Normalizers::size),
+            new Alias("mem_reservation", List.of("deploy", "resources", "reservations", "memory"), Normalizers::size),
             new Alias("pids_limit", List.of("deploy", "resources", "limits", "pids"), LimitAliases::pids),
-            new Alias("scale", List.of("deploy", "replicas"), Forms::count));
+            new Alias("scale", List.of("deploy", "replicas"), Normalizers::count));
 
     private LimitAliases() {}
 
-    private record Alias(String key, List<String> path, Form form) {}
+    private record Alias(String key, List<String> path, ValueNormalizer normalizer) {}
 
     static Yaml.Mapping apply(Yaml.Mapping service, Context context) {
         Yaml.Mapping result = service;
         for (Alias alias : ALIASES) {
             Optional<Yaml.Entry> declared = service.entry(alias.key());
             if (declared.isPresent()) {
-                Optional<Yaml> value = alias.form().apply(declared.get().value(), context);
+                Optional<Yaml> value = alias.normalizer().apply(declared.get().value(), context);
                 result = result.without(alias.key());
                 if (value.isPresent()) {
                     result = set(result, alias.path(), value.get(), declared.get(), context);
@@ -59,7 +59,7 @@ final class LimitAliases {
 
     /** Gives equal numbers, such as 0.5 and 0.50, the same text. */
     private static String canonical(Yaml value) {
-        String text = Forms.textOrEmpty(value);
+        String text = Normalizers.textOrEmpty(value);
         return Cpus.parse(text)
                 .map(number -> number.stripTrailingZeros().toString())
                 .orElse(text);
@@ -67,7 +67,7 @@ final class LimitAliases {
 
     /** -1 means no limit. */
     private static Optional<Yaml> pids(Yaml value, Context context) {
-        String text = Forms.textOrEmpty(value);
+        String text = Normalizers.textOrEmpty(value);
         if (!text.matches("-?[0-9]{1,18}")) {
             return context.refuse(
                     value.span(),
@@ -77,6 +77,6 @@ final class LimitAliases {
         }
         return text.equals("-1")
                 ? Optional.empty()
-                : Forms.nonZeroNumber(Yaml.Scalar.number(Long.parseLong(text), value.span()), context);
+                : Normalizers.nonZeroNumber(Yaml.Scalar.number(Long.parseLong(text), value.span()), context);
     }
 }

@@ -139,7 +139,7 @@ final class Merger {
     }
 
     private Yaml attribute(String key, Yaml base, Yaml override) {
-        if (REPLACED.contains(key) || (key.equals(BackupForm.KEY) && reading != Reading.PEER)) {
+        if (REPLACED.contains(key) || (key.equals(BackupExtension.KEY) && reading != Reading.PEER)) {
             return override;
         }
         if (SHALLOW_MERGED.contains(key)) {
@@ -148,7 +148,7 @@ final class Merger {
         return switch (key) {
             case "logging" -> logging((Yaml.Mapping) base, (Yaml.Mapping) override);
             case "networks" -> attachments((Yaml.Mapping) base, (Yaml.Mapping) override);
-            case "depends_on" -> DependencyForm.merge(base, override);
+            case "depends_on" -> DependencyNormalizer.merge(base, override);
             default -> deepMerge(base, override);
         };
     }
@@ -203,7 +203,7 @@ final class Merger {
         for (Yaml.Mapping attachment : List.of(base, merged)) {
             ValueReader.of(attachment)
                     .items("aliases")
-                    .forEach(alias -> aliases.putIfAbsent(Forms.textOrEmpty(alias), alias));
+                    .forEach(alias -> aliases.putIfAbsent(Normalizers.textOrEmpty(alias), alias));
         }
         return aliases.isEmpty() ? merged : Trees.withItems(merged, "aliases", List.copyOf(aliases.values()));
     }

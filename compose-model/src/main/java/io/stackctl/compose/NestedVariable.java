@@ -2,7 +2,7 @@ package io.stackctl.compose;
 
 import io.stackctl.compose.Template.Malformed;
 import io.stackctl.compose.Template.Missing;
-import io.stackctl.compose.Template.Replaced;
+import io.stackctl.compose.Template.Interpolated;
 import io.stackctl.compose.Template.Result;
 import io.stackctl.compose.Template.SuspiciousForm;
 import io.stackctl.compose.Template.Use;
@@ -50,15 +50,15 @@ record NestedVariable(String name, String operator, String operand, int at, int 
         boolean isSet = operator.startsWith(":") ? !value.orElse("").isEmpty() : value.isPresent();
         boolean takesOperand = operator.endsWith("+") == isSet;
         if (!takesOperand) {
-            return new Replaced(operator.endsWith("+") ? "" : value.orElse(""), List.of(use(value)), List.of());
+            return new Interpolated(operator.endsWith("+") ? "" : value.orElse(""), List.of(use(value)), List.of());
         }
         return switch (Template.interpolate(
                 operand, variables, reading, braces.within(operandAt, operand), depth + 1)) {
             case Malformed(int inner) -> new Malformed(operandAt + inner);
             case Missing(var missing, var message, int inner, int length) ->
                 new Missing(missing, message, operandAt + inner, length);
-            case Replaced replaced when operator.endsWith("?") -> new Missing(name, replaced.text(), at, end - at);
-            case Replaced(var text, var inner, var dropped) -> {
+            case Interpolated replaced when operator.endsWith("?") -> new Missing(name, replaced.text(), at, end - at);
+            case Interpolated(var text, var inner, var dropped) -> {
                 List<Use> uses = new ArrayList<>();
                 uses.add(use(value));
                 inner.forEach(use -> uses.add(new Use(
@@ -70,7 +70,7 @@ record NestedVariable(String name, String operator, String operand, int at, int 
                         use.length())));
                 List<Integer> offsets =
                         dropped.stream().map(offset -> operandAt + offset).toList();
-                yield new Replaced(text, uses, offsets);
+                yield new Interpolated(text, uses, offsets);
             }
         };
     }

@@ -44,7 +44,7 @@ final class ObjectBinder {
                 volume.text("driver"),
                 volume.pairs("driver_opts"),
                 volume.pairs("labels"),
-                volume.flag(ObjectForms.DISPOSABLE));
+                volume.flag(ObjectNormalizer.DISPOSABLE));
     }
 
     static FileObject fileObject(Yaml.Key key, ValueReader object, Environment environment) {

@@ -32,10 +32,10 @@ final class ObjectMerger {
     Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
         Yaml.Mapping merged = definition(section, key, base, override);
         // A backup policy is replaced as a whole, even by `false`, and is kept when the volume becomes external.
-        return override.get(BackupForm.KEY)
-                .or(() -> base.get(BackupForm.KEY))
+        return override.get(BackupExtension.KEY)
+                .or(() -> base.get(BackupExtension.KEY))
                 .filter(_ -> section.equals("volumes"))
-                .map(policy -> merged.with(BackupForm.KEY, policy))
+                .map(policy -> merged.with(BackupExtension.KEY, policy))
                 .orElse(merged);
     }
 

@@ -17,7 +17,7 @@ final class PortRangeCheck {
                 continue;
             }
             for (Yaml item : ValueReader.of(mapping).items("ports")) {
-                String text = Forms.textOrEmpty(item);
+                String text = Normalizers.textOrEmpty(item);
                 if (text.indexOf('-') >= 0 && PortSyntax.parse(text) instanceof PortSyntax.Parsed(var ports)) {
                     total += ports.size();
                 }

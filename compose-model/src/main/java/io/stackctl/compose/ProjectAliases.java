@@ -20,7 +20,7 @@ final class ProjectAliases {
     private final Map<String, Map<String, List<Located<String>>>> aliases = new HashMap<>();
 
     /** The target service of each link alias, by network and alias. */
-    private final Map<List<String>, String> linked = new HashMap<>();
+    private final Map<List<String>, String> linkTargets = new HashMap<>();
 
     private final Map<String, Integer> nameCounts = new HashMap<>();
 
@@ -33,7 +33,7 @@ final class ProjectAliases {
         ProjectAliases names = new ProjectAliases(Trees.child(file, "services"), context);
         names.services.entries().values().forEach(service -> names.collect(service.key()));
         Yaml.Mapping result = Trees.mapServices(file, (name, service) -> names.rewrite(name.name(), service));
-        return result.with("services", names.renamed(Trees.child(result, "services")));
+        return result.with("services", names.renameServices(Trees.child(result, "services")));
     }
 
     private void collect(Yaml.Key key) {
@@ -67,7 +67,7 @@ final class ProjectAliases {
             // A link is private to one container, but an alias is seen by the whole network.
             String owner = networks(alias).contains(network)
                     ? alias
-                    : linked.computeIfAbsent(List.of(network, alias), _ -> target);
+                    : linkTargets.computeIfAbsent(List.of(network, alias), _ -> target);
             if (owner.equals(target)) {
                 add(target, network, new Located<>(alias, link.span()));
             } else {
@@ -103,7 +103,7 @@ final class ProjectAliases {
         for (Located<String> link : ValueReader.of(service).locatedTexts("links")) {
             String target = link.value().split(":", 2)[0];
             if (services.get(target).isPresent()) {
-                result = DependencyForm.withStarted(result, target, link.span());
+                result = DependencyNormalizer.withStartedDependency(result, target, link.span());
             }
         }
         for (var network : aliases.getOrDefault(name, Map.of()).entrySet()) {
@@ -112,7 +112,7 @@ final class ProjectAliases {
                     .section("networks")
                     .section(network.getKey())
                     .items("aliases")
-                    .forEach(alias -> all.put(Forms.textOrEmpty(alias), alias));
+                    .forEach(alias -> all.put(Normalizers.textOrEmpty(alias), alias));
             network.getValue()
                     .forEach(alias -> all.putIfAbsent(alias.value(), Yaml.Scalar.text(alias.value(), alias.span())));
             result = Trees.put(
@@ -124,7 +124,7 @@ final class ProjectAliases {
     }
 
     /** Gives services, and the references to them, names that a cluster accepts. */
-    private Yaml.Mapping renamed(Yaml.Mapping all) {
+    private Yaml.Mapping renameServices(Yaml.Mapping all) {
         if (all.entries().keySet().stream().allMatch(name -> clusterName(name).equals(name))) {
             return all;
         }
@@ -132,7 +132,7 @@ final class ProjectAliases {
             Yaml.Mapping service = (Yaml.Mapping) entry.value();
             return service.get("depends_on")
                     .map(dependencies -> service.with(
-                            "depends_on", withClusterNames((Yaml.Mapping) DependencyForm.mapping(dependencies))))
+                            "depends_on", withClusterNames((Yaml.Mapping) DependencyNormalizer.mapping(dependencies))))
                     .orElse(service);
         }));
     }

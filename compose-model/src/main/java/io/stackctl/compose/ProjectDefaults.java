@@ -22,7 +22,7 @@ final class ProjectDefaults {
 
     static Yaml.Mapping apply(Yaml.Key name, Yaml.Mapping service, Context context) {
         return cpuQuota(
-                expose(pullPolicy(networkMode(healthcheck(restartWith(restart(name, service))))), context), context);
+                expose(pullPolicy(networkMode(healthcheck(addRestartWithLabel(restart(name, service))))), context), context);
     }
 
     /**
@@ -32,7 +32,7 @@ final class ProjectDefaults {
     private static Yaml.Mapping restart(Yaml.Key name, Yaml.Mapping service) {
         ValueReader reader = ValueReader.of(service);
         ValueReader deploy = reader.section("deploy");
-        boolean runsToCompletion = deploy.text("mode").orElse("").endsWith("-job") || reader.has(ScheduleForm.KEY);
+        boolean runsToCompletion = deploy.text("mode").orElse("").endsWith("-job") || reader.has(ScheduleExtension.KEY);
         String restart = reader.text("restart").orElse(runsToCompletion ? "" : "no");
         return deploy.has("restart_policy") || !restart.equals("no")
                 ? service
@@ -43,7 +43,7 @@ final class ProjectDefaults {
     }
 
     /** Turns {@code restart: true} of dependencies into a service label. */
-    private static Yaml.Mapping restartWith(Yaml.Mapping service) {
+    private static Yaml.Mapping addRestartWithLabel(Yaml.Mapping service) {
         if (!(service.get("depends_on").orElse(null) instanceof Yaml.Mapping dependencies)) {
             return service;
         }

@@ -38,15 +38,15 @@ final class ProjectKeyEffects {
         ValueReader services = ValueReader.of(file).section("services");
         services.entries().stream()
                 .map(entry -> services.section(entry.key().name()))
-                .filter(service -> service.has(BuildForm.KEY))
-                .forEach(service -> HookForm.image(service).ifPresent(builtImages::add));
+                .filter(service -> service.has(BuildNormalizer.KEY))
+                .forEach(service -> HookNormalizer.image(service).ifPresent(builtImages::add));
     }
 
     /** Reports one key of a service. Returns false if the key has the same effect as in a stack. */
     boolean report(ValueReader service, Yaml.Entry entry) {
         String key = entry.key().name();
         Span span = entry.key().span();
-        String value = Forms.textOrEmpty(entry.value());
+        String value = Normalizers.textOrEmpty(entry.value());
         if (REFUSED.containsKey(key)) {
             if (!value.equals("false")) {
                 report(
@@ -63,13 +63,13 @@ final class ProjectKeyEffects {
                     Code.FORBIDDEN_KEY,
                     "`network_mode: " + value + "` cannot be used here",
                     "use `host`, `none` or `service:NAME` without `networks`, or list the network under `networks`");
-        } else if (key.equals(HookForm.PRE_START)) {
+        } else if (key.equals(HookNormalizer.PRE_START)) {
             service.mappings(key).forEach(hook -> checkPreStart(service, hook));
         } else if (key.equals("external_links")) {
             return service.texts(key).stream().noneMatch(link -> link.contains(":"));
         } else if (key.equals("devices")) {
             return service.texts(key).stream()
-                    .allMatch(device -> DeviceRequestForm.isCdi(device)
+                    .allMatch(device -> DeviceRequestNormalizer.isCdi(device)
                             || Devices.parse(device).isPresent());
         } else {
             return SILENT.contains(key) || (KeyEffects.HONORED.containsKey(key) && AccessBinder.supports(service, key));
@@ -85,8 +85,8 @@ final class ProjectKeyEffects {
                         Code.INVALID_IMAGE,
                         "`" + image.value() + "` is not a valid image reference",
                         "write [host/]path[:tag][@digest]"));
-        Optional<String> image = HookForm.image(hook);
-        if (image.filter(builtImages::contains).isPresent() && !image.equals(HookForm.image(service))) {
+        Optional<String> image = HookNormalizer.image(hook);
+        if (image.filter(builtImages::contains).isPresent() && !image.equals(HookNormalizer.image(service))) {
             report(
                     hook.valueSpan("image"),
                     Code.FORBIDDEN_KEY,

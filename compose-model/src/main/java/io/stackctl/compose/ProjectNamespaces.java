@@ -54,7 +54,7 @@ final class ProjectNamespaces {
                 joins.add(new Join(name, kind, owner.get(), span));
                 // In the cluster, dots in a service name are replaced with dashes.
                 Yaml label = Yaml.Scalar.text(owner.get().replace('.', '-'), span);
-                result = DependencyForm.withStarted(
+                result = DependencyNormalizer.withStartedDependency(
                         Trees.put(result, List.of("labels", kind.label()), label), owner.get(), span);
             }
         }
@@ -112,7 +112,7 @@ final class ProjectNamespaces {
         return switch (value) {
             case Yaml.Mapping mapping -> !mapping.entries().isEmpty();
             case Yaml.Sequence sequence -> !sequence.items().isEmpty();
-            case Yaml.Scalar _ -> !Forms.textOrEmpty(value).isEmpty();
+            case Yaml.Scalar _ -> !Normalizers.textOrEmpty(value).isEmpty();
         };
     }
 

@@ -28,7 +28,7 @@ final class ProjectObjects {
         ValueReader services = ValueReader.of(file).section("services");
         for (Yaml.Entry entry : services.entries()) {
             ValueReader service = services.section(entry.key().name());
-            for (ValueReader user : List.of(service, service.section(BuildForm.KEY))) {
+            for (ValueReader user : List.of(service, service.section(BuildNormalizer.KEY))) {
                 user.mappings(section).forEach(use -> use.text("source").ifPresent(used::add));
             }
         }

@@ -25,13 +25,13 @@ final class ProjectTranslator {
     static Yaml.Mapping readFiles(Yaml.Mapping file, Context context) {
         return Trees.mapServices(
                 file,
-                (_, service) -> labels(EnvironmentForm.resolve(service, context).without("env_file"), context));
+                (_, service) -> labels(EnvironmentNormalizer.resolve(service, context).without("env_file"), context));
     }
 
     private static Yaml.Mapping labels(Yaml.Mapping service, Context context) {
         List<Yaml.Entry> labels = new ArrayList<>();
         for (Yaml path : ValueReader.of(service).items("label_file")) {
-            labels.addAll(EnvironmentForm.readFile(
+            labels.addAll(EnvironmentNormalizer.readFile(
                     Trees.empty(path.span()).with("path", path), "label", context.environment()::get, context));
         }
         if (labels.isEmpty()) {

@@ -9,16 +9,16 @@ import tools.jackson.databind.JsonNode;
 /** Adapts {@link ValueFormats} to the schema validator. */
 final class SchemaFormats {
     static final List<Format> ALL =
-            List.of(new Checked(ValueFormats.DURATION, false), new Checked(ValueFormats.PORTS, true));
+            List.of(new ValueFormat(ValueFormats.DURATION, false), new ValueFormat(ValueFormats.PORTS, true));
 
     private SchemaFormats() {}
 
     /**
      * A schema format that {@link ValueFormats} checks.
      *
-     * @param numbers whether integers are also checked, as strings; other types are left to the type check
+     * @param checksIntegers whether integers are also checked, as strings; other types are left to the type check
      */
-    private record Checked(String name, boolean numbers) implements Format {
+    private record ValueFormat(String name, boolean checksIntegers) implements Format {
         @Override
         public String getName() {
             return name;
@@ -29,7 +29,7 @@ final class SchemaFormats {
             if (node.isString()) {
                 return ValueFormats.matches(name, node.stringValue());
             }
-            return !numbers || !node.isIntegralNumber() || ValueFormats.matches(name, node.asString());
+            return !checksIntegers || !node.isIntegralNumber() || ValueFormats.matches(name, node.asString());
         }
     }
 }

@@ -48,24 +48,24 @@ final class ServiceBinder {
                 service.mappingAt("healthcheck").map(ServiceBinder::healthcheck),
                 service.mappingAt("logging")
                         .map(logging -> new Logging(logging.text("driver"), logging.pairs("options"))),
-                DockerSocketForm.labels(service),
+                DockerSocketExtension.labels(service),
                 DeployBinder.bind(service.section("deploy")),
                 service.located("restart"),
-                DependencyForm.bind(service),
+                DependencyNormalizer.bind(service),
                 new Service.Pace(
                         service.located("x-drain"), service.located("x-progress-deadline"), service.located("x-lease")),
                 service.texts("x-pre-deploy"),
-                ScheduleForm.bind(service),
-                reading.builds() ? BuildForm.bind(service) : Optional.empty(),
-                reading == Reading.PROJECT ? HookForm.bind(service) : Hooks.NONE,
-                reading == Reading.PROJECT ? DeviceRequestForm.bind(service) : List.of());
+                ScheduleExtension.bind(service),
+                reading.builds() ? BuildNormalizer.bind(service) : Optional.empty(),
+                reading == Reading.PROJECT ? HookNormalizer.bind(service) : Hooks.NONE,
+                reading == Reading.PROJECT ? DeviceRequestNormalizer.bind(service) : List.of());
     }
 
     private static Command command(ValueReader service) {
         SortedMap<String, Optional<String>> environment = new TreeMap<>();
         service.section("environment")
                 .entries()
-                .forEach(entry -> environment.put(entry.key().name(), Forms.print(entry.value())));
+                .forEach(entry -> environment.put(entry.key().name(), Normalizers.scalarText(entry.value())));
         return new Command(
                 service.texts("entrypoint"),
                 service.texts("command"),
@@ -145,9 +145,9 @@ final class ServiceBinder {
                 port.number("published"),
                 port.located("protocol"),
                 port.located("mode"),
-                port.text(PortForms.ADDRESS),
-                port.duration(PortForms.PARK),
-                port.section(PortForms.PUBLISH).located(PortForms.PROXY_PROTOCOL));
+                port.text(PortNormalizer.ADDRESS),
+                port.duration(PortNormalizer.PARK),
+                port.section(PortNormalizer.PUBLISH).located(PortNormalizer.PROXY_PROTOCOL));
     }
 
     private static Security security(ValueReader service) {
@@ -176,7 +176,7 @@ final class ServiceBinder {
                         limits.number("soft").orElse(0L),
                         limits.number("hard").orElse(0L)))
                 .orElseGet(() -> {
-                    long single = Long.parseLong(Forms.textOrEmpty(entry.value()));
+                    long single = Long.parseLong(Normalizers.textOrEmpty(entry.value()));
                     return new Security.Ulimit(entry.key().name(), single, single);
                 });
     }

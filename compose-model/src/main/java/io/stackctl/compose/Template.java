@@ -31,7 +31,7 @@ final class Template {
      * @param dropped the indexes of stray dollar signs that precede a variable. Docker drops them silently, and files
      *     that Docker deploys must deploy here too.
      */
-    record Replaced(String text, List<Use> uses, List<Integer> dropped) implements Result {}
+    record Interpolated(String text, List<Use> uses, List<Integer> dropped) implements Result {}
 
     /** A dollar sign, at this index, that starts neither a variable nor an escape. */
     record Malformed(int at) implements Result {}
@@ -48,7 +48,7 @@ final class Template {
      */
     record Use(String name, boolean set, boolean hasDefault, SuspiciousForm suspiciousForm, int at, int length) {
         /** Returns whether the variable is unset and has no default. */
-        boolean isEmpty() {
+        boolean isUnsetWithoutDefault() {
             return !set && !hasDefault;
         }
     }
@@ -112,7 +112,7 @@ final class Template {
                 from = nested.get().end();
                 lastUse = dollar;
                 switch (nested.get().replace(variables, reading, braces, depth)) {
-                    case Replaced replaced -> {
+                    case Interpolated replaced -> {
                         out.append(replaced.text());
                         uses.addAll(replaced.uses());
                     }
@@ -148,19 +148,19 @@ final class Template {
                     suspiciousForm(!reference.get().braced(), substitution),
                     dollar,
                     length);
-            if (use.suspiciousForm() != SuspiciousForm.NONE || (use.isEmpty() && unset.add(use.name()))) {
+            if (use.suspiciousForm() != SuspiciousForm.NONE || (use.isUnsetWithoutDefault() && unset.add(use.name()))) {
                 uses.add(use);
             }
             out.append(substitution.value(value));
         }
         out.append(text, from, text.length());
         if (malformed.isEmpty() || (reading != Reading.PROJECT && lastUse > malformed.getLast())) {
-            return new Replaced(out.toString(), uses, malformed);
+            return new Interpolated(out.toString(), uses, malformed);
         }
         // Docker rejects this string. Compose keeps each dollar sign that does not start a variable, unless a brace
         // follows it.
         if (reading != Reading.PEER && !brokenBraces) {
-            return new Replaced(withDollars(out, literal), uses, List.of());
+            return new Interpolated(withDollars(out, literal), uses, List.of());
         }
         return new Malformed(malformed.reversed().stream()
                 .filter(at -> reading == Reading.PEER || text.startsWith("{", at + 1))

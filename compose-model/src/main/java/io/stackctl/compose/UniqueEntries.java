@@ -38,7 +38,7 @@ final class UniqueEntries {
             } else if (key.equals("devices")) {
                 result = unique(result, key, UniqueEntries::device);
             } else if (PLAIN.contains(key)) {
-                result = unique(result, key, Forms::textOrEmpty);
+                result = unique(result, key, Normalizers::textOrEmpty);
             }
         }
         return result;
@@ -52,10 +52,10 @@ final class UniqueEntries {
     }
 
     private static Object device(Yaml item) {
-        return Forms.print(item)
+        return Normalizers.scalarText(item)
                 .flatMap(Devices::parse)
                 .<Object>map(device -> device.target())
-                .orElseGet(() -> Forms.textOrEmpty(item));
+                .orElseGet(() -> Normalizers.textOrEmpty(item));
     }
 
     private static String target(ValueReader use) {
@@ -65,7 +65,7 @@ final class UniqueEntries {
     /** A port without an address is published on IPv4 and IPv6, so one entry stands for both wildcard addresses. */
     private static Object port(ValueReader port) {
         return List.of(
-                port.text(PortForms.ADDRESS).filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
+                port.text(PortNormalizer.ADDRESS).filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
                 port.text("published"),
                 port.text("target"),
                 port.text("protocol").orElse("tcp"));

@@ -58,7 +58,7 @@ final class ValueReader {
     }
 
     Optional<String> text(String key) {
-        return mapping.get(key).flatMap(Forms::print);
+        return mapping.get(key).flatMap(Normalizers::scalarText);
     }
 
     /** Returns the text that a normalized value was derived from, if its normalizer preserved that text. */
@@ -79,7 +79,7 @@ final class ValueReader {
         return mapping.get(key)
                 .flatMap(value -> value instanceof Yaml.Scalar(ScalarValue.Int(var number), var _, var _)
                         ? Optional.of(number.longValue())
-                        : Forms.print(value).map(text -> new BigDecimal(text).longValue()));
+                        : Normalizers.scalarText(value).map(text -> new BigDecimal(text).longValue()));
     }
 
     Optional<Located<String>> located(String key) {
@@ -91,11 +91,11 @@ final class ValueReader {
     }
 
     List<Located<String>> locatedTexts(String key) {
-        return mapItems(items(key), item -> Optional.of(new Located<>(Forms.textOrEmpty(item), item.span())));
+        return mapItems(items(key), item -> Optional.of(new Located<>(Normalizers.textOrEmpty(item), item.span())));
     }
 
     List<String> texts(String key) {
-        return mapItems(items(key), item -> Optional.of(Forms.textOrEmpty(item)));
+        return mapItems(items(key), item -> Optional.of(Normalizers.textOrEmpty(item)));
     }
 
     List<Yaml> items(String key) {
@@ -126,7 +126,7 @@ final class ValueReader {
         SortedMap<String, String> pairs = new TreeMap<>();
         mappingAt(key)
                 .ifPresent(inner -> inner.entries()
-                        .forEach(entry -> pairs.put(entry.key().name(), Forms.textOrEmpty(entry.value()))));
+                        .forEach(entry -> pairs.put(entry.key().name(), Normalizers.textOrEmpty(entry.value()))));
         return Collections.unmodifiableSortedMap(pairs);
     }
 

@@ -58,7 +58,7 @@ final class VolumesFrom {
         Yaml.Mapping result = Trees.withItems(service.without(KEY), "volumes", mounts(name));
         for (Located<String> source : sources(name)) {
             if (services.get(sourceService(source)).isPresent()) {
-                result = DependencyForm.withStarted(result, sourceService(source), source.span());
+                result = DependencyNormalizer.withStartedDependency(result, sourceService(source), source.span());
             }
         }
         return UniqueEntries.apply(result);

@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.BackupForm;
+import io.stackctl.compose.BackupExtension;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.ServiceSpec;
@@ -35,7 +35,7 @@ final class BackupExport {
                     .distinct()
                     .toList();
             extension(texts.getFirst()).filter(_ -> texts.size() == 1).ifPresent(value -> {
-                volumes.withObjectProperty(names.of("volumes", volume)).set(BackupForm.KEY, value);
+                volumes.withObjectProperty(names.of("volumes", volume)).set(BackupExtension.KEY, value);
                 mountingServices.forEach(service ->
                         removeLabel((ObjectNode) services.get(names.of("services", service.name())), label));
             });

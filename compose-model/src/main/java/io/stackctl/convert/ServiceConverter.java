@@ -1,6 +1,6 @@
 package io.stackctl.convert;
 
-import io.stackctl.compose.BackupForm;
+import io.stackctl.compose.BackupExtension;
 import io.stackctl.compose.Cpus;
 import io.stackctl.compose.GoDurations;
 import io.stackctl.compose.PlatformName;
@@ -104,12 +104,12 @@ final class ServiceConverter {
     }
 
     private void addBackups(Service service, SortedMap<String, String> labels) {
-        BackupForm.label(file, "services", service.name())
+        BackupExtension.label(file, "services", service.name())
                 .ifPresent(policy -> labels.put(BackupPolicy.DUMP_LABEL, policy));
         service.mounts().stream()
                 .filter(mount -> mount.type().value().equals("volume"))
                 .flatMap(mount -> mount.source().map(source -> file.volumes().get(source.value())).stream())
-                .forEach(volume -> BackupForm.label(file, "volumes", volume.key())
+                .forEach(volume -> BackupExtension.label(file, "volumes", volume.key())
                         .ifPresent(policy -> labels.put(
                                 BackupPolicy.VOLUME_LABEL + scope.name(volume.key(), volume.name()), policy)));
     }

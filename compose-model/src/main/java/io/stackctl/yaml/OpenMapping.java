@@ -16,7 +16,7 @@ final class OpenMapping implements OpenCollection {
     private final Optional<String> anchor;
     private final SequencedMap<String, Yaml.Entry> entries = new LinkedHashMap<>();
     private final List<Yaml> mergeSources = new ArrayList<>();
-    private Optional<Pending> pending = Optional.empty();
+    private Optional<PendingKey> pending = Optional.empty();
     private Optional<Span> mergeKeySpan = Optional.empty();
     private long size = 1;
 
@@ -26,13 +26,13 @@ final class OpenMapping implements OpenCollection {
     }
 
     /** A key that waits for its value. */
-    private sealed interface Pending {
-        record Named(Yaml.Key key) implements Pending {}
+    private sealed interface PendingKey {
+        record Named(Yaml.Key key) implements PendingKey {}
 
-        record Merge() implements Pending {}
+        record Merge() implements PendingKey {}
 
         /** A rejected key, whose value is read and discarded. */
-        record Refused() implements Pending {}
+        record Refused() implements PendingKey {}
     }
 
     @Override
@@ -58,9 +58,9 @@ final class OpenMapping implements OpenCollection {
             return;
         }
         switch (pending.get()) {
-            case Pending.Named(var key) -> entries.put(key.name(), new Yaml.Entry(key, node));
-            case Pending.Merge() -> mergeSources.add(node);
-            case Pending.Refused() -> {} // reported when the key was read
+            case PendingKey.Named(var key) -> entries.put(key.name(), new Yaml.Entry(key, node));
+            case PendingKey.Merge() -> mergeSources.add(node);
+            case PendingKey.Refused() -> {} // reported when the key was read
         }
         pending = Optional.empty();
     }
@@ -84,30 +84,30 @@ final class OpenMapping implements OpenCollection {
         }
     }
 
-    private Pending mergeKey(Span span, List<YamlProblem> problems) {
+    private PendingKey mergeKey(Span span, List<YamlProblem> problems) {
         if (mergeKeySpan.isPresent()) {
             problems.add(duplicate(MERGE, span, mergeKeySpan.get()));
-            return new Pending.Refused();
+            return new PendingKey.Refused();
         }
         mergeKeySpan = Optional.of(span);
-        return new Pending.Merge();
+        return new PendingKey.Merge();
     }
 
-    private Pending key(Yaml node, List<YamlProblem> problems) {
+    private PendingKey key(Yaml node, List<YamlProblem> problems) {
         if (!(node instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var name))) {
             problems.add(new YamlProblem(
                     YamlProblem.Kind.NON_TEXT_KEY,
                     "a key must be a string, not " + node.kind(),
                     node.span(),
                     Optional.empty()));
-            return new Pending.Refused();
+            return new PendingKey.Refused();
         }
         Yaml.Entry earlier = entries.get(name);
         if (earlier != null) {
             problems.add(duplicate(name, node.span(), earlier.key().span()));
-            return new Pending.Refused();
+            return new PendingKey.Refused();
         }
-        return new Pending.Named(new Yaml.Key(name, node.span()));
+        return new PendingKey.Named(new Yaml.Key(name, node.span()));
     }
 
     private static YamlProblem duplicate(String name, Span span, Span earlier) {

@@ -13,14 +13,14 @@ import java.util.Map;
  */
 public final class Source {
     /** The distance in code points between cached indexes. */
-    private static final int STEP = 256;
+    private static final int CHECKPOINT_INTERVAL = 256;
 
     private final int ordinal;
     private final String name;
     private final List<String> lines;
 
     /**
-     * For each line that contains surrogate pairs, the char index of every {@code STEP}th code point. In other lines,
+     * For each line that contains surrogate pairs, the char index of every {@code CHECKPOINT_INTERVAL}th code point. In other lines,
      * columns map directly to indexes.
      */
     private final Map<Integer, int[]> steps = new HashMap<>();
@@ -66,9 +66,9 @@ public final class Source {
         if (checkpoints == null) {
             return Math.min(column - 1, text.length());
         }
-        int step = Math.min((column - 1) / STEP, checkpoints.length - 1);
+        int step = Math.min((column - 1) / CHECKPOINT_INTERVAL, checkpoints.length - 1);
         int index = checkpoints[step];
-        for (int remaining = column - 1 - step * STEP; remaining > 0 && index < text.length(); remaining--) {
+        for (int remaining = column - 1 - step * CHECKPOINT_INTERVAL; remaining > 0 && index < text.length(); remaining--) {
             index += Character.charCount(text.codePointAt(index));
         }
         return index;
@@ -89,11 +89,11 @@ public final class Source {
     }
 
     private static int[] steps(String text) {
-        int[] steps = new int[text.length() / STEP + 1];
+        int[] steps = new int[text.length() / CHECKPOINT_INTERVAL + 1];
         int count = 0;
         int index = 0;
         for (int point = 0; index < text.length(); point++) {
-            if (point % STEP == 0) {
+            if (point % CHECKPOINT_INTERVAL == 0) {
                 steps[count++] = index;
             }
             index += Character.charCount(text.codePointAt(index));

@@ -77,7 +77,7 @@ class DotEnvTest {
                     text.getBytes(StandardCharsets.UTF_16LE))) {
                 DotEnv.Parsed parsed = parse(bytes);
 
-                assertThat(parsed.notes()).isEmpty();
+                assertThat(parsed.problems()).isEmpty();
                 assertThat(parsed.lines().stream()
                                 .map(line -> line.name() + "=" + line.value())
                                 .collect(Collectors.joining("|")))
@@ -91,7 +91,7 @@ class DotEnvTest {
         DotEnv.Parsed parsed = parse("A=1\n\nPW=pa$sword!\n".getBytes(StandardCharsets.UTF_8));
 
         assertThat(parsed.lines().getLast().value()).isEqualTo("pa!");
-        assertThat(parsed.notes()).singleElement().satisfies(note -> {
+        assertThat(parsed.problems()).singleElement().satisfies(note -> {
             assertThat(note.code()).isEqualTo(Code.UNSET_VARIABLE);
             assertThat(note.line()).isEqualTo(3);
             assertThat(note.message()).contains("`sword`");
@@ -123,7 +123,7 @@ class DotEnvTest {
     void anErrorIsReportedWithItsLineAndTheRestIsRead(String line) {
         DotEnv.Parsed parsed = parse(("X=1\n" + line).getBytes(StandardCharsets.UTF_8));
 
-        assertThat(parsed.notes()).singleElement().satisfies(note -> {
+        assertThat(parsed.problems()).singleElement().satisfies(note -> {
             assertThat(note.code()).isEqualTo(Code.INVALID_ENV_FILE);
             assertThat(note.line()).isEqualTo(2);
         });
@@ -134,7 +134,7 @@ class DotEnvTest {
     void textOfNoKnownEncodingIsRefusedWithItsLine() {
         DotEnv.Parsed parsed = parse("A=b\nB=ä\n".getBytes(StandardCharsets.ISO_8859_1));
 
-        assertThat(parsed.notes()).singleElement().satisfies(note -> {
+        assertThat(parsed.problems()).singleElement().satisfies(note -> {
             assertThat(note.line()).isEqualTo(2);
             assertThat(note.message()).contains("0xE4", "save the file as UTF-8");
         });
@@ -143,7 +143,7 @@ class DotEnvTest {
     @Test
     void hostileFilesAreReadInTimeAndTheirErrorsAreFew() {
         assertThat(parse("%\n".repeat(2_000_000).getBytes(StandardCharsets.UTF_8))
-                        .notes())
+                        .problems())
                 .hasSizeLessThanOrEqualTo(100);
         for (String part : List.of("A='\n", "A=\"\\", "A=${B:-", "#\n", "A=${", "$")) {
             DotEnv.Parsed _ = parse(part.repeat(300_000).getBytes(StandardCharsets.UTF_8));

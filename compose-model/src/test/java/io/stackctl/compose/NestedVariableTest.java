@@ -35,7 +35,7 @@ class NestedVariableTest {
     void variablesStandWithinVariables(String text, String expected) {
         assertThat(Template.interpolate(text, NestedVariableTest::variable, Reading.OURS))
                 .isInstanceOfSatisfying(
-                        Template.Replaced.class,
+                        Template.Interpolated.class,
                         replaced -> assertThat(replaced.text()).isEqualTo(expected));
     }
 

@@ -41,7 +41,7 @@ class TemplateTest {
     void variablesAreReplaced(String text, String expected) {
         assertThat(Template.interpolate(text, TemplateTest::variable, Reading.PEER))
                 .isInstanceOfSatisfying(
-                        Template.Replaced.class,
+                        Template.Interpolated.class,
                         replaced -> assertThat(replaced.text()).isEqualTo(expected));
     }
 

@@ -81,7 +81,7 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
     }
 
     /** Why the repository cannot be written to. */
-    public Optional<String> missingRepository(ClusterState state) {
+    public Optional<String> repositoryProblem(ClusterState state) {
         return state.backupRepositories()
                         .get(repository)
                         .filter(found -> found.mode() != BackupRepository.Mode.READ_ONLY)

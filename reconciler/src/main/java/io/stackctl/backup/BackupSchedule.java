@@ -64,7 +64,7 @@ public final class BackupSchedule {
                         ? Optional.of(now)
                         : job.next(lastSuccess.orElse(now)).map(at -> at.isBefore(now) ? now : at));
         // A missing repository is reported without attempting a backup, as a failure with a count of 0.
-        var missing = job.missingRepository(state);
+        var missing = job.repositoryProblem(state);
         var failure = existing.flatMap(BackupStatus::failure)
                 .filter(last -> due.isPresent() && (last.count() == 0) == missing.isPresent())
                 .or(() -> missing.map(reason -> new BackupStatus.Failure(now, 0, reason)));
@@ -80,7 +80,7 @@ public final class BackupSchedule {
     public static List<BackupJob> due(ClusterState state, List<BackupJob> jobs, Instant now) {
         return jobs.stream()
                 .filter(job -> !job.policies().isEmpty()
-                        && job.missingRepository(state).isEmpty()
+                        && job.repositoryProblem(state).isEmpty()
                         && !awaitsData(state, job.source()))
                 .flatMap(job -> job.source().subjects().stream()
                         .flatMap(subject -> state
@@ -102,7 +102,7 @@ public final class BackupSchedule {
                 && source.services().stream()
                         .flatMap(service -> VolumeMount.of(service).stream())
                         .anyMatch(
-                                mount -> VolumeCopy.volume(state, mount.name()).busy());
+                                mount -> VolumeCopy.volume(state, mount.name()).hasTransferOrRestore());
     }
 
     private static Optional<Instant> nextAttempt(ClusterState state, BackupJob job, BackupStatus status) {
@@ -123,7 +123,7 @@ public final class BackupSchedule {
     }
 
     /** Records the result of an attempt. {@code error} is empty if it succeeded. */
-    public static List<Change> finished(
+    public static List<Change> recordResult(
             ClusterState state, BackupJob job, Instant startedAt, Instant now, Optional<String> error) {
         return job.source().subjects().stream()
                 .map(subject -> status(state, job, subject, now))
@@ -141,12 +141,12 @@ public final class BackupSchedule {
                                                 .map(BackupStatus.Failure::count)
                                                 .orElse(0)
                                         + 1,
-                                summary(text))))))
+                                errorSummary(text))))))
                 .toList();
     }
 
     /** The part of an error that may be stored and logged. Further lines hold a command's output, which may be secret. */
-    public static String summary(String error) {
+    public static String errorSummary(String error) {
         return TerminalText.singleLine(error.lines().findFirst().orElse(""))
                 .codePoints()
                 .limit(MAX_ERROR_LENGTH)

@@ -87,16 +87,16 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
     }
 
     /** The ID that the snapshots of one {@code backup now} share. */
-    public String backup() {
+    public String backupId() {
         return value("backup");
     }
 
-    public String cluster() {
+    public String clusterId() {
         return value("cluster");
     }
 
     /** The host name of the node that had the data. */
-    public String node() {
+    public String hostname() {
         return value("node");
     }
 
@@ -114,8 +114,8 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return values(tags, "service").toList();
     }
 
-    public boolean isFrom(ClusterState state) {
-        return state.settings().id().map(Object::toString).orElse("").equals(cluster());
+    public boolean isFromCluster(ClusterState state) {
+        return state.settings().id().map(Object::toString).orElse("").equals(clusterId());
     }
 
     /** Whether the name is that of one of its stacks, services or volumes. */

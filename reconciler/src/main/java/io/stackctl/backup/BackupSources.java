@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 /** Finds the volumes and dumps of a cluster that can be backed up. */
 public final class BackupSources {
     /** Stands in for an invalid label, so that the error is reported within a minute. */
-    private static final BackupPolicy INVALID = BackupPolicy.parse("schedule=* * * * *");
+    private static final BackupPolicy INVALID_LABEL_POLICY = BackupPolicy.parse("schedule=* * * * *");
 
     private record Mount(Service service, ServiceSpec spec, boolean writes, boolean owns, Optional<String> label) {}
 
@@ -129,7 +129,7 @@ public final class BackupSources {
                 .values()
                 .filter(task -> (task.status().container().isPresent()
                                 || task.status().runningSince().isPresent())
-                        && VolumeNames.guarded(state.spec(task.spec()), task.slot())
+                        && VolumeNames.nonDisposable(state.spec(task.spec()), task.slot())
                                 .contains(name))
                 .flatMap(task -> task.node().stream());
     }
@@ -228,6 +228,6 @@ public final class BackupSources {
         } catch (IllegalArgumentException invalid) {
             obstacles.add("its backup label is invalid: " + invalid.getMessage());
         }
-        return INVALID;
+        return INVALID_LABEL_POLICY;
     }
 }

@@ -42,12 +42,12 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                     .orElseThrow();
             var recordedCopies = VolumeCopy.volume(saved, copy.name()).copies();
             // The state may have been saved before the copy's first task started.
-            boolean newer = !users.of(copy.name()).isEmpty()
+            boolean missingFromState = !users.of(copy.name()).isEmpty()
                     && (match.replaces() || !users.isGlobal(copy.name()))
                     && (recordedCopies.isEmpty()
                             || (!recordedCopies.containsKey(copy.node())
                                     && snapshot.time().isAfter(saved.at())));
-            if (lost.test(copy.node()) && (newer || (match.replaces() && copies.contains(copy)))) {
+            if (lost.test(copy.node()) && (missingFromState || (match.replaces() && copies.contains(copy)))) {
                 restores.put(copy, planned.restore());
                 if (snapshot.live()) {
                     warnings.add("the backup of volume " + copy.name()
@@ -84,7 +84,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
 
         var changes = new ArrayList<Change>(
                 List.of(new Change.PutSettings(saved.settings().waitingForVolumes(true))));
-        changes.addAll(survivors(
+        changes.addAll(recordSurvivingCopies(
                 saved, copies.stream().filter(copy -> !lost.test(copy.node())).toList()));
         changes.addAll(RestoreOperations.store(
                 saved.with(changes),
@@ -105,12 +105,12 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                                             ""));
                         })
                         .toList()));
-        changes.addAll(emptiedSlots(saved, lost));
+        changes.addAll(clearLostSlots(saved, lost));
         return new RecoveryPlan(changes, warnings);
     }
 
     /** Records the copies on the remaining nodes, so that no restore stops their tasks or overwrites them. */
-    private static List<Change> survivors(ClusterState saved, List<VolumeCopy> copies) {
+    private static List<Change> recordSurvivingCopies(ClusterState saved, List<VolumeCopy> copies) {
         var volumes = new TreeMap<String, LocalVolume>();
         copies.forEach(copy -> volumes.put(
                 copy.name(),
@@ -123,7 +123,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
      * Removes the tasks of the slots that were running on lost nodes. An empty slot is filled regardless of the restart
      * policy, so everything that was running runs again. Jobs are not repeated.
      */
-    private static List<Change> emptiedSlots(ClusterState saved, Predicate<NodeId> lost) {
+    private static List<Change> clearLostSlots(ClusterState saved, Predicate<NodeId> lost) {
         return saved.services()
                 .values()
                 .filter(service -> !VolumeMount.isOneOff(saved.spec(service)))

@@ -77,7 +77,7 @@ public final class RestoreOperations {
      * The tasks that have yet to stop before the data may be swapped. Tasks on a lost node cannot report that they have
      * stopped, so they count only while they are wanted.
      */
-    public static List<Task> stopping(ClusterState state, List<PlannedRestore> restores) {
+    public static List<Task> tasksYetToStop(ClusterState state, List<PlannedRestore> restores) {
         return restores.stream()
                 .flatMap(planned -> tasks(state, planned))
                 .filter(task -> task.wanted() || !VolumeOperations.isLost(state, task))
@@ -95,7 +95,7 @@ public final class RestoreOperations {
         if (!restores.stream().allMatch(planned -> planned.isIn(state))) {
             return new Outcome.Refused("the restore was canceled");
         }
-        if (!stopping(state, restores).isEmpty()) {
+        if (!tasksYetToStop(state, restores).isEmpty()) {
             return new Outcome.Refused("tasks that mount the volume have not stopped yet");
         }
         return new Outcome.Accepted(
@@ -125,13 +125,13 @@ public final class RestoreOperations {
         return state.nodes().contains(from) ? after.retiredOn(from) : after.without(from);
     }
 
-    public static List<Change> failed(ClusterState state, List<PlannedRestore> restores, String error) {
+    public static List<Change> recordFailure(ClusterState state, List<PlannedRestore> restores, String error) {
         return store(
                 state,
                 restores.stream()
                         .filter(planned -> planned.isIn(state))
                         .map(planned -> new PlannedRestore(
-                                planned.volume(), planned.restore().withError(BackupSchedule.summary(error))))
+                                planned.volume(), planned.restore().withError(BackupSchedule.errorSummary(error))))
                         .toList());
     }
 

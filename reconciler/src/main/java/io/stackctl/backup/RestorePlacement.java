@@ -113,7 +113,7 @@ public final class RestorePlacement {
             throw new RestoreRefusal("only " + ready.size() + " of " + needed + " nodes are ready; join the others");
         }
         var allowed = ready.stream()
-                .filter(node -> node.takesNewTasks() && excludedBy(group, node).isEmpty())
+                .filter(node -> node.takesNewTasks() && excludingService(group, node).isEmpty())
                 .toList();
         var related = services(group)
                 .flatMap(spec -> VolumeMount.of(spec).stream())
@@ -153,7 +153,7 @@ public final class RestorePlacement {
     }
 
     /** A service that needs the group's data and may not run on the node. */
-    Optional<String> excludedBy(List<PlannedRestore> group, Node node) {
+    Optional<String> excludingService(List<PlannedRestore> group, Node node) {
         return services(group)
                 .filter(spec -> !Constraints.allowed(spec.placement()).test(node))
                 .map(ServiceSpec::name)
@@ -183,7 +183,7 @@ public final class RestorePlacement {
         group.forEach(planned -> take(planned.volume(), node));
         return group.stream()
                 .map(planned -> new PlannedRestore(
-                        planned.volume(), planned.restore().on(node).withError("")))
+                        planned.volume(), planned.restore().withTarget(node).withError("")))
                 .toList();
     }
 }

@@ -34,7 +34,7 @@ public final class RestorePlanner {
 
     private final ClusterState state;
     private final Options options;
-    private final BackupSources mounted;
+    private final BackupSources backupSources;
     private final List<BackupSource> sources;
     private final VolumeUsers users;
     private final SortedSet<String> warnings = new TreeSet<>();
@@ -42,8 +42,8 @@ public final class RestorePlanner {
     private RestorePlanner(ClusterState state, Options options) {
         this.state = state;
         this.options = options;
-        this.mounted = new BackupSources(state);
-        this.sources = mounted.volumes();
+        this.backupSources = new BackupSources(state);
+        this.sources = backupSources.volumes();
         this.users = VolumeUsers.of(state);
     }
 
@@ -63,7 +63,7 @@ public final class RestorePlanner {
         }
         var rename = renaming(targetSnapshots.getLast());
         var available = new SnapshotMatcher(state).newest(snapshots, rename);
-        var names = names(targetSnapshots, rename, available);
+        var names = volumesToRestore(targetSnapshots, rename, available);
         var matches = available.stream()
                 .filter(match -> names.contains(match.planned().volume()) && hasDestination(match))
                 .toList();
@@ -94,7 +94,7 @@ public final class RestorePlanner {
      * The target's volumes, the volumes that must be restored to the same point in time, and those that were lost with
      * the same node.
      */
-    private SortedSet<String> names(
+    private SortedSet<String> volumesToRestore(
             List<BackupSnapshot> targetSnapshots, Function<String, Optional<String>> rename, List<Match> available) {
         var saved = new TreeSet<String>();
         targetSnapshots.forEach(snapshot -> snapshot.subjects().forEach(subject -> saved.add(subject.name())));
@@ -116,9 +116,9 @@ public final class RestorePlanner {
                         names::add,
                         () -> warnings.add(
                                 "volume " + name + " is not restored, because it is not named after its stack")));
-        if (!options.exact() && names.stream().anyMatch(mounted::includes)) {
+        if (!options.exact() && names.stream().anyMatch(backupSources::includes)) {
             names.removeIf(name ->
-                    !mounted.includes(name) && !rename.apply(options.target()).equals(Optional.of(name)));
+                    !backupSources.includes(name) && !rename.apply(options.target()).equals(Optional.of(name)));
         }
         for (var match : available) {
             var planned = match.planned();
@@ -228,7 +228,7 @@ public final class RestorePlanner {
             throw new RestoreRefusal(obstacle.get());
         }
         placement
-                .excludedBy(group, node)
+                .excludingService(group, node)
                 .ifPresent(service -> warnings.add("the placement constraints of service " + service + " exclude node "
                         + hostname + "; its tasks wait until you change them"));
         for (var planned : group) {

@@ -34,7 +34,7 @@ public final class Retention {
         }
         // Snapshots from a clock that ran ahead must not displace the real ones.
         var candidates = snapshots.stream()
-                .filter(snapshot -> snapshot.isFrom(state) && !snapshot.time().isAfter(now))
+                .filter(snapshot -> snapshot.isFromCluster(state) && !snapshot.time().isAfter(now))
                 .sorted(BackupSnapshot.OLDEST_FIRST.reversed())
                 .toList();
         var series = new TreeMap<String, List<BackupSnapshot>>();

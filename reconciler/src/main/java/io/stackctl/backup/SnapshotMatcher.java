@@ -44,7 +44,7 @@ final class SnapshotMatcher {
                             snapshot.id(),
                             subject.name(),
                             copy,
-                            snapshot.node(),
+                            snapshot.hostname(),
                             node.orElseGet(() -> new NodeId(snapshot.nodeId())),
                             Optional.empty(),
                             0,
@@ -97,7 +97,7 @@ final class SnapshotMatcher {
                     .map(Node::id)
                     .or(() -> single(state.nodes()
                             .values()
-                            .filter(node -> node.description().hostname().equals(snapshot.node()))
+                            .filter(node -> node.description().hostname().equals(snapshot.hostname()))
                             .map(Node::id)))
                     .filter(node -> volume.isOn(node)
                             ? volume.claimsOn(node).isEmpty()

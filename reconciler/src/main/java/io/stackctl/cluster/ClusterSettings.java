@@ -286,11 +286,11 @@ public record ClusterSettings(
         return format >= DISK_LIMITS_FORMAT;
     }
 
-    public ClusterSettings rotatingLogs(boolean rotates) {
+    public ClusterSettings withLogRotation(boolean rotates) {
         return ClusterSettingsCopy.of(this).rotatesLogs(rotates).build();
     }
 
-    public ClusterSettings cleaningImages(boolean cleans) {
+    public ClusterSettings withImageCleanup(boolean cleans) {
         return ClusterSettingsCopy.of(this).cleansImages(cleans).build();
     }
 

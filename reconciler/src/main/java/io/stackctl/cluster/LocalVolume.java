@@ -86,7 +86,7 @@ public record LocalVolume(
             Optional<NodeId> to,
             int minimumNodes,
             String error) {
-        public Restore on(NodeId node) {
+        public Restore withTarget(NodeId node) {
             return new Restore(
                     repository, snapshot, directory, copy, hostname, from, Optional.of(node), minimumNodes, error);
         }
@@ -185,7 +185,7 @@ public record LocalVolume(
     }
 
     /** Whether a transfer or a restore is in progress. */
-    public boolean busy() {
+    public boolean hasTransferOrRestore() {
         return transfer.isPresent() || !restores.isEmpty();
     }
 }

@@ -185,7 +185,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
 
     /** The unvisited part of a table, lowest key first, as unexpanded subtrees and single rows. */
     private static final class Cursor<K, V> {
-        private record Part<K, V>(Row<K, V> row, boolean tree) {}
+        private record Part<K, V>(Row<K, V> row, boolean isSubtree) {}
 
         private final List<Part<K, V>> parts = new ArrayList<>();
 
@@ -212,18 +212,18 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         }
 
         int height() {
-            return parts.getLast().tree ? row().height : 0;
+            return parts.getLast().isSubtree ? row().height : 0;
         }
 
         @SuppressWarnings("ReferenceEquality") // Two trees that share a row share its whole subtree.
         boolean shares(Cursor<K, V> other) {
-            return parts.getLast().tree && other.parts.getLast().tree && row() == other.row();
+            return parts.getLast().isSubtree && other.parts.getLast().isSubtree && row() == other.row();
         }
 
         /** Expands the next part if it is a subtree of at least the given height. */
         boolean expand(int height) {
             var next = parts.getLast();
-            if (!next.tree || next.row.height < height) {
+            if (!next.isSubtree || next.row.height < height) {
                 return false;
             }
             pop();
@@ -236,7 +236,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         void forEachRemaining(BiConsumer<K, V> action) {
             while (!isEmpty()) {
                 var next = parts.removeLast();
-                if (next.tree) {
+                if (next.isSubtree) {
                     walk(next.row, action);
                 } else {
                     action.accept(next.row.key, next.row.value);

@@ -18,18 +18,18 @@ public record TaskTable(
     public static final TaskTable EMPTY = new TaskTable(Table.empty(), Table.empty(), Table.empty());
 
     public TaskTable(Table<ServiceId, Table<TaskId, Task>> byService) {
-        this(byService, counted(byService));
+        this(byService, computeCounts(byService));
     }
 
     private TaskTable(Table<ServiceId, Table<TaskId, Task>> byService, TaskTable counts) {
         this(byService, counts.wantedByNode, counts.addressesByNetwork);
     }
 
-    private static TaskTable counted(Table<ServiceId, Table<TaskId, Task>> byService) {
+    private static TaskTable computeCounts(Table<ServiceId, Table<TaskId, Task>> byService) {
         var counts = EMPTY;
         for (var tasks : byService) {
             for (var task : tasks) {
-                counts = counts.counting(task, 1);
+                counts = counts.withAdjustedCounts(task, 1);
             }
         }
         return counts;
@@ -58,8 +58,8 @@ public record TaskTable(
         var tasks = of(task.service());
         var old = tasks.get(task.id());
         var counts = old.isEmpty()
-                ? counting(task, 1)
-                : countsAlike(old.get(), task) ? this : counting(old.get(), -1).counting(task, 1);
+                ? withAdjustedCounts(task, 1)
+                : countsAlike(old.get(), task) ? this : withAdjustedCounts(old.get(), -1).withAdjustedCounts(task, 1);
         return new TaskTable(byService.with(task.service(), tasks.with(task.id(), task)), counts);
     }
 
@@ -67,7 +67,7 @@ public record TaskTable(
         var remaining = of(key.service()).without(key.task());
         return new TaskTable(
                 remaining.isEmpty() ? byService.without(key.service()) : byService.with(key.service(), remaining),
-                get(key).map(old -> counting(old, -1)).orElse(this));
+                get(key).map(old -> withAdjustedCounts(old, -1)).orElse(this));
     }
 
     private static boolean countsAlike(Task one, Task other) {
@@ -78,7 +78,7 @@ public record TaskTable(
     }
 
     /** Changes only the counts. */
-    private TaskTable counting(Task task, int change) {
+    private TaskTable withAdjustedCounts(Task task, int change) {
         if (!task.alive()) {
             return this;
         }

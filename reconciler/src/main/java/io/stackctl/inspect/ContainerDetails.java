@@ -51,16 +51,16 @@ public final class ContainerDetails {
 
     private static final JsonType<Healthcheck> HEALTHCHECK = new JsonType<Healthcheck>()
             .texts("Test", Healthcheck::test)
-            .time("Interval", Healthcheck::interval)
-            .time("Timeout", Healthcheck::timeout)
-            .time("StartPeriod", Healthcheck::startPeriod)
-            .time("StartInterval", Healthcheck::startInterval)
+            .duration("Interval", Healthcheck::interval)
+            .duration("Timeout", Healthcheck::timeout)
+            .duration("StartPeriod", Healthcheck::startPeriod)
+            .duration("StartInterval", Healthcheck::startInterval)
             .number("Retries", check -> check.retries().orElse(0));
 
     private static final JsonType<Bind> BIND = new JsonType<Bind>()
             .optionalText("Propagation", Bind::propagation)
             .flag("CreateMountpoint", Bind::createSource)
-            .unwritten(EMPTY.flags("NonRecursive", "ReadOnlyNonRecursive", "ReadOnlyForceRecursive"));
+            .templateOnlyFields(EMPTY.flags("NonRecursive", "ReadOnlyNonRecursive", "ReadOnlyForceRecursive"));
 
     private static final JsonType<Driver> DRIVER =
             new JsonType<Driver>().text("Name", Driver::name).pairs("Options", Driver::options);
@@ -83,7 +83,7 @@ public final class ContainerDetails {
             .optionalObject("BindOptions", BIND, ContainerDetails::bindOptions)
             .optionalObject("VolumeOptions", VOLUME, JsonType.ofType(Volume.class))
             .optionalObject("TmpfsOptions", TMPFS, JsonType.ofType(Tmpfs.class))
-            .unwritten(EMPTY.texts("Consistency").with(EMPTY.texts("Subpath"), "ImageOptions"));
+            .templateOnlyFields(EMPTY.texts("Consistency").with(EMPTY.texts("Subpath"), "ImageOptions"));
 
     private static final JsonType<FileReference> FILE = new JsonType<FileReference>()
             .text("Name", FileReference::target)
@@ -111,7 +111,7 @@ public final class ContainerDetails {
             .flag("Privileged", Privileges::privileged)
             .texts("SecurityOpt", Privileges::securityOptions)
             .objects("Ulimits", ULIMIT, Privileges::ulimits)
-            .unwritten(EMPTY.with(SECURITY, "Privileges"));
+            .templateOnlyFields(EMPTY.with(SECURITY, "Privileges"));
 
     static final JsonType<SpecDetails.View> CONTAINER = new JsonType<SpecDetails.View>()
             .text("Image", view -> view.container().image())
@@ -119,7 +119,7 @@ public final class ContainerDetails {
             .inline(COMMAND, view -> view.container().command())
             .inline(NAMING, view -> view.container().naming())
             .optionalText("StopSignal", view -> view.container().stopSignal())
-            .time("StopGracePeriod", view -> view.unlessDefault(view.container().stopGrace(), Defaults.STOP_GRACE))
+            .duration("StopGracePeriod", view -> view.unlessDefault(view.container().stopGrace(), Defaults.STOP_GRACE))
             .optionalObject("Healthcheck", HEALTHCHECK, view -> view.container().healthcheck())
             .objects("Mounts", MOUNT, view -> view.container().mounts())
             .objects("Secrets", file("Secret"), view -> files(view.container().secrets(), view.known()::secret))

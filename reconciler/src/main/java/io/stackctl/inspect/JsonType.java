@@ -62,7 +62,7 @@ final class JsonType<T> {
         return add(shape.wholes(name), (source, fields) -> fields.put(name, Value.of(getter.applyAsLong(source))));
     }
 
-    JsonType<T> time(String name, Function<T, Optional<Duration>> getter) {
+    JsonType<T> duration(String name, Function<T, Optional<Duration>> getter) {
         return add(shape.wholes(name), (source, fields) -> fields.time(name, getter.apply(source)));
     }
 
@@ -98,11 +98,11 @@ final class JsonType<T> {
     /** Adds the fields of another type to this object. */
     <P> JsonType<T> inline(JsonType<P> type, Function<T, P> getter) {
         writers.add((source, fields) -> type.write(getter.apply(source), fields));
-        return unwritten(type.shape);
+        return templateOnlyFields(type.shape);
     }
 
     /** Docker's fields that a spec does not store. Templates may still name them. */
-    JsonType<T> unwritten(Shape.Struct fields) {
+    JsonType<T> templateOnlyFields(Shape.Struct fields) {
         fields.fields().forEach((name, type) -> shape = shape.with(type, name));
         return this;
     }

@@ -35,7 +35,7 @@ public final class SpecDetails {
             new JsonType<Entry<String, Long>>().text("Kind", Entry::getKey).number("Value", Entry::getValue);
 
     private static final JsonType<Entry<String, Long>> GENERIC = new JsonType<Entry<String, Long>>()
-            .unwritten(EMPTY.with(EMPTY.texts("Kind", "Value"), "NamedResourceSpec"))
+            .templateOnlyFields(EMPTY.with(EMPTY.texts("Kind", "Value"), "NamedResourceSpec"))
             .object("DiscreteResourceSpec", DISCRETE, entry -> entry);
 
     private static final JsonType<Reservation> RESERVATION = new JsonType<Reservation>()
@@ -120,7 +120,7 @@ public final class SpecDetails {
             .text("Order", rollout -> word(rollout.order()));
 
     static final JsonType<PortSpec> PORT = new JsonType<PortSpec>()
-            .unwritten(EMPTY.texts("Name"))
+            .templateOnlyFields(EMPTY.texts("Name"))
             .text("Protocol", port -> port.protocol().text())
             .number("TargetPort", PortSpec::target)
             .number("PublishedPort", port -> port.published().orElse(0))
@@ -148,7 +148,7 @@ public final class SpecDetails {
                     "RollbackConfig",
                     ROLLOUT,
                     view -> view.unlessDefault(view.spec().rollback(), Defaults.ROLLOUT))
-            .unwritten(EMPTY.several("Networks", ATTACHMENT.shape()));
+            .templateOnlyFields(EMPTY.several("Networks", ATTACHMENT.shape()));
 
     /** All fields that a service spec can have. */
     public static final Shape.Struct SHAPE = SERVICE.shape();

@@ -16,7 +16,7 @@ final class AnonymousVolumePlanner {
     /**
      * A service that is deployed again after its removal gets its anonymous volumes back, just like its named volumes.
      */
-    static ServiceSpec created(PlanDraft draft, ServiceSpec wanted) {
+    static ServiceSpec forNewService(PlanDraft draft, ServiceSpec wanted) {
         if (AnonymousVolumes.generation(wanted) == 0) {
             return wanted;
         }
@@ -29,22 +29,22 @@ final class AnonymousVolumePlanner {
                 .filter(name -> name.generation() == latest)
                 .flatMap(name -> name.path().stream())
                 .toList();
-        return AnonymousVolumes.withGeneration(wanted, latest, AnonymousVolumes.uncovered(wanted, paths));
+        return AnonymousVolumes.withGeneration(wanted, latest, AnonymousVolumes.unmountedImagePaths(wanted, paths));
     }
 
     /**
      * Once a service keeps its anonymous volumes, it continues to, even if a request omits the label, as requests from
      * older clients do.
      */
-    static ServiceSpec changed(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
+    static ServiceSpec forChangedService(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
         int generation = AnonymousVolumes.generation(running);
         if (generation == 0 && AnonymousVolumes.generation(wanted) == 0) {
             return wanted;
         }
         var paths = new ArrayList<>(AnonymousVolumes.imagePaths(running));
         if (generation <= AnonymousVolumes.FIRST_GENERATION) {
-            withEngineVolumes(draft, live)
-                    .forEach(task -> paths.addAll(AnonymousVolumes.uncovered(
+            tasksWithEngineVolumes(draft, live)
+                    .forEach(task -> paths.addAll(AnonymousVolumes.unmountedImagePaths(
                             draft.state().spec(task.spec()),
                             task.status().anonymousVolumes().keySet())));
         }
@@ -57,12 +57,12 @@ final class AnonymousVolumePlanner {
         // Volumes that the engine named get stackctl's names only when their tasks are replaced, so force an update.
         boolean adopts = generation == 0
                 && kept.keepsTasksOf(running)
-                && withEngineVolumes(draft, live).anyMatch(Task::staying)
+                && tasksWithEngineVolumes(draft, live).anyMatch(Task::staying)
                 && !mounted.isEmpty();
         return adopts ? kept.withForceUpdate(kept.forceUpdate() + 1) : kept;
     }
 
-    private static Stream<Task> withEngineVolumes(PlanDraft draft, Service live) {
+    private static Stream<Task> tasksWithEngineVolumes(PlanDraft draft, Service live) {
         return draft.state()
                 .tasks()
                 .of(live.id())

@@ -23,19 +23,19 @@ final class ColocationCheck {
                 .filter(PlannedService::changesVersion)
                 .map(PlannedService::spec)
                 .toList();
-        var joiners = Owners.services(planned)
+        var namespaceSharers = Owners.services(planned)
                 .filter(service -> draft.owns(service.stack()))
                 .flatMap(service -> planned.specs().get(service.spec()).stream())
                 .filter(spec -> !SharedNamespaces.of(spec).isEmpty())
                 .filter(spec ->
                         changed.stream().anyMatch(other -> other.equals(spec) || SharedNamespaces.joins(spec, other)))
                 .toList();
-        if (joiners.isEmpty()) {
+        if (namespaceSharers.isEmpty()) {
             return;
         }
         var after = VolumeCheck.withoutPruned(draft, planned);
         var scheduler = new VolumeScheduler(after);
-        for (var spec : joiners) {
+        for (var spec : namespaceSharers) {
             int wanted = TaskCounts.wanted(after, spec);
             if (wanted > 0 && scheduler.service(spec.name()).isPresent()) {
                 SharedNamespaces.owners(spec).stream()

@@ -21,35 +21,35 @@ final class ContainerFields {
     private ContainerFields() {}
 
     static void add(Fields fields, ContainerSpec container) {
-        fields.replacing("image", container.image())
-                .replacing("pull_policy", container.pull().name().toLowerCase(Locale.ROOT))
-                .replacing("labels", container.labels())
-                .replacing("stop_signal", container.stopSignal())
-                .replacing("stop_grace_period", Fields.time(container.stopGrace()));
+        fields.addReplacingTasks("image", container.image())
+                .addReplacingTasks("pull_policy", container.pull().name().toLowerCase(Locale.ROOT))
+                .addReplacingTasks("labels", container.labels())
+                .addReplacingTasks("stop_signal", container.stopSignal())
+                .addReplacingTasks("stop_grace_period", Fields.duration(container.stopGrace()));
         command(fields, container.command());
         naming(fields, container.naming());
-        container.mounts().forEach(mount -> fields.replacing("volumes " + mount.target(), mount(mount)));
-        container.secrets().forEach(file -> fields.replacing("secrets " + file.name(), file(file)));
-        container.configs().forEach(file -> fields.replacing("configs " + file.name(), file(file)));
+        container.mounts().forEach(mount -> fields.addReplacingTasks("volumes " + mount.target(), mount(mount)));
+        container.secrets().forEach(file -> fields.addReplacingTasks("secrets " + file.name(), file(file)));
+        container.configs().forEach(file -> fields.addReplacingTasks("configs " + file.name(), file(file)));
         container.healthcheck().ifPresent(check -> healthcheck(fields, check));
         privileges(fields, container.privileges());
         access(fields, container.access());
-        ContainerOption.all().forEach(option -> fields.replacing(option.key(), option.value(container)));
+        ContainerOption.all().forEach(option -> fields.addReplacingTasks(option.key(), option.value(container)));
         container
                 .logDriver()
-                .ifPresent(driver -> fields.replacing("logging.driver", driver.name())
-                        .replacing("logging.options", driver.options()));
+                .ifPresent(driver -> fields.addReplacingTasks("logging.driver", driver.name())
+                        .addReplacingTasks("logging.options", driver.options()));
     }
 
     private static void command(Fields fields, Command command) {
-        fields.replacing("entrypoint", Fields.list(command.entrypoint()))
-                .replacing("command", Fields.list(command.arguments()))
-                .replacing("working_dir", command.workingDirectory())
-                .replacing("user", command.user())
-                .replacing("group_add", Fields.list(command.groups()))
-                .replacing("tty", command.tty())
-                .replacing("stdin_open", command.openStdin())
-                .replacing("init", command.init());
+        fields.addReplacingTasks("entrypoint", Fields.list(command.entrypoint()))
+                .addReplacingTasks("command", Fields.list(command.arguments()))
+                .addReplacingTasks("working_dir", command.workingDirectory())
+                .addReplacingTasks("user", command.user())
+                .addReplacingTasks("group_add", Fields.list(command.groups()))
+                .addReplacingTasks("tty", command.tty())
+                .addReplacingTasks("stdin_open", command.openStdin())
+                .addReplacingTasks("init", command.init());
         environment(fields, "environment", command.environment());
         hooks(fields, "pre_start", command.hooks().preStart());
         hooks(fields, "post_start", command.hooks().postStart());
@@ -61,7 +61,7 @@ final class ContainerFields {
             int equals = variable.indexOf('=');
             var name = equals < 0 ? variable : variable.substring(0, equals);
             var value = equals < 0 ? "(unset)" : variable.substring(equals + 1);
-            fields.replacing(path, name, value);
+            fields.addReplacingTasks(path, name, value);
         }
     }
 
@@ -69,12 +69,12 @@ final class ContainerFields {
         for (int index = 0; index < hooks.size(); index++) {
             var hook = hooks.get(index);
             var path = key + " " + (index + 1) + " ";
-            fields.replacing(
+            fields.addReplacingTasks(
                             path + "command", hook.command().isEmpty() ? "(of the image)" : Fields.list(hook.command()))
-                    .replacing(path + "image", hook.image())
-                    .replacing(path + "user", hook.user())
-                    .replacing(path + "working_dir", hook.workingDirectory())
-                    .replacing(path + "privileged", hook.privileged());
+                    .addReplacingTasks(path + "image", hook.image())
+                    .addReplacingTasks(path + "user", hook.user())
+                    .addReplacingTasks(path + "working_dir", hook.workingDirectory())
+                    .addReplacingTasks(path + "privileged", hook.privileged());
             environment(fields, path + "environment", hook.environment());
         }
     }
@@ -88,23 +88,23 @@ final class ContainerFields {
     }
 
     private static void naming(Fields fields, Naming naming) {
-        fields.replacing("hostname", naming.hostname())
-                .replacing("domainname", naming.domain())
-                .replacing("dns", Fields.list(naming.servers()))
-                .replacing("dns_search", Fields.list(naming.search()))
-                .replacing("dns_opt", Fields.list(naming.options()));
-        naming.hosts().forEach(host -> fields.replacing("extra_hosts " + host.name(), host.address()));
+        fields.addReplacingTasks("hostname", naming.hostname())
+                .addReplacingTasks("domainname", naming.domain())
+                .addReplacingTasks("dns", Fields.list(naming.servers()))
+                .addReplacingTasks("dns_search", Fields.list(naming.search()))
+                .addReplacingTasks("dns_opt", Fields.list(naming.options()));
+        naming.hosts().forEach(host -> fields.addReplacingTasks("extra_hosts " + host.name(), host.address()));
     }
 
     private static String file(FileReference file) {
         return file.target() + " " + file.uid() + ":" + file.gid() + " " + Integer.toOctalString(file.mode())
                 + file.version()
-                        .map(version -> " version " + shortened(version.value()))
+                        .map(version -> " version " + shortVersion(version.value()))
                         .orElse("");
     }
 
     /** Abbreviates a version to a length that still distinguishes it. */
-    static String shortened(String version) {
+    static String shortVersion(String version) {
         var digest = version.startsWith(ArchiveConfigs.DRIVER + ":")
                 ? version.substring(ArchiveConfigs.DRIVER.length() + 1)
                 : version;
@@ -138,34 +138,34 @@ final class ContainerFields {
     }
 
     private static void healthcheck(Fields fields, Healthcheck check) {
-        fields.replacing("healthcheck.test", Fields.list(check.test()))
-                .replacing("healthcheck.interval", check.interval().map(Fields::time))
-                .replacing("healthcheck.timeout", check.timeout().map(Fields::time))
-                .replacing("healthcheck.start_period", check.startPeriod().map(Fields::time))
-                .replacing("healthcheck.start_interval", check.startInterval().map(Fields::time))
-                .replacing("healthcheck.retries", check.retries());
+        fields.addReplacingTasks("healthcheck.test", Fields.list(check.test()))
+                .addReplacingTasks("healthcheck.interval", check.interval().map(Fields::duration))
+                .addReplacingTasks("healthcheck.timeout", check.timeout().map(Fields::duration))
+                .addReplacingTasks("healthcheck.start_period", check.startPeriod().map(Fields::duration))
+                .addReplacingTasks("healthcheck.start_interval", check.startInterval().map(Fields::duration))
+                .addReplacingTasks("healthcheck.retries", check.retries());
     }
 
     private static void privileges(Fields fields, Privileges privileges) {
-        fields.replacing("cap_add", Fields.list(privileges.capabilitiesAdded()))
-                .replacing("cap_drop", Fields.list(privileges.capabilitiesDropped()))
-                .replacing("sysctls", privileges.sysctls())
-                .replacing("read_only", privileges.readOnlyRoot())
-                .replacing("privileged", privileges.privileged())
-                .replacing("security_opt", Fields.list(privileges.securityOptions()))
-                .replacing("isolation", privileges.isolation());
+        fields.addReplacingTasks("cap_add", Fields.list(privileges.capabilitiesAdded()))
+                .addReplacingTasks("cap_drop", Fields.list(privileges.capabilitiesDropped()))
+                .addReplacingTasks("sysctls", privileges.sysctls())
+                .addReplacingTasks("read_only", privileges.readOnlyRoot())
+                .addReplacingTasks("privileged", privileges.privileged())
+                .addReplacingTasks("security_opt", Fields.list(privileges.securityOptions()))
+                .addReplacingTasks("isolation", privileges.isolation());
         privileges
                 .ulimits()
-                .forEach(limit -> fields.replacing("ulimits " + limit.name(), limit.soft() + ":" + limit.hard()));
+                .forEach(limit -> fields.addReplacingTasks("ulimits " + limit.name(), limit.soft() + ":" + limit.hard()));
     }
 
     private static void access(Fields fields, NodeAccess access) {
         access.devices()
                 .forEach(device ->
-                        fields.replacing("devices " + device.target(), device.source() + " " + device.permissions()));
+                        fields.addReplacingTasks("devices " + device.target(), device.source() + " " + device.permissions()));
         access.deviceRequests()
-                .forEach(request -> fields.replacing("resources.reservations.devices", deviceRequest(request)));
-        fields.replacing("device_cgroup_rules", Fields.list(access.deviceRules()))
-                .replacing("shm_size", Fields.bytes(access.sharedMemoryBytes()));
+                .forEach(request -> fields.addReplacingTasks("resources.reservations.devices", deviceRequest(request)));
+        fields.addReplacingTasks("device_cgroup_rules", Fields.list(access.deviceRules()))
+                .addReplacingTasks("shm_size", Fields.bytes(access.sharedMemoryBytes()));
     }
 }

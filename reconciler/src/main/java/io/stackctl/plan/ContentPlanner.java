@@ -91,8 +91,8 @@ final class ContentPlanner {
         if (!current.get().version().equals(version)) {
             return new PlanStep.NewVersion(
                     subject,
-                    ContainerFields.shortened(current.get().version().value()),
-                    ContainerFields.shortened(version.value()),
+                    ContainerFields.shortVersion(current.get().version().value()),
+                    ContainerFields.shortVersion(version.value()),
                     usedBy(declared.name()),
                     ArchiveConfigs.isArchive(version)
                             ? changedFiles(declared, current.get().version(), version)

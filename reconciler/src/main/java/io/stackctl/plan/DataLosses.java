@@ -46,7 +46,7 @@ final class DataLosses {
                         + draft.revision()
                                 .map(revision -> " --to " + revision.number())
                                 .orElse(""));
-        var earlier =
+        var previouslyClaimed =
                 draft.planned.stream().anyMatch(service -> service.before().isEmpty())
                         ? claimedBy(draft.state(), draft.spec().name())
                         : List.<LocalVolume>of();
@@ -65,7 +65,7 @@ final class DataLosses {
             } else if (inherited.stream().noneMatch(volume -> mounts(service.spec(), volume))) {
                 // Skipped for a renamed service, which inherits the data of the pruned service, not of an earlier
                 // service that had its new name.
-                finder.checkCreated(service, earlier);
+                finder.checkCreated(service, previouslyClaimed);
             }
         }
         pruned.forEach(finder::checkRemoved);
@@ -98,8 +98,8 @@ final class DataLosses {
     }
 
     private void checkChanged(Service live, ServiceSpec planned) {
-        losses.addAll(DiscardedVolumes.changed(state, live, planned));
-        var wanted = AnonymousVolumes.resolved(planned);
+        losses.addAll(DiscardedVolumes.ofChangedService(state, live, planned));
+        var wanted = AnonymousVolumes.withNamedVolumes(planned);
         for (var running : specsInUse(live)) {
             if (!running.container().equals(wanted.container())) {
                 MountContent.of(running).forEach(data -> compare(live, running, data, wanted));
@@ -121,7 +121,7 @@ final class DataLosses {
                                 .map(Task::spec))
                 .distinct()
                 .map(state::spec)
-                .map(AnonymousVolumes::resolved)
+                .map(AnonymousVolumes::withNamedVolumes)
                 .toList();
     }
 
@@ -134,7 +134,7 @@ final class DataLosses {
             return;
         }
         for (var mount : wanted.container().mounts()) {
-            var path = MountContent.clean(mount.target());
+            var path = MountContent.normalize(mount.target());
             boolean same = after.stream().anyMatch(other -> other.target().equals(path) && data.sameAt(path, other));
             if (!same && !path.equals(data.target()) && isVisible(data, path, running)) {
                 add(DataLoss.Kind.HIDDEN, live, path, data, hiddenCause(data), Optional.empty());
@@ -146,7 +146,7 @@ final class DataLosses {
         return VolumeWarnings.namedVolumes(wanted)
                 .anyMatch(volume -> volume.disposable()
                         && volume.name().equals(Optional.of(data.volume()))
-                        && MountContent.clean(volume.target()).equals(data.target()));
+                        && MountContent.normalize(volume.target()).equals(data.target()));
     }
 
     /** Whether the spec's containers see the data at the path, and not another mount. */
@@ -154,7 +154,7 @@ final class DataLosses {
         return data.covers(path)
                 && spec.container().mounts().stream()
                         .map(MountSpec::target)
-                        .map(MountContent::clean)
+                        .map(MountContent::normalize)
                         .noneMatch(target ->
                                 target.length() > data.target().length() && (path + "/").startsWith(target + "/"));
     }
@@ -184,7 +184,7 @@ final class DataLosses {
 
     /** A new service that mounts the same volume is the old one under another name. */
     private void checkRemoved(Service live) {
-        losses.addAll(DiscardedVolumes.removed(state, live));
+        losses.addAll(DiscardedVolumes.ofRemovedService(state, live));
         var created = planned.stream()
                 .filter(service -> service.before().isEmpty())
                 .map(PlannedService::spec)
@@ -196,7 +196,7 @@ final class DataLosses {
                         .max(Comparator.comparing(spec ->
                                 MountContent.of(spec).stream().anyMatch(other -> data.sameAt(data.target(), other))));
                 if (successor.isPresent()) {
-                    compare(live, running, data, AnonymousVolumes.resolved(successor.get()));
+                    compare(live, running, data, AnonymousVolumes.withNamedVolumes(successor.get()));
                 } else if (!stillMounted(data.volume())
                         || created.stream().anyMatch(spec -> hasMountAt(spec, data.target()))) {
                     var cause = "the service is removed, and no new service mounts volume " + data.volume();
@@ -208,14 +208,14 @@ final class DataLosses {
 
     private static boolean hasMountAt(ServiceSpec spec, String path) {
         return spec.container().mounts().stream()
-                .anyMatch(mount -> MountContent.clean(mount.target()).equals(path));
+                .anyMatch(mount -> MountContent.normalize(mount.target()).equals(path));
     }
 
     /** After {@code rm}, only the claims show which volumes a service of this name had. */
-    private void checkCreated(PlannedService service, List<LocalVolume> earlier) {
+    private void checkCreated(PlannedService service, List<LocalVolume> previouslyClaimed) {
         var name = service.spec().name();
         var mounted = MountContent.of(service.spec());
-        var claimed = earlier.stream()
+        var claimed = previouslyClaimed.stream()
                 .filter(volume -> volume.claims().contains(new LocalVolume.Claim(name, 1)))
                 .toList();
         for (var volume : claimed) {

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 final class DiscardedVolumes {
     private DiscardedVolumes() {}
 
-    static List<DataLoss> changed(ClusterState state, Service live, ServiceSpec wanted) {
+    static List<DataLoss> ofChangedService(ClusterState state, Service live, ServiceSpec wanted) {
         if (state.tasks()
                 .of(live.id())
                 .values()
@@ -47,7 +47,7 @@ final class DiscardedVolumes {
                                 && !(generation == AnonymousVolumes.FIRST_GENERATION && kept.contains(path))));
     }
 
-    static List<DataLoss> removed(ClusterState state, Service live) {
+    static List<DataLoss> ofRemovedService(ClusterState state, Service live) {
         return losses(state, live, "the service is removed with its anonymous volume", (_, _) -> true);
     }
 

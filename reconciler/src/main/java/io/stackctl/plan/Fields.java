@@ -20,34 +20,34 @@ final class Fields {
         return fields;
     }
 
-    Fields inPlace(String path, String text) {
+    Fields addInPlace(String path, String text) {
         return put(path, path, text, false);
     }
 
-    Fields replacing(String path, String text) {
+    Fields addReplacingTasks(String path, String text) {
         return put(path, path, text, true);
     }
 
-    Fields replacing(String path, Optional<?> value) {
+    Fields addReplacingTasks(String path, Optional<?> value) {
         return put(path, path, value.map(Object::toString).orElse(""), true);
     }
 
-    Fields replacing(String path, boolean set) {
+    Fields addReplacingTasks(String path, boolean set) {
         return put(path, path, set ? "true" : "", true);
     }
 
     /** Adds one entry of a map. */
-    Fields replacing(String path, String name, String text) {
+    Fields addReplacingTasks(String path, String name, String text) {
         return put(path + " " + name, name, quoted(text), true);
     }
 
-    Fields inPlace(String path, Map<String, String> entries) {
+    Fields addInPlace(String path, Map<String, String> entries) {
         entries.forEach((name, text) -> put(path + " " + name, name, quoted(text), false));
         return this;
     }
 
-    Fields replacing(String path, Map<String, String> entries) {
-        entries.forEach((name, text) -> replacing(path, name, text));
+    Fields addReplacingTasks(String path, Map<String, String> entries) {
+        entries.forEach((name, text) -> addReplacingTasks(path, name, text));
         return this;
     }
 
@@ -77,7 +77,7 @@ final class Fields {
     }
 
     /** Formats a duration in compose file syntax, such as {@code 1m30s}. */
-    static String time(Duration duration) {
+    static String duration(Duration duration) {
         if (duration.isZero()) {
             return "0s";
         }

@@ -105,7 +105,7 @@ public final class ImageCatalog {
 
     /** The command that uploads the image. */
     public static String uploadCommand(String reference) {
-        return ArchiveConfigs.holdsFiles(reference)
+        return ArchiveConfigs.isArchiveImage(reference)
                 ? "stackctl deploy --project"
                 : "stackctl image push or stackctl deploy --build";
     }

@@ -41,10 +41,10 @@ final class LeftoverWriterCheck {
         }
         // Existing writes are exempt only if a revision contains both services. Otherwise an unfinished release that
         // prunes one of them keeps them from writing at once, and this deploy would end that protection.
-        boolean together = Stream.of(draft.revision(), draft.stack().flatMap(Stack::settledBefore))
-                .anyMatch(revision -> lists(revision, service) && lists(revision, leftover));
+        boolean inSameRevision = Stream.of(draft.revision(), draft.stack().flatMap(Stack::settledBefore))
+                .anyMatch(revision -> containsService(revision, service) && containsService(revision, leftover));
         var before = service.liveSpec()
-                .filter(_ -> together)
+                .filter(_ -> inSameRevision)
                 .map(LeftoverWriterCheck::writes)
                 .orElse(List.of());
         writes(spec).stream()
@@ -55,7 +55,7 @@ final class LeftoverWriterCheck {
                         spec.name(), leftover.spec().name(), write.storage().description())));
     }
 
-    private static boolean lists(Optional<StackRevision> revision, PlannedService service) {
+    private static boolean containsService(Optional<StackRevision> revision, PlannedService service) {
         return revision.flatMap(found -> Release.key(found, service.after().id()))
                 .isPresent();
     }
@@ -64,7 +64,7 @@ final class LeftoverWriterCheck {
         return spec.container().mounts().stream()
                 .filter(_ -> !spec.mode().job())
                 .flatMap(mount -> WrittenStorage.of(spec, mount, new Slot.Replica(1)).stream()
-                        .map(storage -> new Write(storage, MountContent.clean(mount.target()))))
+                        .map(storage -> new Write(storage, MountContent.normalize(mount.target()))))
                 .toList();
     }
 }

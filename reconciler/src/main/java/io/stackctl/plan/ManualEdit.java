@@ -40,7 +40,7 @@ final class ManualEdit {
             if (command.equals("update") && Scaling.only(state.spec(live), wanted)) {
                 return ReleaseOperation.SCALE;
             }
-            return changed(release, live)
+            return isChangedByRelease(release, live)
                     ? ReleaseOperation.UPDATE_CHANGED_SERVICE
                     : ReleaseOperation.EDIT_OTHER_SERVICE;
         });
@@ -54,13 +54,13 @@ final class ManualEdit {
                         : ReleaseOperation.REMOVE_PRE_DEPLOY;
             }
             boolean inRevision = release.key(live.id()).isPresent();
-            return inRevision && changed(release, live)
+            return inRevision && isChangedByRelease(release, live)
                     ? ReleaseOperation.REMOVE_CHANGED_SERVICE
                     : ReleaseOperation.EDIT_OTHER_SERVICE;
         });
     }
 
-    private static boolean changed(Release release, Service live) {
+    private static boolean isChangedByRelease(Release release, Service live) {
         return release.undecided() && release.changes(live.id());
     }
 

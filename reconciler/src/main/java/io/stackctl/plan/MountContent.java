@@ -19,21 +19,21 @@ import java.util.List;
 record MountContent(String target, String volume, String subpath, boolean readOnly, boolean transferable) {
     /** Leaves out disposable volumes, and host paths that are not known to hold data. */
     static List<MountContent> of(ServiceSpec service) {
-        var spec = AnonymousVolumes.resolved(service);
+        var spec = AnonymousVolumes.withNamedVolumes(service);
         var found = new ArrayList<MountContent>();
         for (var mount : spec.container().mounts()) {
             var singleMountSpec = spec.withContainer(spec.container().withMounts(List.of(mount)));
-            var target = clean(mount.target());
+            var target = normalize(mount.target());
             if (mount instanceof MountSpec.Bind bind) {
                 for (var directory : DataDirectory.of(singleMountSpec)) {
-                    var subpath = clean(bind.source().substring(directory.path().length()));
+                    var subpath = normalize(bind.source().substring(directory.path().length()));
                     found.add(new MountContent(target, directory.volume(), subpath, bind.readOnly(), false));
                 }
             } else if (mount instanceof MountSpec.Volume volume && !volume.disposable()) {
                 var names = VolumeMount.of(singleMountSpec).stream()
                         .map(VolumeMount::name)
                         .toList();
-                var subpath = clean(volume.subpath().orElse(""));
+                var subpath = normalize(volume.subpath().orElse(""));
                 for (var name : names.isEmpty() ? volume.name().stream().toList() : names) {
                     found.add(new MountContent(target, name, subpath, volume.readOnly(), !names.isEmpty()));
                 }
@@ -60,8 +60,8 @@ record MountContent(String target, String volume, String subpath, boolean readOn
     }
 
     /** Normalizes the path to one slash before each segment and no trailing slash, so the root is the empty string. */
-    static String clean(String path) {
-        var absolute = AnonymousVolumes.clean(path);
+    static String normalize(String path) {
+        var absolute = AnonymousVolumes.normalizePath(path);
         return absolute.equals("/") ? "" : absolute;
     }
 }

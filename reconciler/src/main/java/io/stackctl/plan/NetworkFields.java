@@ -11,13 +11,13 @@ final class NetworkFields {
 
     static Fields of(NetworkSpec spec) {
         return new Fields()
-                .replacing("driver", spec.driver())
-                .replacing("driver_opts", spec.driverOptions())
-                .replacing("internal", spec.internal())
-                .replacing("attachable", spec.attachable())
-                .inPlace("labels", spec.labels())
-                .replacing("enable_ipv6", spec.ipv6().isPresent())
-                .replacing(
+                .addReplacingTasks("driver", spec.driver())
+                .addReplacingTasks("driver_opts", spec.driverOptions())
+                .addReplacingTasks("internal", spec.internal())
+                .addReplacingTasks("attachable", spec.attachable())
+                .addInPlace("labels", spec.labels())
+                .addReplacingTasks("enable_ipv6", spec.ipv6().isPresent())
+                .addReplacingTasks(
                         "ipam",
                         Stream.concat(
                                         spec.pools().stream().map(NetworkFields::pool),

@@ -15,13 +15,13 @@ import java.util.stream.Stream;
 /** Finds what keeps a network, secret or config from being removed or recreated. */
 final class ObjectUsage {
     private final ClusterState state;
-    private final Predicate<Service> counted;
-    private final Predicate<Stack> reserving;
+    private final Predicate<Service> includesService;
+    private final Predicate<Stack> includesStack;
 
-    private ObjectUsage(ClusterState state, Predicate<Service> counted, Predicate<Stack> reserving) {
+    private ObjectUsage(ClusterState state, Predicate<Service> includesService, Predicate<Stack> includesStack) {
         this.state = state;
-        this.counted = counted;
-        this.reserving = reserving;
+        this.includesService = includesService;
+        this.includesStack = includesStack;
     }
 
     static ObjectUsage of(ClusterState state) {
@@ -53,13 +53,13 @@ final class ObjectUsage {
     private List<String> names(Predicate<Service> relevant, Predicate<ServiceSpec> uses) {
         var running = state.services()
                 .values()
-                .filter(service -> counted.test(service)
+                .filter(service -> includesService.test(service)
                         && relevant.test(service)
                         && Claims.of(state, service).anyMatch(uses))
                 .map(Service::name)
                 .toList();
         var reserved = Claims.reserved(state)
-                .filter(claim -> reserving.test(claim.stack())
+                .filter(claim -> includesStack.test(claim.stack())
                         && uses.test(claim.spec())
                         && !running.contains(claim.spec().name()))
                 .map(claim -> claim.spec().name() + " (revision " + claim.revision() + ")");

@@ -65,7 +65,7 @@ public final class PreDeployDependencies {
     }
 
     /** The dependencies of the service that cannot start early, because a service of the previous release still has their port. */
-    Stream<SpecKey> blockedFor(SpecKey service) {
+    Stream<SpecKey> portBlockedDependencies(SpecKey service) {
         return reachable(service).stream().filter(key -> needsStart(key) && isBlockedByPort(key));
     }
 
@@ -77,7 +77,7 @@ public final class PreDeployDependencies {
     }
 
     /** The dependencies to start now: their own commands have succeeded, and what they depend on has been started. */
-    List<SpecKey> due() {
+    List<SpecKey> readyToStart() {
         var unfinished = release.jobs()
                 .filter(job -> !Release.succeeded(job))
                 .flatMap(job -> RunOnce.source(state.spec(job)).stream())

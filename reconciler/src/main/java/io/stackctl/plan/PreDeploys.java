@@ -82,7 +82,7 @@ final class PreDeploys {
             var spec = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1))
                     .withDependencies(dependencies.awaitedBy(planned.after().spec()));
             var job = draft.newService(
-                            draft.newKey(), spec, ServiceTransition.of(draft).rolling(spec))
+                            draft.newKey(), spec, ServiceTransition.of(draft).newRollout(spec))
                     .asPreDeploy();
             changes.add(new Change.PutSpec(job.spec(), spec));
             changes.add(new Change.PutService(job));
@@ -90,7 +90,7 @@ final class PreDeploys {
                 PlacementCheck.checkDerived(draft, release.cluster().with(changes), job);
             }
             dependencies
-                    .blockedFor(planned.after().spec())
+                    .portBlockedDependencies(planned.after().spec())
                     .forEach(key -> warnings.add(
                             "x-pre-deploy of %s runs before its dependency %s starts, because a service of the previous release still has that service's published port"
                                     .formatted(

@@ -84,14 +84,14 @@ final class Previews {
         }
         var nodes = new TreeMap<TaskKey, NodeId>();
         var reasons = new TreeMap<TaskKey, String>();
-        var located = after;
+        var withLocations = after;
         withVolumes.sort(Comparator.comparing(PlannedService::spec, VolumeScheduler.ORDER));
         for (var planned : withVolumes) {
             for (var slot : newSlots(loads, planned)) {
-                switch (volumes.place(located, loads, planned.after().spec(), slot)) {
+                switch (volumes.place(withLocations, loads, planned.after().spec(), slot)) {
                     case VolumeScheduler.Decision.Placed(var node, var records) -> {
                         nodes.put(key(planned), node);
-                        located = located.with(records);
+                        withLocations = withLocations.with(records);
                     }
                     case VolumeScheduler.Decision.Waiting(var reason) -> reasons.put(key(planned), reason);
                 }
@@ -101,7 +101,7 @@ final class Previews {
         nodes.putAll(others.nodes());
         reasons.putAll(others.reasons());
         var placements = new Placements(nodes, reasons);
-        return new PlacementPreview(nodes(placements), waiting(placements), volumes(located));
+        return new PlacementPreview(nodes(placements), waiting(placements), volumes(withLocations));
     }
 
     /** The slots that would get a new task. The tasks that they replace are removed from the node loads. */
@@ -117,15 +117,15 @@ final class Previews {
         return List.copyOf(slots);
     }
 
-    /** {@code located}: the state with the locations that the new tasks would record. */
-    private List<PlacementPreview.Volume> volumes(ClusterState located) {
+    /** {@code withLocations}: the state with the locations that the new tasks would record. */
+    private List<PlacementPreview.Volume> volumes(ClusterState withLocations) {
         return draft.planned.stream()
                 .flatMap(planned -> VolumeMount.of(planned.spec()).stream())
                 .filter(VolumeMount::pins)
                 .map(VolumeMount::name)
                 .distinct()
                 .sorted()
-                .flatMap(name -> located.volumes().get(name).stream())
+                .flatMap(name -> withLocations.volumes().get(name).stream())
                 .filter(volume -> !volume.nodes().isEmpty())
                 .map(volume -> {
                     var before = after.volumes().get(volume.name()).orElseGet(() -> LocalVolume.named(volume.name()));

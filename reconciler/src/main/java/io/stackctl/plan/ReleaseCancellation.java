@@ -105,11 +105,11 @@ public final class ReleaseCancellation {
         var state = release.cluster();
         var slot = new Slot.Replica(1);
         var before = Release.key(base, live.id()).orElseThrow();
-        boolean contested = WrittenStorage.of(state.spec(live), slot).stream()
+        boolean storageConflict = WrittenStorage.of(state.spec(live), slot).stream()
                 .filter(storage -> !storage.isWrittenBy(state.spec(before), slot))
                 .anyMatch(storage ->
                         base.services().values().stream().anyMatch(key -> storage.isWrittenBy(state.spec(key), slot)));
-        if (contested) {
+        if (storageConflict) {
             planner.rollBack(live, before, state.spec(before), "rolled back to revision " + base.number(), false);
         } else {
             planner.draft.services.put(planner.draft.shortName(live.name()), live.spec());

@@ -22,13 +22,13 @@ final class ServiceFields {
     static Fields of(ServiceSpec spec) {
         var fields = new Fields();
         ContainerFields.add(fields, spec.container());
-        fields.inPlace("deploy.labels", spec.labels())
-                .inPlace("deploy.endpoint_mode", lower(spec.endpointMode()))
-                .inPlace("x-drain", Fields.time(spec.pace().drain()))
-                .inPlace("x-progress-deadline", Fields.time(spec.pace().progressDeadline()))
-                .replacing("x-lease", spec.pace().lease().map(lease -> Fields.time(lease.time())))
-                .inPlace("x-pre-deploy", Fields.list(spec.preDeploy()))
-                .replacing("force update", Fields.count(spec.forceUpdate()));
+        fields.addInPlace("deploy.labels", spec.labels())
+                .addInPlace("deploy.endpoint_mode", lower(spec.endpointMode()))
+                .addInPlace("x-drain", Fields.duration(spec.pace().drain()))
+                .addInPlace("x-progress-deadline", Fields.duration(spec.pace().progressDeadline()))
+                .addReplacingTasks("x-lease", spec.pace().lease().map(lease -> Fields.duration(lease.time())))
+                .addInPlace("x-pre-deploy", Fields.list(spec.preDeploy()))
+                .addReplacingTasks("force update", Fields.count(spec.forceUpdate()));
         spec.schedule().ifPresent(schedule -> schedule(fields, schedule));
         mode(fields, spec.mode());
         resources(fields, spec.resources());
@@ -36,12 +36,12 @@ final class ServiceFields {
         rollout(fields, "deploy.update_config", spec.update());
         rollout(fields, "deploy.rollback_config", spec.rollback());
         placement(fields, spec.placement());
-        spec.networks().forEach(network -> fields.replacing("networks " + network.network(), attachment(network)));
+        spec.networks().forEach(network -> fields.addReplacingTasks("networks " + network.network(), attachment(network)));
         spec.ports().forEach(port -> port(fields, port));
         spec.dependencies()
                 .ifPresent(dependencies -> dependencies
                         .on()
-                        .forEach((service, condition) -> fields.inPlace("depends_on " + service, lower(condition))));
+                        .forEach((service, condition) -> fields.addInPlace("depends_on " + service, lower(condition))));
         return fields;
     }
 
@@ -50,69 +50,69 @@ final class ServiceFields {
     }
 
     private static void mode(Fields fields, Mode mode) {
-        fields.inPlace("deploy.mode", ModeText.of(mode));
+        fields.addInPlace("deploy.mode", ModeText.of(mode));
         switch (mode) {
-            case Mode.Replicated(int replicas) -> fields.inPlace("deploy.replicas", Integer.toString(replicas));
+            case Mode.Replicated(int replicas) -> fields.addInPlace("deploy.replicas", Integer.toString(replicas));
             case Mode.ReplicatedJob(int concurrent, int completions) ->
-                fields.inPlace("deploy.replicas", Integer.toString(completions))
-                        .inPlace("deploy.max_concurrent", Integer.toString(concurrent));
+                fields.addInPlace("deploy.replicas", Integer.toString(completions))
+                        .addInPlace("deploy.max_concurrent", Integer.toString(concurrent));
             case Mode.Global _, Mode.GlobalJob _ -> {}
         }
     }
 
     private static void schedule(Fields fields, Schedule schedule) {
-        fields.inPlace("x-schedule.cron", schedule.cron())
-                .inPlace("x-schedule.timezone", schedule.zone())
-                .inPlace("x-schedule.overlap", lower(schedule.overlap()))
-                .inPlace("x-schedule.keep", Integer.toString(schedule.keep()));
+        fields.addInPlace("x-schedule.cron", schedule.cron())
+                .addInPlace("x-schedule.timezone", schedule.zone())
+                .addInPlace("x-schedule.overlap", lower(schedule.overlap()))
+                .addInPlace("x-schedule.keep", Integer.toString(schedule.keep()));
     }
 
     private static void resources(Fields fields, Resources resources) {
         var limit = resources.limit();
         var reservation = resources.reservation();
-        fields.replacing("deploy.resources.limits.cpus", Fields.cpus(limit.nanoCpus()))
-                .replacing("deploy.resources.limits.memory", Fields.bytes(limit.memoryBytes()))
-                .replacing("deploy.resources.limits.pids", Fields.count(limit.pids()))
-                .replacing("deploy.resources.reservations.cpus", Fields.cpus(reservation.nanoCpus()))
-                .replacing("deploy.resources.reservations.memory", Fields.bytes(reservation.memoryBytes()));
+        fields.addReplacingTasks("deploy.resources.limits.cpus", Fields.cpus(limit.nanoCpus()))
+                .addReplacingTasks("deploy.resources.limits.memory", Fields.bytes(limit.memoryBytes()))
+                .addReplacingTasks("deploy.resources.limits.pids", Fields.count(limit.pids()))
+                .addReplacingTasks("deploy.resources.reservations.cpus", Fields.cpus(reservation.nanoCpus()))
+                .addReplacingTasks("deploy.resources.reservations.memory", Fields.bytes(reservation.memoryBytes()));
         reservation
                 .generic()
-                .forEach((kind, count) -> fields.replacing(
+                .forEach((kind, count) -> fields.addReplacingTasks(
                         "deploy.resources.reservations.generic_resources " + kind, Long.toString(count)));
     }
 
     private static void restart(Fields fields, Restart restart) {
-        fields.inPlace(
+        fields.addInPlace(
                         "deploy.restart_policy.condition",
                         lower(restart.condition()).replace('_', '-'))
-                .inPlace("deploy.restart_policy.delay", Fields.time(restart.delay()))
-                .inPlace("deploy.restart_policy.max_attempts", Fields.count(restart.maxAttempts()))
-                .inPlace("deploy.restart_policy.window", Fields.time(restart.window()));
+                .addInPlace("deploy.restart_policy.delay", Fields.duration(restart.delay()))
+                .addInPlace("deploy.restart_policy.max_attempts", Fields.count(restart.maxAttempts()))
+                .addInPlace("deploy.restart_policy.window", Fields.duration(restart.window()));
     }
 
     private static void rollout(Fields fields, String path, Rollout rollout) {
-        fields.inPlace(path + ".parallelism", Integer.toString(rollout.parallelism()))
-                .inPlace(path + ".delay", Fields.time(rollout.delay()))
-                .inPlace(path + ".monitor", Fields.time(rollout.monitor()))
-                .inPlace(path + ".max_failure_ratio", Double.toString(rollout.maxFailureRatio()))
-                .inPlace(path + ".failure_action", lower(rollout.onFailure()))
-                .inPlace(path + ".order", lower(rollout.order()).replace('_', '-'));
+        fields.addInPlace(path + ".parallelism", Integer.toString(rollout.parallelism()))
+                .addInPlace(path + ".delay", Fields.duration(rollout.delay()))
+                .addInPlace(path + ".monitor", Fields.duration(rollout.monitor()))
+                .addInPlace(path + ".max_failure_ratio", Double.toString(rollout.maxFailureRatio()))
+                .addInPlace(path + ".failure_action", lower(rollout.onFailure()))
+                .addInPlace(path + ".order", lower(rollout.order()).replace('_', '-'));
     }
 
     private static void placement(Fields fields, Placement placement) {
-        fields.inPlace(
+        fields.addInPlace(
                         "deploy.placement.constraints",
                         placement.constraints().stream()
                                 .map(Constraint::toString)
                                 .collect(Collectors.joining(", ")))
-                .inPlace(
+                .addInPlace(
                         "deploy.placement.preferences",
                         placement.preferences().stream()
                                 .map(label -> "spread=" + label)
                                 .collect(Collectors.joining(", ")))
-                .inPlace("deploy.placement.max_replicas_per_node", Fields.count(placement.maxReplicasPerNode()))
-                .inPlace("platforms", platforms(placement.platforms()))
-                .inPlace("platforms of the image", platforms(placement.imagePlatforms()));
+                .addInPlace("deploy.placement.max_replicas_per_node", Fields.count(placement.maxReplicasPerNode()))
+                .addInPlace("platforms", platforms(placement.platforms()))
+                .addInPlace("platforms of the image", platforms(placement.imagePlatforms()));
     }
 
     private static String platforms(List<Platform> platforms) {
@@ -131,13 +131,13 @@ final class ServiceFields {
         var published = port.published().map(number -> Integer.toString(number)).orElse("chosen by the cluster");
         var text = port.hostAddress().map(address -> address + ":").orElse("")
                 + published
-                + port.park().map(time -> ", x-park " + Fields.time(time)).orElse("")
+                + port.park().map(time -> ", x-park " + Fields.duration(time)).orElse("")
                 + (port.proxyProtocol() ? ", x-publish proxy_protocol v2" : "");
         switch (port.mode()) {
             case INGRESS ->
-                fields.inPlace("ports " + port.target() + "/" + port.protocol().text(), text);
+                fields.addInPlace("ports " + port.target() + "/" + port.protocol().text(), text);
             case HOST ->
-                fields.replacing(
+                fields.addReplacingTasks(
                         "ports " + port.target() + "/" + port.protocol().text() + " host", text);
         }
     }

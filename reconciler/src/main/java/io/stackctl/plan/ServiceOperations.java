@@ -129,7 +129,7 @@ public final class ServiceOperations {
                 && ProjectLifecycle.applies(spec)
                 && (live.stopped() || EndedSlots.count(state, live, spec, now) > 0)) {
             var born = new Birth(state.revision().next(), 0);
-            return live.started(new ServiceTransition(state, false, Optional.empty(), now, born).rolling(spec), now);
+            return live.started(new ServiceTransition(state, false, Optional.empty(), now, born).newRollout(spec), now);
         }
         return live.stopped() ? live.started(resumed(state, live, now), now) : live;
     }

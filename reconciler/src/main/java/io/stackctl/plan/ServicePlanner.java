@@ -48,8 +48,8 @@ final class ServicePlanner {
     }
 
     void create(ServiceSpec requested) {
-        var spec = AnonymousVolumePlanner.created(draft, requested);
-        draft.put(PlannedService.created(draft.newService(draft.newKey(), spec, transition.rolling(spec)), spec));
+        var spec = AnonymousVolumePlanner.forNewService(draft, requested);
+        draft.put(PlannedService.created(draft.newService(draft.newKey(), spec, transition.newRollout(spec)), spec));
         draft.steps.add(new PlanStep.Create(
                 new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(draft.state(), spec)));
     }
@@ -61,7 +61,7 @@ final class ServicePlanner {
 
     /** {@code requested} must have all references pinned. */
     void compare(Service live, ServiceSpec running, ServiceSpec requested) {
-        var wanted = AnonymousVolumePlanner.changed(draft, live, running, requested);
+        var wanted = AnonymousVolumePlanner.forChangedService(draft, live, running, requested);
         if (!ModeText.of(running.mode()).equals(ModeText.of(wanted.mode()))) {
             draft.refusals.add(
                     new Refusal.ModeChange(live.name(), ModeText.of(running.mode()), ModeText.of(wanted.mode())));
@@ -69,7 +69,7 @@ final class ServicePlanner {
         }
         if (!Images.equalIgnoringPlatforms(running, wanted)) {
             change(live, running, wanted);
-        } else if (transition.starts(live)) {
+        } else if (transition.startsStoppedService(live)) {
             draft.put(PlannedService.changed(draft.state(), live, transition.started(live, wanted), wanted));
             draft.steps.add(ServiceStartStep.step(draft.state(), live, running, wanted));
         } else if (transition.resumes(live, wanted)) {
@@ -78,7 +78,7 @@ final class ServicePlanner {
         } else if (transition.endedTasks(live, wanted) > 0) {
             draft.put(PlannedService.changed(draft.state(), live, transition.restarted(live, wanted), running));
             draft.steps.add(
-                    ServiceStartStep.ended(draft.state(), live, running, wanted, transition.endedTasks(live, wanted)));
+                    ServiceStartStep.restartEndedStep(draft.state(), live, running, wanted, transition.endedTasks(live, wanted)));
         } else {
             draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         }
@@ -92,13 +92,13 @@ final class ServicePlanner {
     }
 
     private PlanStep step(Service live, ServiceSpec running, ServiceSpec wanted) {
-        if (transition.starts(live)) {
+        if (transition.startsStoppedService(live)) {
             return ServiceStartStep.step(draft.state(), live, running, wanted);
         }
         var effect = Effects.of(draft.state(), live, running, wanted);
         int ended = transition.endedTasks(live, wanted);
         return ended > 0 && !(effect instanceof Effect.TasksReplaced)
-                ? ServiceStartStep.ended(draft.state(), live, running, wanted, ended)
+                ? ServiceStartStep.restartEndedStep(draft.state(), live, running, wanted, ended)
                 : new PlanStep.Change(
                         Subject.of(live), SpecDiff.between(running, wanted).fields(), effect);
     }

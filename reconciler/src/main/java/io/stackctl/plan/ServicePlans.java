@@ -53,7 +53,7 @@ public final class ServicePlans {
         var draft = draft(state, spec, Optional.empty(), allowPending, context);
         var references = references(draft);
         new ServicePlanner(draft, references).create(IngressNetwork.attachIfNeeded(draft, references.resolved(spec)));
-        return checked(draft);
+        return runChecks(draft);
     }
 
     /** {@code basedOn} is the version whose spec was edited. */
@@ -79,7 +79,7 @@ public final class ServicePlans {
             // The same spec, written differently: inspect must show it, but it creates no version and reruns no job.
             draft.changes.add(new Change.PutSpec(live.spec(), running.withSubmitted(wanted.submitted())));
         }
-        return withRelease(checked(draft), edit, context);
+        return withRelease(runChecks(draft), edit, context);
     }
 
     /** The warning for a change that joins an unfinished release; empty for any other change. */
@@ -177,7 +177,7 @@ public final class ServicePlans {
         new RevisionPlanner(draft, new Birth(state.revision().next(), 0)).rollBack(live, key, spec, reason, false);
         References.missing(state, spec)
                 .forEach(subject -> draft.refusals.add(new Refusal.Unknown(subject, Optional.empty())));
-        return checked(draft);
+        return runChecks(draft);
     }
 
     /**
@@ -210,7 +210,7 @@ public final class ServicePlans {
         return new References(draft, Immutable.emptyMap(), Immutable.emptyMap());
     }
 
-    private static Outcome checked(PlanDraft draft) {
+    private static Outcome runChecks(PlanDraft draft) {
         ServiceChecks.run(draft);
         return draft.refusals.isEmpty()
                 ? new Outcome.Accepted(draft.planned.getFirst().after(), draft.steps, draft.changes)

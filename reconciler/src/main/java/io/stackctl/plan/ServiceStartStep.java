@@ -10,7 +10,7 @@ import java.util.Optional;
 /** Builds the plan step for a stopped or ended service that the plan starts again. */
 final class ServiceStartStep {
     /** The pseudo-field that counts the ended tasks. */
-    static final String ENDED = "ended tasks";
+    static final String ENDED_TASKS_FIELD = "ended tasks";
 
     private ServiceStartStep() {}
 
@@ -21,12 +21,12 @@ final class ServiceStartStep {
     }
 
     /** The step that restarts only the ended tasks of a service, and keeps its other tasks. */
-    static PlanStep ended(ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {
+    static PlanStep restartEndedStep(ClusterState state, Service live, ServiceSpec running, ServiceSpec wanted, int ended) {
         var fields = new ArrayList<>(
                 Images.equalIgnoringPlatforms(running, wanted)
                         ? List.<FieldChange>of()
                         : SpecDiff.between(running, wanted).fields());
-        fields.add(new FieldChange(ENDED, Optional.of(Integer.toString(ended)), Optional.of("0"), false, false));
+        fields.add(new FieldChange(ENDED_TASKS_FIELD, Optional.of(Integer.toString(ended)), Optional.of("0"), false, false));
         int before = Math.max(0, TaskCounts.wanted(state, running) - ended);
         return new PlanStep.Change(
                 Subject.of(live), fields, new Effect.Scaled(before, TaskCounts.wanted(state, wanted)));

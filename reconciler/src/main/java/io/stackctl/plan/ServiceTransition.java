@@ -31,7 +31,7 @@ record ServiceTransition(
                 new Birth(draft.state().revision().next(), 0));
     }
 
-    Progress rolling(ServiceSpec spec) {
+    Progress newRollout(ServiceSpec spec) {
         return new Progress.Rolling(
                 Progress.Direction.FORWARD, now, rolloutStart, TaskCounts.wanted(state, spec), Optional.empty());
     }
@@ -40,7 +40,7 @@ record ServiceTransition(
      * A deploy starts a stopped service, because the compose files define what runs. A change to a single service
      * leaves it stopped.
      */
-    boolean starts(Service live) {
+    boolean startsStoppedService(Service live) {
         return live.stopped() && stackDeploy;
     }
 
@@ -48,7 +48,7 @@ record ServiceTransition(
     Service started(Service live, ServiceSpec wanted) {
         boolean unfinished =
                 live.progress() instanceof Progress.Paused paused && paused.direction() == Progress.Direction.FORWARD;
-        return live.started(rolling(wanted), now)
+        return live.started(newRollout(wanted), now)
                 .withCanary(canary(live, wanted, false).filter(_ -> unfinished));
     }
 
@@ -58,7 +58,7 @@ record ServiceTransition(
     }
 
     Service restarted(Service live, ServiceSpec wanted) {
-        return live.with(rolling(wanted));
+        return live.with(newRollout(wanted));
     }
 
     /** A paused rollout resumes. A held canary resumes only if the deploy allows it more slots. */
@@ -74,14 +74,14 @@ record ServiceTransition(
     }
 
     Service resumed(Service live, ServiceSpec wanted) {
-        return live.with(rolling(wanted)).withCanary(canary(live, wanted, false));
+        return live.with(newRollout(wanted)).withCanary(canary(live, wanted, false));
     }
 
     /** A change that replaces no task needs no rollout, unless one is already in progress. */
     Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replaces = Replacement.needed(running, wanted);
         // In a project, every task that a deploy starts waits for its dependencies, which requires a rollout.
-        boolean restarts = starts(live) || endedTasks(live, wanted) > 0;
+        boolean restarts = startsStoppedService(live) || endedTasks(live, wanted) > 0;
         boolean grows = stackDeploy
                 && ProjectLifecycle.applies(wanted)
                 && TaskCounts.wanted(state, wanted) > TaskCounts.wanted(state, running);
@@ -90,7 +90,7 @@ record ServiceTransition(
             case Progress.Rolling rolling
             when !replaces && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
             case Progress.Paused paused when !replaces && paused.asked() && !stackDeploy -> paused;
-            case Progress _ -> rolling(wanted);
+            case Progress _ -> newRollout(wanted);
         };
         // A previous spec that differs only in its replica count would undo the scaling in a rollback.
         boolean scaledSince = live.previous()
@@ -101,7 +101,7 @@ record ServiceTransition(
                 .moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
                 .withCanary(canary(live, wanted, replaces));
-        return starts(live) ? updated.started(progress, now) : updated;
+        return startsStoppedService(live) ? updated.started(progress, now) : updated;
     }
 
     /**

@@ -28,7 +28,7 @@ public record SpecDiff(List<FieldChange> fields) {
 
     /** Compares objects whose only mutable field is their labels. */
     static List<FieldChange> betweenLabels(Map<String, String> before, Map<String, String> after) {
-        return between(new Fields().inPlace("labels", before), new Fields().inPlace("labels", after))
+        return between(new Fields().addInPlace("labels", before), new Fields().addInPlace("labels", after))
                 .fields();
     }
 

@@ -97,11 +97,11 @@ final class VolumeCheck {
 
     private static String separationMessage(
             ClusterState state, ServiceSpec spec, String pinningVolume, LocalVolume created) {
-        boolean bound = ArchiveConfigs.projectVolumes(spec.container()).stream()
+        boolean isProjectBind = ArchiveConfigs.projectVolumes(spec.container()).stream()
                 .anyMatch(mount -> mount.name().equals(Optional.of(created.name())));
         return "holds the service's data, but the new volume " + created.name()
                 + " is shared with a service whose data is on " + VolumeReasons.names(state, created.nodes()) + "; "
-                + (bound
+                + (isProjectBind
                         ? "add `:ro` or `x-bind: upload` to the binds of that directory"
                         : "give each service its own volume")
                 + (VolumeReasons.isNew(state, pinningVolume) ? "" : ", or " + VolumeReasons.move(pinningVolume));

@@ -56,20 +56,20 @@ public final class WaitingRevision {
         release.revision().services().values().forEach(waiting::apply);
         waiting.planner.draft.changes.add(new Change.PutStack(
                 Revisions.replaceCurrent(release.stack(), release.revision().withRest(Optional.empty()))));
-        return waiting.checked();
+        return waiting.checkedPlan();
     }
 
     /** Starts the {@link PreDeployDependencies} that are due; the plan is empty when none is. */
     public static Planned dependencies(Release release, Instant now, Birth rolloutStart) {
         var waiting = new WaitingRevision(release, false, now, rolloutStart);
-        for (var key : new PreDeployDependencies(release).due()) {
+        for (var key : new PreDeployDependencies(release).readyToStart()) {
             if (PreDeployDependencies.isNew(release, key)) {
                 waiting.apply(key);
             } else {
                 release.service(key.service()).ifPresent(waiting::startOrResume);
             }
         }
-        return waiting.planner.draft.changes.isEmpty() ? waiting.plan() : waiting.checked();
+        return waiting.planner.draft.changes.isEmpty() ? waiting.plan() : waiting.checkedPlan();
     }
 
     /** A deploy starts what was stopped before it, but does not undo a later {@code stop}. */
@@ -77,7 +77,7 @@ public final class WaitingRevision {
         return live.stopped() && live.updatedAt().isAfter(deploy);
     }
 
-    private Planned checked() {
+    private Planned checkedPlan() {
         var refusals = planner.check(release.revision().number());
         return refusals.isEmpty() ? plan() : new Planned.Refused(refusals);
     }
@@ -92,7 +92,7 @@ public final class WaitingRevision {
         if (found.isEmpty()) {
             if (PreDeployDependencies.awaitsCreation(release, key)) {
                 planner.draft.put(
-                        PlannedService.created(planner.draft.newService(key, spec, transition.rolling(spec)), spec));
+                        PlannedService.created(planner.draft.newService(key, spec, transition.newRollout(spec)), spec));
             }
             return;
         }
@@ -119,13 +119,13 @@ public final class WaitingRevision {
         boolean ended = EndedSlots.count(state, live, spec, release.revision().at()) > 0;
         if (ended && !transition.resumes(live, spec)) {
             planner.draft.put(PlannedService.changed(state, live, transition.restarted(live, spec), spec));
-        } else if (staysStopped(live) || !(transition.starts(live) || transition.resumes(live, spec))) {
+        } else if (staysStopped(live) || !(transition.startsStoppedService(live) || transition.resumes(live, spec))) {
             planner.draft.keep(live, PlanStep.Keep.Reason.UNCHANGED);
         } else {
             planner.draft.put(PlannedService.changed(
                     state,
                     live,
-                    transition.starts(live) ? transition.started(live, spec) : transition.resumed(live, spec),
+                    transition.startsStoppedService(live) ? transition.started(live, spec) : transition.resumed(live, spec),
                     spec));
         }
     }

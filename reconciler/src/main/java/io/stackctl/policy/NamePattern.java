@@ -10,10 +10,10 @@ import java.util.regex.Pattern;
  * A superset of the texts that a template can expand to, on any node and in any slot. Plain placeholders are modeled.
  * From the first template action of any other kind, the pattern matches any text.
  *
- * @param fixed the text that every expansion starts with
+ * @param fixedPrefix the text that every expansion starts with
  * @param opaque whether the template has an action that is not modeled
  */
-record NamePattern(String fixed, List<Step> steps, boolean opaque) {
+record NamePattern(String fixedPrefix, List<Step> steps, boolean opaque) {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{ *\\.([A-Za-z.]+) *}}");
     private static final String ANY = "";
     private static final String DIGITS = "0123456789";
@@ -72,12 +72,12 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
         var lower = steps.stream()
                 .map(step -> new Step(step.characters().toLowerCase(Locale.ROOT), step.repeats()))
                 .toList();
-        return new NamePattern(fixed.toLowerCase(Locale.ROOT), lower, opaque);
+        return new NamePattern(fixedPrefix.toLowerCase(Locale.ROOT), lower, opaque);
     }
 
     /** Whether some text matches both patterns. */
     boolean overlaps(NamePattern other) {
-        if (!fixed.startsWith(other.fixed) && !other.fixed.startsWith(fixed)) {
+        if (!fixedPrefix.startsWith(other.fixedPrefix) && !other.fixedPrefix.startsWith(fixedPrefix)) {
             return false;
         }
         int length = steps.size();
@@ -102,7 +102,7 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
     }
 
     private static final class Builder {
-        private final StringBuilder fixed = new StringBuilder();
+        private final StringBuilder fixedPrefix = new StringBuilder();
         private final List<Step> steps = new ArrayList<>();
         private boolean varies;
 
@@ -110,7 +110,7 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
             for (int i = 0; i < text.length() && steps.size() <= MAX_LENGTH; i++) {
                 steps.add(new Step(String.valueOf(text.charAt(i)), false));
                 if (!varies) {
-                    fixed.append(text.charAt(i));
+                    fixedPrefix.append(text.charAt(i));
                 }
             }
             return this;
@@ -126,13 +126,13 @@ record NamePattern(String fixed, List<Step> steps, boolean opaque) {
         NamePattern build() {
             return steps.size() > MAX_LENGTH
                     ? buildPrefix()
-                    : new NamePattern(fixed.toString(), List.copyOf(steps), false);
+                    : new NamePattern(fixedPrefix.toString(), List.copyOf(steps), false);
         }
 
         NamePattern buildPrefix() {
             var all = new ArrayList<>(steps.subList(0, Math.min(steps.size(), MAX_LENGTH)));
             all.add(new Step(ANY, true));
-            return new NamePattern(fixed.toString(), List.copyOf(all), true);
+            return new NamePattern(fixedPrefix.toString(), List.copyOf(all), true);
         }
     }
 }

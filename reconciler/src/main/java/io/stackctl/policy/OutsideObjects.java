@@ -116,7 +116,7 @@ final class OutsideObjects {
         var pattern = NamePattern.of(NODE_HOSTNAME.matcher(template).replaceAll("{{.Node.ID}}"), spec);
         var lower = pattern.lowerCase();
         ownership
-                .outsideStacksLongerThan(Ownership.prefixLength(withoutTasks(pattern.fixed()), ownership.permitted()))
+                .outsideStacksLongerThan(Ownership.prefixLength(withoutTasks(pattern.fixedPrefix()), ownership.permitted()))
                 .filter(stack -> Stream.of(stack + "_", TASKS + stack + "_")
                         .anyMatch(prefix ->
                                 lower.overlaps(NamePattern.startingWith(prefix).lowerCase())))
@@ -179,7 +179,7 @@ final class OutsideObjects {
                 .values()
                 .flatMap(other -> Ownership.namedVolumes(other)
                         .filter(volume -> volume.driver().isPresent()
-                                && ownership.competes(
+                                && ownership.conflictsWith(
                                         name, NamePattern.of(volume.name().orElseThrow(), other))))
                 .map(MountSpec.Volume::maker)
                 .distinct();

@@ -73,15 +73,15 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
      * longer name appeared.
      */
     boolean ownsVolume(NamePattern name, Ownership before) {
-        int ownLength = prefixLength(name.fixed(), permitted);
+        int ownLength = prefixLength(name.fixedPrefix(), permitted);
         return ownLength > 0
                 && (outsideStacksLongerThan(ownLength)
                                 .noneMatch(stack -> name.overlaps(NamePattern.startingWith(stack + "_")))
                         || (!name.opaque()
-                                && before.declared(
+                                && before.declaredVolumeNames(
                                                 before.state.services().values().filter(before::owns))
                                         .anyMatch(name::equals)))
-                && declared(outsideServices()).noneMatch(other -> competes(name, other))
+                && declaredVolumeNames(outsideServices()).noneMatch(other -> conflictsWith(name, other))
                 && !recordedAsOutside(name);
     }
 
@@ -89,7 +89,7 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
     private boolean recordedAsOutside(NamePattern name) {
         return state.volumes()
                 .values()
-                .filter(volume -> volume.name().startsWith(name.fixed()))
+                .filter(volume -> volume.name().startsWith(name.fixedPrefix()))
                 .filter(volume -> volume.owner()
                         .filter(stack -> !stack.isEmpty() && !permitted.test(stack))
                         .isPresent())
@@ -100,12 +100,12 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
      * Whether another spec's volume name can expand to the same text. A template that is not limited to the caller's prefixes does not
      * count, because it would block every name; the node finds such a volume by its label.
      */
-    boolean competes(NamePattern own, NamePattern other) {
-        return own.overlaps(other) && hasOwnPrefix(other.fixed());
+    boolean conflictsWith(NamePattern own, NamePattern other) {
+        return own.overlaps(other) && hasOwnPrefix(other.fixedPrefix());
     }
 
     /** A stack may have chosen any name with {@code name:}. A stack that only mounts a volume as external puts no label on it. */
-    private Stream<NamePattern> declared(Stream<Service> services) {
+    private Stream<NamePattern> declaredVolumeNames(Stream<Service> services) {
         return services.map(state::spec)
                 .flatMap(spec -> namedVolumes(spec)
                         .filter(volume -> volume.labels().containsKey(Namespace.LABEL))

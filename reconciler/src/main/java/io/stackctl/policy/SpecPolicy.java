@@ -86,19 +86,19 @@ public final class SpecPolicy {
         jobViolations.removeIf(jobViolation ->
                 found.stream().anyMatch(violation -> violation.needs().equals(jobViolation.needs())));
         found.addAll(jobViolations);
-        return refused(found);
+        return withoutAllowed(found);
     }
 
     /** Returns the violations in a spec that already runs. A command in such a container would have the same access. */
     public List<Violation> check(ClusterState state, ServiceSpec spec) {
         var ownership = new Ownership(state, permitted);
-        return refused(violations(ownership, ownership, spec));
+        return withoutAllowed(violations(ownership, ownership, spec));
     }
 
     /** Returns what would be refused if the spec that already runs were deployed now as a new service. */
     public List<Violation> checkAsNew(ClusterState state, ServiceSpec spec) {
         var name = new NewNames(new Ownership(state, permitted)).checkPrefix(Violation.SERVICES, spec.name());
-        return Stream.concat(check(state, spec).stream(), refused(name).stream())
+        return Stream.concat(check(state, spec).stream(), withoutAllowed(name).stream())
                 .toList();
     }
 
@@ -110,12 +110,12 @@ public final class SpecPolicy {
      */
     public List<Violation> checkMount(
             String service, MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
-        return refused(new ExpandedMounts(service, permitted, this::allows).check(written, expanded, existing));
+        return withoutAllowed(new ExpandedMounts(service, permitted, this::allows).check(written, expanded, existing));
     }
 
     /** Returns the violations that a task would gain from the tasks on its node, which may be newer than the check of its spec. */
     public List<Violation> checkJoined(ServiceSpec spec, List<ServiceSpec> onNode) {
-        return refused(JoinedAccess.of(
+        return withoutAllowed(JoinedAccess.of(
                 spec,
                 onNode,
                 other -> Stream.concat(
@@ -199,7 +199,7 @@ public final class SpecPolicy {
                 .toList();
     }
 
-    private List<Violation> refused(List<Violation> found) {
+    private List<Violation> withoutAllowed(List<Violation> found) {
         return found.stream()
                 .filter(violation -> !allows(violation.needs()))
                 .distinct()

@@ -49,7 +49,7 @@ public final class NotificationQueue {
     }
 
     /** Records an attempt to deliver the notification with that ID. Changes nothing unless it is the first in the queue. */
-    public static Webhook attempted(Webhook webhook, String id, Optional<Failure> failure, Instant now) {
+    public static Webhook recordAttempt(Webhook webhook, String id, Optional<Failure> failure, Instant now) {
         var queue = webhook.queue();
         if (queue.isEmpty() || !queue.getFirst().id().equals(id)) {
             return webhook;

@@ -31,10 +31,10 @@ final class AddressSpace {
     /**
      * Marks the hosts' own addresses and routes as used.
      *
-     * @param wholePools whether to include routes that cover an entire pool. Such routes are common in corporate networks
+     * @param includeRoutesCoveringPools whether to include routes that cover an entire pool. Such routes are common in corporate networks
      *     and do not show which subnets are in use
      */
-    AddressSpace withNodes(ClusterState state, boolean wholePools) {
+    AddressSpace withNodes(ClusterState state, boolean includeRoutesCoveringPools) {
         var pools = state.settings().addressPools();
         for (var node : state.nodes()) {
             var networks = node.description().networks();
@@ -42,7 +42,7 @@ final class AddressSpace {
             for (var route : networks.routes()) {
                 boolean isDefaultRoute =
                         pools.stream().anyMatch(pool -> route.prefix() <= pool.prefix() && route.contains(pool.base()));
-                if (wholePools || !isDefaultRoute) {
+                if (includeRoutesCoveringPools || !isDefaultRoute) {
                     markUsed(route);
                 }
             }

@@ -38,7 +38,7 @@ final class AnonymousVolumeRecorder implements Stage {
             specs.add(task.spec());
             var reported = task.status().anonymousVolumes().keySet();
             if (!reported.isEmpty() && generation(draft.spec(task)) == generation) {
-                paths.addAll(AnonymousVolumes.uncovered(draft.spec(task), reported));
+                paths.addAll(AnonymousVolumes.unmountedImagePaths(draft.spec(task), reported));
             }
         }
         if (specs.stream()

@@ -28,7 +28,7 @@ final class AttachedRanges {
             }
             for (var node : draft.state().nodes()) {
                 if (node.transit().isPresent()
-                        && reachesAll(draft, network, node)
+                        && canReachOtherNodes(draft, network, node)
                         && !network.ranges().containsKey(node.id())
                         && !allocate(draft, network, node)) {
                     break;
@@ -38,7 +38,7 @@ final class AttachedRanges {
     }
 
     /** On a node without WireGuard, a container attached to an encrypted network would be isolated. */
-    private static boolean reachesAll(Draft draft, Network network, Node node) {
+    private static boolean canReachOtherNodes(Draft draft, Network network, Node node) {
         return node.encrypts()
                 || draft.state().nodes().size() == 1
                 || !network.vxlan().map(Vxlan::encrypted).orElse(false);

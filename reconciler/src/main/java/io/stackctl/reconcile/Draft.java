@@ -38,7 +38,7 @@ final class Draft {
     private final Ids ids;
     private final TickWork work;
     private final Edits edits = new Edits();
-    private final WakeConditions wakes = new WakeConditions();
+    private final WakeConditions wakeConditions = new WakeConditions();
     private final TreeMap<ServiceId, SlotIndex> slotIndexes = new TreeMap<>();
     private Optional<Revision> applied = Optional.empty();
     private final AddressUsage addresses = new AddressUsage();
@@ -48,7 +48,7 @@ final class Draft {
     private int nextOrdinal;
     private int characters;
     private boolean full;
-    private boolean sweepsAgain;
+    private boolean needsAnotherSweep;
     private Optional<Boolean> allNodesKeepTasks = Optional.empty();
 
     Draft(ClusterState state, Observed observed, Ids ids, TickWork work) {
@@ -152,12 +152,12 @@ final class Draft {
     }
 
     /** Forces another sweep in the next tick, because this sweep depends on tasks. */
-    void sweepAgain() {
-        sweepsAgain = true;
+    void requestAnotherSweep() {
+        needsAnotherSweep = true;
     }
 
-    boolean sweepsAgain() {
-        return sweepsAgain;
+    boolean needsAnotherSweep() {
+        return needsAnotherSweep;
     }
 
     /** The services to examine, including the changes of earlier stages. None once the tick has no room for changes. */
@@ -216,7 +216,7 @@ final class Draft {
      * depend on that revision.
      */
     Revision appliedEverywhere(Service service) {
-        wakes.onNodeSync(service.id());
+        wakeConditions.onNodeSync(service.id());
         return appliedRevision();
     }
 
@@ -286,21 +286,21 @@ final class Draft {
 
     /** Schedules a tick for the service at the given time. */
     void wakeAt(Service service, Instant when) {
-        wakes.wakeAt(service.id(), when);
+        wakeConditions.wakeAt(service.id(), when);
     }
 
     /** Schedules a cluster-wide tick at the given time. */
     void wakeAt(Instant when) {
-        wakes.wakeAt(when);
+        wakeConditions.wakeAt(when);
     }
 
     /** Examines the service in every tick, because it waits for something external such as capacity on a node. */
     void keepAwake(Service service) {
-        wakes.keepAwake(service.id());
+        wakeConditions.keepAwake(service.id());
     }
 
-    WakeConditions wakes() {
-        return wakes;
+    WakeConditions wakeConditions() {
+        return wakeConditions;
     }
 
     boolean isFull() {

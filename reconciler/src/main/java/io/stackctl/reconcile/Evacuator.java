@@ -140,10 +140,10 @@ final class Evacuator implements Stage {
             return;
         }
         boolean stays = old.alive() && old.node().isPresent() && !mustMove(draft, service, allowed, old);
-        boolean waits =
+        boolean replacementNotStarted =
                 next.alive() && next.desired() == Desired.READY && next.after().isPresent();
         if (stays
-                && waits
+                && replacementNotStarted
                 && !OutdatedTasks.isOutdated(draft, service, old)
                 && !OutdatedTasks.isOutdated(draft, service, next)) {
             draft.put(new Change.PutTask(TaskShutdown.begin(draft, next, Desired.REMOVE)));

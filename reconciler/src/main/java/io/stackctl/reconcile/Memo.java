@@ -52,11 +52,11 @@ public final class Memo {
     private record AllIdle(Optional<Instant> wakeAt, Optional<Revision> applied) {}
 
     private List<IdleService> idle = List.of();
-    /** Present while every service of {@link #examined} is idle. */
+    /** Present while every service of {@link #lastExaminedState} is idle. */
     private Optional<AllIdle> allIdle = Optional.empty();
 
-    private Optional<ClusterState> examined = Optional.empty();
-    private Optional<ClusterState> swept = Optional.empty();
+    private Optional<ClusterState> lastExaminedState = Optional.empty();
+    private Optional<ClusterState> lastSweptState = Optional.empty();
     private Optional<Instant> sweepAt = Optional.empty();
     private SortedSet<Workload> skipped = Collections.emptySortedSet();
 
@@ -81,7 +81,7 @@ public final class Memo {
 
     /** Returns the work for this tick, without that of skipped workloads. */
     TickWork workFor(ClusterState state, Observed observed) {
-        boolean first = examined.isEmpty();
+        boolean first = lastExaminedState.isEmpty();
         var work = allWork(state, observed).without(observed.skipped(), state);
         return first || batches.isEmpty() ? work : batches.get().next(work, state, observed);
     }
@@ -91,20 +91,20 @@ public final class Memo {
         if (!skipped.equals(observed.skipped())) {
             // The last sweep did not cover the workloads that were skipped then.
             skipped = observed.skipped();
-            swept = Optional.empty();
+            lastSweptState = Optional.empty();
         }
         // Setting the wall clock invalidates the wake-up times of scheduled services.
         boolean sameInputs = wallOffset.equals(observed.wallOffset())
-                && examined.map(before -> sameClusterInputs(before, state)).orElse(false);
+                && lastExaminedState.map(before -> sameClusterInputs(before, state)).orElse(false);
         wallOffset = observed.wallOffset();
         // Every write stores a request result, which must not trigger a sweep by itself.
         var resultsExpireAt = RequestExpiry.nextExpiry(state.requests());
-        boolean sweeps = !swept.map(before -> sameObjects(before, state)).orElse(false)
+        boolean sweeps = !lastSweptState.map(before -> sameObjects(before, state)).orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
                 || resultsExpireAt.map(when -> !observed.now().isBefore(when)).orElse(false);
         if (!sweeps) {
             // Keeps the next comparison as small as the next transaction.
-            swept = Optional.of(state);
+            lastSweptState = Optional.of(state);
         }
         var clusterWakeAt = sweeps ? Optional.<Instant>empty() : WakeConditions.earliest(sweepAt, resultsExpireAt);
         var stillIdle = allIdle.filter(all -> sameInputs && allStayIdle(all, state, observed));
@@ -120,10 +120,10 @@ public final class Memo {
             return new TickWork(state.services().keys().toList(), sweeps, Optional.empty());
         }
         var applied = NodeSyncProgress.of(state, observed).applied();
-        var changedStacks = changedStacks(examined.orElseThrow(), state);
-        var changedNodes = changedNodes(examined.orElseThrow(), state);
+        var changedStacks = changedStacks(lastExaminedState.orElseThrow(), state);
+        var changedNodes = changedNodes(lastExaminedState.orElseThrow(), state);
         var awake = new ArrayList<ServiceId>();
-        var sleeping = new ArrayList<IdleService>(idle.size());
+        var stillIdleServices = new ArrayList<IdleService>(idle.size());
         var wakeAt = Optional.<Instant>empty();
         boolean dependsOnNodeSync = false;
         var tasks = new TasksInOrder(state);
@@ -137,15 +137,15 @@ public final class Memo {
                     && staysIdle(idle.get(next), service, serviceTasks, applied, observed.now())
                     && service.stack().filter(changedStacks::contains).isEmpty()
                     && !dependsOnAny(changedNodes, state, service, serviceTasks)) {
-                sleeping.add(idle.get(next));
+                stillIdleServices.add(idle.get(next));
                 wakeAt = WakeConditions.earliest(wakeAt, idle.get(next).wakeAt());
                 dependsOnNodeSync |= idle.get(next).applied().isPresent();
             } else {
                 awake.add(service.id());
             }
         }
-        idle = sleeping;
-        examined = Optional.of(state);
+        idle = stillIdleServices;
+        lastExaminedState = Optional.of(state);
         if (awake.isEmpty()) {
             allIdle = Optional.of(new AllIdle(wakeAt, dependsOnNodeSync ? Optional.of(applied) : Optional.empty()));
         }
@@ -154,7 +154,7 @@ public final class Memo {
 
     @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
     private boolean allStayIdle(AllIdle all, ClusterState state, Observed observed) {
-        var before = examined.orElseThrow();
+        var before = lastExaminedState.orElseThrow();
         return before.services() == state.services()
                 && before.nodes() == state.nodes()
                 && before.tasks() == state.tasks()
@@ -238,25 +238,25 @@ public final class Memo {
 
     /** Records the services for which the finished draft had no work. */
     void recordIdle(ClusterState state, TickWork work, Draft draft) {
-        examined = Optional.of(state);
+        lastExaminedState = Optional.of(state);
         batches.ifPresent(current -> current.finish(draft));
         if (work.sweeps()) {
-            swept = draft.isFull() || draft.sweepsAgain() ? Optional.empty() : Optional.of(state);
-            sweepAt = draft.wakes().clusterTimer();
+            lastSweptState = draft.isFull() || draft.needsAnotherSweep() ? Optional.empty() : Optional.of(state);
+            sweepAt = draft.wakeConditions().clusterTimer();
         }
         if (draft.isFull()) {
             return; // Work that did not fit in the tick is indistinguishable from no work.
         }
         var updated = new ArrayList<>(idle);
         for (var id : work.awake()) {
-            if (!draft.touched(id) && !draft.wakes().staysAwake(id)) {
-                var applied = draft.wakes().dependsOnNodeSync(id)
+            if (!draft.touched(id) && !draft.wakeConditions().staysAwake(id)) {
+                var applied = draft.wakeConditions().dependsOnNodeSync(id)
                         ? Optional.of(draft.appliedRevision())
                         : Optional.<Revision>empty();
                 updated.add(new IdleService(
                         state.services().get(id).orElseThrow(),
                         state.tasks().of(id),
-                        draft.wakes().serviceTimer(id),
+                        draft.wakeConditions().serviceTimer(id),
                         applied));
             }
         }

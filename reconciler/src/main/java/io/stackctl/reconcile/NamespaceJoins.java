@@ -32,13 +32,13 @@ final class NamespaceJoins implements Stage {
             // A job must not run twice.
             if (!draft.spec(service).mode().job()) {
                 for (var place : draft.slotIndex(service).places()) {
-                    Replacement.suspend(draft, service, place, task -> lostOwner(draft, service, task));
+                    Replacement.suspend(draft, service, place, task -> hasLostOwner(draft, service, task));
                 }
             }
         }
     }
 
-    private static boolean lostOwner(Draft draft, Service service, Task task) {
+    private static boolean hasLostOwner(Draft draft, Service service, Task task) {
         if (task.desired() == Desired.READY
                 || SharedNamespaces.of(draft.spec(task)).isEmpty()) {
             return false;
@@ -60,7 +60,7 @@ final class NamespaceJoins implements Stage {
     }
 
     /** Whether the task waits for an owner. */
-    static boolean waits(Task task) {
+    static boolean waitsForOwner(Task task) {
         return task.waiting().filter(reason -> reason.startsWith(WAIT_PREFIX)).isPresent();
     }
 

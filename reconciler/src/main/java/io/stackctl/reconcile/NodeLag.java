@@ -25,7 +25,7 @@ import java.util.function.Function;
  * already out of sync stays so until it catches up.
  */
 public final class NodeLag {
-    private static final int NODES_PER_STEP = 1_000;
+    private static final int NODES_PER_TIMEOUT_STEP = 1_000;
 
     private final Function<NodeId, Optional<Revision>> applied;
     private final Map<NodeId, Goal> goals = new LinkedHashMap<>();
@@ -138,7 +138,7 @@ public final class NodeLag {
 
     /** Updates and acknowledgements are batched more in a large cluster, and queue behind those of more nodes. */
     private static Duration syncTimeout(ClusterState state) {
-        return Limits.ACKNOWLEDGE_WITHIN.multipliedBy(1 + state.nodes().size() / NODES_PER_STEP);
+        return Limits.ACKNOWLEDGE_WITHIN.multipliedBy(1 + state.nodes().size() / NODES_PER_TIMEOUT_STEP);
     }
 
     private boolean isLate(Node node) {

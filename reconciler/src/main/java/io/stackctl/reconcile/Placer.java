@@ -80,15 +80,15 @@ final class Placer implements Stage {
             if (service.removing()) {
                 continue;
             }
-            var noPort = Ports.waitReason(service);
+            var portWaitReason = Ports.waitReason(service);
             for (var place : draft.slotIndex(service).places()) {
                 for (var task : place.tasks()) {
                     // Preparation also counts as an attempt: an unavailable image must not be pulled again without a
                     // delay.
                     boolean due = !draft.now().isBefore(task.notBefore());
                     if (due && Allocator.isUnscheduled(task) && Addresses.isAllocated(draft, task)) {
-                        if (noPort.isPresent()) {
-                            markPending(draft, service, task, noPort.get());
+                        if (portWaitReason.isPresent()) {
+                            markPending(draft, service, task, portWaitReason.get());
                         } else {
                             candidates.add(candidate(service, place, task));
                         }

@@ -105,14 +105,14 @@ final class Ports {
             }
             for (int number = Limits.DYNAMIC_PORT_FIRST; number <= Limits.DYNAMIC_PORT_LAST; number++) {
                 if (taken.add(new PortKey(port.protocol(), number))) {
-                    ports.set(i, numbered(port, number));
+                    ports.set(i, withNumber(port, number));
                     break;
                 }
             }
         }
     }
 
-    private static PortSpec numbered(PortSpec port, int number) {
+    private static PortSpec withNumber(PortSpec port, int number) {
         return port.withPublished(Optional.of(number));
     }
 }

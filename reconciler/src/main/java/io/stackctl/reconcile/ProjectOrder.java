@@ -132,7 +132,7 @@ final class ProjectOrder {
         var slots = slots(draft, service);
         var places = slots.kept().stream()
                 .filter(place -> !(place.slot() instanceof Slot.OnNode(var node))
-                        || (SlotRolloutStates.replaceable(draft, place) && !draft.outOfSync(node)))
+                        || (SlotRolloutStates.isReplaceable(draft, place) && !draft.outOfSync(node)))
                 .toList();
         boolean updating = switch (service.progress()) {
             case Progress.Rolling _ -> true;

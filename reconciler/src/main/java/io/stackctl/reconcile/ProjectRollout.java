@@ -43,7 +43,7 @@ final class ProjectRollout {
      * Whether the rollout only restarts tasks of a settled revision. A failure is then no reason to roll back to the
      * previous spec.
      */
-    static boolean onlyRestarts(Draft draft, Service service) {
+    static boolean restartsSettledSpec(Draft draft, Service service) {
         return release(draft, service)
                 .filter(release -> release.revision().result() == StackRevision.Result.SETTLED)
                 .isPresent();
@@ -80,7 +80,7 @@ final class ProjectRollout {
                 && place.newest().born().compareTo(rolling.born()) < 0
                 && place.endedBy(rolling.startedAt())
                 && !OutdatedTasks.isOutdated(draft, service, place.givenUp().orElse(place.newest()))
-                && SlotRolloutStates.replaceable(draft, place);
+                && SlotRolloutStates.isReplaceable(draft, place);
     }
 
     private static void restart(Draft draft, Service service, Place place) {

@@ -65,7 +65,7 @@ public final class Reconciler {
     static Tick result(TickWork work, Draft draft) {
         var changes = draft.changes();
         var wakeAt = changes.isEmpty() && !draft.isFull()
-                ? WakeConditions.earliest(work.wakeAt(), draft.wakes().earliestTimer())
+                ? WakeConditions.earliest(work.wakeAt(), draft.wakeConditions().earliestTimer())
                 : Optional.of(draft.now());
         return new Tick(changes, wakeAt);
     }

@@ -53,7 +53,7 @@ final class ReleaseTransitions {
     }
 
     /** The changes that fail the release, because too many tasks of the service failed. */
-    static List<Change> failed(Draft draft, Release release, Service service, String reason) {
+    static List<Change> failRelease(Draft draft, Release release, Service service, String reason) {
         return List.of(
                 new Change.PutService(
                         service.with(new Progress.Paused(Progress.Direction.FORWARD, reason, draft.now()))),
@@ -101,7 +101,7 @@ final class ReleaseTransitions {
         if (result != revision.result()) {
             var changes = new ArrayList<>(
                     result == StackRevision.Result.PAUSED && partlyRolledBack(release)
-                            ? failedCanaries(draft, release)
+                            ? pauseCanaries(draft, release)
                             : List.<Change>of());
             changes.add(replaceCurrent(
                     release,
@@ -133,7 +133,7 @@ final class ReleaseTransitions {
      * After one service has rolled back on its own, marks the canaries of the release's other services as paused by a
      * failure.
      */
-    private static List<Change> failedCanaries(Draft draft, Release release) {
+    private static List<Change> pauseCanaries(Draft draft, Release release) {
         return release.services()
                 .filter(service -> service.canary().isPresent() && !service.stopped())
                 .flatMap(service -> draft.state().services().get(service.id()).stream())

@@ -21,7 +21,7 @@ final class Replacement {
     private Replacement() {}
 
     /** Whether the slot has a serving task. */
-    static boolean serves(Place place) {
+    static boolean hasServingTask(Place place) {
         return place.tasks().stream()
                 .anyMatch(task -> task.staying() && task.serving() instanceof Serving.In && task.alive());
     }
@@ -32,11 +32,11 @@ final class Replacement {
      */
     static void replace(Draft draft, Service service, Place place, Rollout.Order order) {
         var old = bestTask(place);
-        boolean keepsOld = old.filter(Replacement::runs).isPresent();
+        boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
         // A volume takes over the old task's writable copy when the new task starts, so the copy must be final by then.
         boolean startFirst = order == Rollout.Order.START_FIRST
                 && keepsOld
-                && !ArchiveConfigs.hasVolumeAtCopy(
+                && !ArchiveConfigs.mountsVolumeOverWritableCopy(
                         draft.spec(service).container(),
                         draft.spec(old.orElseThrow()).container());
         Optional<TaskId> after = startFirst
@@ -76,7 +76,7 @@ final class Replacement {
     }
 
     /** The slot's new tasks that are not serving yet while an old task still serves. */
-    static List<Task> notYetNeeded(Draft draft, Service service, Place place) {
+    static List<Task> pendingReplacements(Draft draft, Service service, Place place) {
         boolean served = place.staying().stream()
                 .anyMatch(task -> OutdatedTasks.isOutdated(draft, service, task)
                         && task.alive()
@@ -98,10 +98,10 @@ final class Replacement {
         if (task.serving() instanceof Serving.In) {
             return 2;
         }
-        return runs(task) ? 1 : 0;
+        return isStartingOrRunning(task) ? 1 : 0;
     }
 
-    private static boolean runs(Task task) {
+    private static boolean isStartingOrRunning(Task task) {
         return task.alive() && task.phase().compareTo(Phase.STARTING) >= 0;
     }
 

@@ -33,23 +33,23 @@ final class RolloutOutcome {
                 .orElseThrow();
         var cause = " due to failure or early termination of task " + failed;
         if (rolling.direction() == Progress.Direction.BACK) {
-            return paused(draft, service, rolling, slots, "rollback paused" + cause);
+            return pause(draft, service, rolling, slots, "rollback paused" + cause);
         }
         var message = ROLLED_BACK + cause;
         if (policy.onFailure() == Rollout.OnFailure.ROLLBACK) {
             var release = RolloutMonitor.releaseToUndo(draft, service);
             if (release.isPresent()) {
-                return ReleaseTransitions.failed(draft, release.get(), service, message);
+                return ReleaseTransitions.failRelease(draft, release.get(), service, message);
             }
-            if (service.previous().isPresent() && !ProjectRollout.onlyRestarts(draft, service)) {
+            if (service.previous().isPresent() && !ProjectRollout.restartsSettledSpec(draft, service)) {
                 var refusals = ServicePlans.againstRollback(draft.state(), service, draft.now());
                 return refusals.isEmpty()
                         ? List.of(new Change.PutService(
                                 startRollback(draft, service, service.previous().get(), rolling.slots(), message)))
-                        : paused(draft, service, rolling, slots, cannotRollBack(message, refusals));
+                        : pause(draft, service, rolling, slots, cannotRollBack(message, refusals));
             }
         }
-        return paused(draft, service, rolling, slots, "update paused" + cause);
+        return pause(draft, service, rolling, slots, "update paused" + cause);
     }
 
     /** Returns the changes after a dependency of a project's service failed. The service's old tasks keep running. */
@@ -63,8 +63,8 @@ final class RolloutOutcome {
         var message = "held back by " + unmet.describe();
         return RolloutMonitor.releaseToUndo(draft, service)
                 .filter(_ -> policy.onFailure() == Rollout.OnFailure.ROLLBACK)
-                .map(release -> ReleaseTransitions.failed(draft, release, service, message))
-                .orElseGet(() -> paused(draft, service, rolling, slots, message));
+                .map(release -> ReleaseTransitions.failRelease(draft, release, service, message))
+                .orElseGet(() -> pause(draft, service, rolling, slots, message));
     }
 
     /** The status message of a failed update whose rollback the planner refuses. */
@@ -79,7 +79,7 @@ final class RolloutOutcome {
      * Pauses the rollout. Working tasks are left alone, and new tasks that have not yet taken over from them are
      * stopped.
      */
-    private static List<Change> paused(
+    private static List<Change> pause(
             Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots, String message) {
         var changes = new ArrayList<Change>();
         changes.add(
@@ -87,7 +87,7 @@ final class RolloutOutcome {
         for (var slotState : slots.all()) {
             if (slotState.stage() == SlotRolloutState.Stage.IN_WORK
                     && slotState.failure().isEmpty()) {
-                Replacement.notYetNeeded(draft, service, slotState.place())
+                Replacement.pendingReplacements(draft, service, slotState.place())
                         .forEach(task ->
                                 changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.SHUTDOWN))));
             }
@@ -113,7 +113,7 @@ final class RolloutOutcome {
      * Returns the outcome of a rollout that has no slot in progress, or empty while it still monitors or waits for a
      * slot.
      */
-    static Optional<Progress> whenDone(
+    static Optional<Progress> finalOutcome(
             Draft draft, Service service, Progress.Rolling rolling, SlotRolloutStates slots) {
         boolean monitoring = slots.count(SlotRolloutState.Stage.WATCHED) > 0;
         int permanentFailures = slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD);

@@ -36,7 +36,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         return count;
     }
 
-    int failed() {
+    int failedCount() {
         int count = 0;
         for (var slotState : all) {
             count += slotState.failure().isPresent() ? 1 : 0;
@@ -53,25 +53,25 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
 
     private static SlotRolloutState of(Draft draft, Service service, Progress.Rolling rolling, Place place) {
         Optional<Task> current = Optional.empty();
-        boolean mixed = false;
+        boolean hasOutdatedTask = false;
         for (var task : place.tasks()) {
             if (task.staying()) {
                 boolean outdated = OutdatedTasks.isOutdated(draft, service, task);
-                mixed |= outdated;
+                hasOutdatedTask |= outdated;
                 current = outdated ? current : Optional.of(task);
             }
         }
         if (current.isPresent()) {
-            return classifyCurrent(draft, service, rolling, place, current.get(), mixed);
+            return classifyCurrent(draft, service, rolling, place, current.get(), hasOutdatedTask);
         }
         return lastAttempt(draft, service, rolling, place)
                 .map(task -> classifyEnded(draft, service, rolling, place, task))
                 .orElseGet(() -> classifyOutdated(draft, place));
     }
 
-    /** Classifies a slot that has an up-to-date task. {@code mixed} is true if it also has an outdated task. */
+    /** Classifies a slot that has an up-to-date task. {@code hasOutdatedTask} is true if it also has an outdated task. */
     private static SlotRolloutState classifyCurrent(
-            Draft draft, Service service, Progress.Rolling rolling, Place place, Task task, boolean mixed) {
+            Draft draft, Service service, Progress.Rolling rolling, Place place, Task task, boolean hasOutdatedTask) {
         boolean created = RolloutMonitor.createdByRollout(draft, service, rolling, task);
         boolean serves = serves(draft, service, task);
         if (!serves && waitsForNodeSync(draft, service, place)) {
@@ -90,7 +90,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         if (overdue) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.FAILED_FOR_GOOD, failure);
         }
-        if (!mixed && task.rests(draft.now())) {
+        if (!hasOutdatedTask && task.rests(draft.now())) {
             // The task was created when the previous run ended, so the update delay for the next slot counts from
             // then.
             var next = task.createdAt()
@@ -100,7 +100,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
                     place, delayElapsed ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.IN_WORK, failure);
         }
         boolean job = draft.spec(service).mode().job();
-        if (serves && !mixed && !job && !oneShot) {
+        if (serves && !hasOutdatedTask && !job && !oneShot) {
             return new SlotRolloutState(
                     place,
                     created ? stageOnceServing(draft, service, rolling, task) : SlotRolloutState.Stage.DONE,
@@ -108,7 +108,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
         }
         return new SlotRolloutState(
                 place,
-                failed || (!created && !mixed) ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK,
+                failed || (!created && !hasOutdatedTask) ? SlotRolloutState.Stage.WATCHED : SlotRolloutState.Stage.IN_WORK,
                 failure);
     }
 
@@ -138,20 +138,20 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     private static SlotRolloutState classifyEnded(
             Draft draft, Service service, Progress.Rolling rolling, Place place, Task task) {
         // A one-shot service is monitored until it ends.
-        boolean early = ProjectLifecycle.isOneShot(draft.spec(service))
+        boolean failedEarly = ProjectLifecycle.isOneShot(draft.spec(service))
                 ? task.phase().failure() && RolloutMonitor.createdByRollout(draft, service, rolling, task)
                 : task.attempts().early() > 0 || RolloutMonitor.endedEarly(draft, service, rolling, task);
-        boolean succeeded = task.phase() == Phase.COMPLETE && !early;
+        boolean succeeded = task.phase() == Phase.COMPLETE && !failedEarly;
         return new SlotRolloutState(
                 place,
                 succeeded ? SlotRolloutState.Stage.DONE : SlotRolloutState.Stage.FAILED_FOR_GOOD,
-                early ? Optional.of(task) : Optional.empty());
+                failedEarly ? Optional.of(task) : Optional.empty());
     }
 
     private static SlotRolloutState classifyOutdated(Draft draft, Place place) {
         return new SlotRolloutState(
                 place,
-                replaceable(draft, place) ? SlotRolloutState.Stage.OUTDATED : SlotRolloutState.Stage.LEFT_OUT,
+                isReplaceable(draft, place) ? SlotRolloutState.Stage.OUTDATED : SlotRolloutState.Stage.LEFT_OUT,
                 Optional.empty());
     }
 
@@ -167,7 +167,7 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     /** Whether a new task for the slot could be scheduled at all. */
-    static boolean replaceable(Draft draft, Place place) {
+    static boolean isReplaceable(Draft draft, Place place) {
         return switch (place.slot()) {
             case Slot.Replica _ -> true;
             case Slot.OnNode(var id) ->

@@ -62,7 +62,7 @@ final class StartOrder {
      * The dependency order of the service's project, if the service has dependencies and an unfinished rollout that
      * must follow that order.
      */
-    Optional<ProjectOrder> project(Service service) {
+    Optional<ProjectOrder> projectOrder(Service service) {
         boolean unfinished =
                 service.progress() instanceof Progress.Rolling || service.progress() instanceof Progress.Paused;
         if (!unfinished || draft.spec(service).dependencies().isEmpty()) {
@@ -74,7 +74,7 @@ final class StartOrder {
 
     /** The dependency that the task waits for, or empty if there is none. */
     Optional<UnmetDependency> blockingDependency(Service service, Place place, Task task) {
-        return project(service).isEmpty() || ProjectRollout.awaitsStart(draft, service, place, task)
+        return projectOrder(service).isEmpty() || ProjectRollout.awaitsStart(draft, service, place, task)
                 ? blockingDependency(service)
                 : blockingDependency(service).filter(unmet -> isReplacedOnceOwnerIsUp(service, task, unmet));
     }
@@ -99,10 +99,10 @@ final class StartOrder {
         }
         var cached = cache.get(service.id());
         if (cached == null) {
-            var project = project(service);
+            var project = projectOrder(service);
             cached = project.isPresent()
                     ? project.get().unmet(service)
-                    : unmet(service).filter(_ -> !started(service));
+                    : unmet(service).filter(_ -> !wasAllowedToRun(service));
             cache.put(service.id(), cached);
         }
         return cached;
@@ -122,9 +122,9 @@ final class StartOrder {
         // The updater decides when the wait of a project's service has failed.
         return unmet.isEmpty()
                 ? isBlocked(task)
-                        && !Writers.waits(task)
-                        && (!NamespaceJoins.waits(task) || NamespaceJoins.ownerMayComeUp(draft, task))
-                : project(service).isPresent() || unmet.get().service().progress() instanceof Progress.Rolling;
+                        && !Writers.waitsForStorage(task)
+                        && (!NamespaceJoins.waitsForOwner(task) || NamespaceJoins.ownerMayComeUp(draft, task))
+                : projectOrder(service).isPresent() || unmet.get().service().progress() instanceof Progress.Rolling;
     }
 
     /** Whether a scheduled task has a waiting reason. */
@@ -163,7 +163,7 @@ final class StartOrder {
         if (from.id().equals(to.id())) {
             return true;
         }
-        if (!seen.add(from.id()) || draft.spec(from).dependencies().isEmpty() || started(from)) {
+        if (!seen.add(from.id()) || draft.spec(from).dependencies().isEmpty() || wasAllowedToRun(from)) {
             return false;
         }
         for (var dependency : draft.spec(from).dependencies().orElseThrow().on().entrySet()) {
@@ -257,7 +257,7 @@ final class StartOrder {
     }
 
     /** Whether any task of the service was ever allowed to run. */
-    private boolean started(Service service) {
+    private boolean wasAllowedToRun(Service service) {
         for (var task : draft.state().tasks().of(service.id())) {
             boolean allowedToRun = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
             if (allowedToRun || task.phase() == Phase.FAILED || mayHaveStarted(task)) {

@@ -43,17 +43,17 @@ final class Starter implements Stage {
         var staying = place.staying();
         return staying.size() > 1
                 && staying.getFirst().desired() != Desired.READY
-                && order.project(service).isPresent()
+                && order.projectOrder(service).isPresent()
                 && order.blockingDependency(service, place, staying.getLast()).isPresent();
     }
 
     private static void start(Draft draft, StartOrder order, Writers writers, Service service, Place place, Task task) {
-        var leased = Leases.blockingTask(draft, service, place, task);
+        var leaseHolder = Leases.blockingTask(draft, service, place, task);
         if (draft.now().isBefore(task.notBefore())) {
             draft.wakeAt(service, task.notBefore());
-        } else if (leased.isPresent() && draft.isLost(leased.get().node())) {
-            markWaiting(draft, service, task, Leases.describe(draft, leased.get()));
-        } else if (leased.isPresent()) {
+        } else if (leaseHolder.isPresent() && draft.isLost(leaseHolder.get().node())) {
+            markWaiting(draft, service, task, Leases.describe(draft, leaseHolder.get()));
+        } else if (leaseHolder.isPresent()) {
             return; // Its agent will report when it ends.
         } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : placedOrAlone(place, task)) {
             var obstacle = order.blockingDependency(service, place, task)

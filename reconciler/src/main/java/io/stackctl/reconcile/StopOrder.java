@@ -22,7 +22,7 @@ final class StopOrder {
         if (!service.stopped() || !ProjectLifecycle.applies(draft.spec(service))) {
             return List.of();
         }
-        var serving = surplus.stream().filter(StopOrder::onlyServes).toList();
+        var serving = surplus.stream().filter(StopOrder::hasSingleServingTask).toList();
         var deadline = service.updatedAt().plus(draft.spec(service).pace().progressDeadline());
         if (serving.isEmpty() || !draft.now().isBefore(deadline) || !hasStoppingDependent(draft, service)) {
             return List.of();
@@ -33,7 +33,7 @@ final class StopOrder {
         return serving;
     }
 
-    private static boolean onlyServes(Place place) {
+    private static boolean hasSingleServingTask(Place place) {
         var alive = place.tasks().stream().filter(Task::alive).toList();
         return alive.size() == 1
                 && alive.getFirst().staying()
@@ -55,11 +55,11 @@ final class StopOrder {
         return services.values().stream()
                 .filter(other ->
                         other.stopped() && !other.id().equals(service.id()) && !ownDependencies.contains(other.name()))
-                .filter(other -> runs(draft, other))
+                .filter(other -> hasRunningTask(draft, other))
                 .anyMatch(other -> dependencies(draft, services, other).contains(service.name()));
     }
 
-    private static boolean runs(Draft draft, Service service) {
+    private static boolean hasRunningTask(Draft draft, Service service) {
         return draft.state()
                 .tasks()
                 .of(service.id())

@@ -67,20 +67,20 @@ final class Subnets {
     }
 
     private static Optional<Subnet> next(ClusterState state) {
-        return avoidingNodes(state, true, taken -> next(state.settings(), taken))
-                .or(() -> avoidingNodes(state, false, taken -> next(state.settings(), taken)));
+        return searchAvoidingNodes(state, true, taken -> next(state.settings(), taken))
+                .or(() -> searchAvoidingNodes(state, false, taken -> next(state.settings(), taken)));
     }
 
     /**
      * First avoids the whole address range around each node's addresses. If that finds nothing, avoids only the nodes'
      * own addresses and routes, because an operator may have placed the pool inside such a range.
      */
-    private static Optional<Subnet> avoidingNodes(
-            ClusterState state, boolean wholePools, Function<AddressSpace, Optional<Subnet>> search) {
+    private static Optional<Subnet> searchAvoidingNodes(
+            ClusterState state, boolean includePoolWideRoutes, Function<AddressSpace, Optional<Subnet>> search) {
         return search.apply(AddressSpace.ofNetworks(state)
-                        .withNodes(state, wholePools)
+                        .withNodes(state, includePoolWideRoutes)
                         .withNeighborhoods(state))
-                .or(() -> search.apply(AddressSpace.ofNetworks(state).withNodes(state, wholePools)));
+                .or(() -> search.apply(AddressSpace.ofNetworks(state).withNodes(state, includePoolWideRoutes)));
     }
 
     /**
@@ -88,7 +88,7 @@ final class Subnets {
      * that size is free, or if the configured subnet size is already at least as large.
      */
     private static Optional<Subnet> largeSubnet(ClusterState state) {
-        return avoidingNodes(state, true, taken -> largeSubnet(state, taken));
+        return searchAvoidingNodes(state, true, taken -> largeSubnet(state, taken));
     }
 
     private static Optional<Subnet> largeSubnet(ClusterState state, AddressSpace taken) {

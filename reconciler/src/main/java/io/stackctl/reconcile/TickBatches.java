@@ -71,7 +71,7 @@ final class TickBatches {
 
     /** Records the outcome of the latest batch. A batch whose changes exceeded the tick's limit is examined again. */
     void finish(Draft draft) {
-        timer = WakeConditions.earliest(timer, draft.wakes().earliestTimer());
+        timer = WakeConditions.earliest(timer, draft.wakeConditions().earliestTimer());
         if (draft.isExhausted()) {
             cursor = previousCursor;
         }

@@ -94,7 +94,7 @@ final class UnreferencedObjects {
             }
         }
         if (examined) {
-            draft.sweepAgain();
+            draft.requestAnotherSweep();
         }
     }
 
@@ -124,7 +124,7 @@ final class UnreferencedObjects {
             if (!stack.removing() || !draft.reconciles(stack.id())) {
                 continue;
             }
-            draft.sweepAgain();
+            draft.requestAnotherSweep();
             var owner = Optional.of(stack.id());
             boolean hasNetworks = draft.state()
                     .networks()

@@ -58,7 +58,7 @@ final class Updater implements Stage {
         var unmet = blockingDependency(draft, order, service, slots, canarySlots);
         if (unmet.isPresent()) {
             draft.keepAwake(service);
-            if (order.project(service).orElseThrow().cannotSucceed(service, rolling, unmet.get())) {
+            if (order.projectOrder(service).orElseThrow().cannotSucceed(service, rolling, unmet.get())) {
                 draft.put(RolloutOutcome.dependencyFailed(draft, service, rolling, policy, slots, unmet.get()));
             }
             return;
@@ -71,7 +71,7 @@ final class Updater implements Stage {
                 Math.min(freeSlots, canarySlots));
         boolean moreToUpdate = slots.count(SlotRolloutState.Stage.OUTDATED) > 0 && canarySlots > 0;
         if (!moreToUpdate && slots.count(SlotRolloutState.Stage.IN_WORK) == 0 && !draft.isFull()) {
-            RolloutOutcome.whenDone(draft, service, rolling, slots)
+            RolloutOutcome.finalOutcome(draft, service, rolling, slots)
                     .ifPresent(progress -> draft.put(finish(draft, service, rolling, policy, slots, progress)));
         }
     }
@@ -92,7 +92,7 @@ final class Updater implements Stage {
     /** The dependency that keeps a project's rollout from replacing or starting a task. */
     private static Optional<StartOrder.UnmetDependency> blockingDependency(
             Draft draft, StartOrder order, Service service, SlotRolloutStates slots, int canarySlots) {
-        if (order.project(service).isEmpty()) {
+        if (order.projectOrder(service).isEmpty()) {
             return Optional.empty();
         }
         boolean starts = (canarySlots > 0 && slots.count(SlotRolloutState.Stage.OUTDATED) > 0)
@@ -118,7 +118,7 @@ final class Updater implements Stage {
                 && slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > maxFailures(service, rolling, policy)) {
             var release = RolloutMonitor.releaseToUndo(draft, service);
             if (release.isPresent()) {
-                return ReleaseTransitions.failed(draft, release.get(), service, paused.why());
+                return ReleaseTransitions.failRelease(draft, release.get(), service, paused.why());
             }
         }
         return List.of(new Change.PutService(service.with(outcome)));
@@ -136,14 +136,14 @@ final class Updater implements Stage {
                 && service.previous().isEmpty()
                 && (policy.onFailure() != Rollout.OnFailure.ROLLBACK
                         || RolloutMonitor.releaseToUndo(draft, service).isEmpty());
-        return !firstRollout && slots.failed() > maxFailures(service, rolling, policy);
+        return !firstRollout && slots.failedCount() > maxFailures(service, rolling, policy);
     }
 
     /** Slots that are not serving come first, because replacing them causes no downtime. */
     private static void replace(
             Draft draft, Service service, Rollout.Order order, List<Place> outdated, int freeSlots) {
         var brokenFirst = new ArrayList<>(outdated);
-        brokenFirst.sort(Comparator.comparing(Replacement::serves));
+        brokenFirst.sort(Comparator.comparing(Replacement::hasServingTask));
         for (int i = 0; i < Math.min(freeSlots, brokenFirst.size()); i++) {
             Replacement.replace(draft, service, brokenFirst.get(i), order);
         }
@@ -168,7 +168,7 @@ final class Updater implements Stage {
             if (hasOutdated && staying.stream().anyMatch(task -> !OutdatedTasks.isOutdated(draft, service, task))) {
                 inProgress++;
             } else if (hasOutdated
-                    && SlotRolloutStates.replaceable(draft, place)
+                    && SlotRolloutStates.isReplaceable(draft, place)
                     && !restartsExhausted(draft, service, place)) {
                 outdated.add(place);
             }

@@ -47,7 +47,7 @@ final class VolumeLocator implements Stage {
         if (staying.size() == 1 && runsOnReadyNode(draft, staying.getFirst())) {
             record(draft, staying.getFirst(), _ -> true);
         } else if (place.inUse()) {
-            lastWithData(place).ifPresent(task -> record(draft, task, volume -> isUnknown(draft, volume, task)));
+            lastWithData(place).ifPresent(task -> record(draft, task, volume -> needsClaim(draft, volume, task)));
         }
     }
 
@@ -82,7 +82,7 @@ final class VolumeLocator implements Stage {
      * Whether the task's replica has no claim on the volume yet. False if the copy on its node is retired, because that
      * copy was abandoned deliberately.
      */
-    private static boolean isUnknown(Draft draft, LocalVolume volume, Task task) {
+    private static boolean needsClaim(Draft draft, LocalVolume volume, Task task) {
         var node = task.node().orElseThrow();
         return task.slot() instanceof Slot.Replica(int slot)
                 && !volume.claims()

@@ -20,7 +20,7 @@ final class VolumeTransfers implements Stage {
                 draft.slotIndex(service)
                         .places()
                         .forEach(place ->
-                                Replacement.suspend(draft, service, place, task -> isTransferred(draft, task)));
+                                Replacement.suspend(draft, service, place, task -> usesVolumeInTransfer(draft, task)));
             }
         }
     }
@@ -35,7 +35,7 @@ final class VolumeTransfers implements Stage {
         });
     }
 
-    private static boolean isTransferred(Draft draft, Task task) {
+    private static boolean usesVolumeInTransfer(Draft draft, Task task) {
         var spec = draft.spec(task);
         return task.node().isPresent()
                 && VolumeMount.any(spec)

@@ -46,7 +46,7 @@ final class Writers {
         FALLBACK,
         CURRENT;
 
-        boolean departs() {
+        boolean isDeparting() {
             return this != FAILED && this != CURRENT;
         }
     }
@@ -85,11 +85,11 @@ final class Writers {
         return rivals(task)
                 .filter(otherWriter -> otherWriter.precedence() > 0)
                 .map(OtherWriter::task)
-                .anyMatch(other -> other.desired() == Desired.READY && other.phase() == Phase.READY && waits(other));
+                .anyMatch(other -> other.desired() == Desired.READY && other.phase() == Phase.READY && waitsForStorage(other));
     }
 
     /** Whether the task is held because of a rival. */
-    static boolean waits(Task task) {
+    static boolean waitsForStorage(Task task) {
         return task.waiting().filter(reason -> reason.startsWith(WAIT_PREFIX)).isPresent();
     }
 
@@ -107,11 +107,11 @@ final class Writers {
             var ownRank = rank(task, storage);
             return index().getOrDefault(storage.name(), new TreeMap<>()).entrySet().stream()
                     .filter(entry -> !entry.getKey().equals(task.service()))
-                    .filter(entry -> ownRank.departs() || anyDeparts(entry.getKey(), entry.getValue(), storage))
+                    .filter(entry -> ownRank.isDeparting() || anyDeparting(entry.getKey(), entry.getValue(), storage))
                     .flatMap(entry -> entry.getValue().stream())
                     .flatMap(key -> draft.state().tasks().get(key).stream())
                     .filter(other -> mayShareStorage(task, other, storage))
-                    .filter(other -> compete(task, ownRank, other, rank(other, storage), storage))
+                    .filter(other -> areRivals(task, ownRank, other, rank(other, storage), storage))
                     .map(other ->
                             new OtherWriter(other, storage, rank(other, storage).compareTo(ownRank)));
         });
@@ -121,14 +121,14 @@ final class Writers {
      * Whether any of the service's tasks is departing. Avoids comparing every pair of tasks of services that simply
      * share the storage.
      */
-    private boolean anyDeparts(ServiceId service, List<TaskKey> tasks, WrittenStorage storage) {
+    private boolean anyDeparting(ServiceId service, List<TaskKey> tasks, WrittenStorage storage) {
         return departures
                 .computeIfAbsent(service, _ -> new TreeMap<>())
                 .computeIfAbsent(
                         storage.name(),
                         _ -> tasks.stream()
                                 .flatMap(key -> draft.state().tasks().get(key).stream())
-                                .anyMatch(task -> rank(task, storage).departs()));
+                                .anyMatch(task -> rank(task, storage).isDeparting()));
     }
 
     /** As when a slot's task is replaced, a task does not wait for a task on a different, lost node. */
@@ -148,14 +148,14 @@ final class Writers {
                 .isPresent();
     }
 
-    private boolean compete(Task task, Rank rank, Task other, Rank otherRank, WrittenStorage storage) {
-        if (!rank.departs() && !otherRank.departs()) {
+    private boolean areRivals(Task task, Rank rank, Task other, Rank otherRank, WrittenStorage storage) {
+        if (!rank.isDeparting() && !otherRank.isDeparting()) {
             return false;
         }
-        if ((!rank.departs() && startsFirst(task)) || (!otherRank.departs() && startsFirst(other))) {
+        if ((!rank.isDeparting() && startsFirst(task)) || (!otherRank.isDeparting() && startsFirst(other))) {
             return false;
         }
-        if ((rank.departs() && predates(other, task)) || (otherRank.departs() && predates(task, other))) {
+        if ((rank.isDeparting() && sharedBeforeDeparture(other, task)) || (otherRank.isDeparting() && sharedBeforeDeparture(task, other))) {
             return false;
         }
         if (rank == Rank.REMOVED || otherRank == Rank.REMOVED) {
@@ -186,7 +186,7 @@ final class Writers {
     }
 
     /** Whether a service outside the departing task's stack already shared the storage before the departure. */
-    private boolean predates(Task task, Task departing) {
+    private boolean sharedBeforeDeparture(Task task, Task departing) {
         var service = service(task);
         var leaving = service(departing);
         var since = isPruned(leaving)

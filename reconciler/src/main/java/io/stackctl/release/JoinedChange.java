@@ -16,7 +16,7 @@ public final class JoinedChange {
     }
 
     /** Only its message identifies such a revision. No new field is needed, so this works in every log format. */
-    static boolean isMarked(StackRevision revision) {
+    static boolean isJoinedChange(StackRevision revision) {
         return revision.message().startsWith(PREFIX) && revision.message().endsWith(DURING + (revision.number() - 1));
     }
 }

@@ -182,7 +182,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 ports.addAll(sameName.get().ports());
             } else if (gap
                     ? !(ports.isEmpty() && taken.isEmpty())
-                    : !JoinedChange.isMarked(next)
+                    : !JoinedChange.isJoinedChange(next)
                             && taken.stream().anyMatch(port -> ports.stream().anyMatch(port::overlaps))) {
                 return true;
             }

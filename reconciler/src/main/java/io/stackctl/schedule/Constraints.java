@@ -35,7 +35,7 @@ public final class Constraints {
 
     /** The nodes that the constraints and the platforms allow. */
     public static Predicate<Node> allowed(Placement placement) {
-        return all(placement.constraints()).and(node -> Filters.runsOn(placement, node));
+        return all(placement.constraints()).and(node -> Filters.supportsPlatform(placement, node));
     }
 
     /** Like {@link #match}, but resolves the keys once, for use on many nodes. */

@@ -101,7 +101,7 @@ public record Demand(
     }
 
     private static int format(ContainerSpec container) {
-        if (ArchiveConfigs.needsSync(container)
+        if (ArchiveConfigs.needsSyncFormat(container)
                 || !ArchiveConfigs.storedImages(container).isEmpty()) {
             return ArchiveConfigs.SYNC_FORMAT;
         }

@@ -115,13 +115,13 @@ enum Filter {
     PLATFORM("unsupported platform on 1 node", "unsupported platform on %d nodes") {
         @Override
         boolean passes(Demand demand, NodeCandidate candidate) {
-            return Filters.runsOn(demand.placement(), candidate.node());
+            return Filters.supportsPlatform(demand.placement(), candidate.node());
         }
 
         @Override
         String reason(Demand demand, NodeCandidate candidate) {
             var platform = candidate.node().description().platform();
-            return (Filters.runs(demand.placement().platforms(), platform) ? "the image" : "the service")
+            return (Filters.isCompatible(demand.placement().platforms(), platform) ? "the image" : "the service")
                     + " does not run on " + platform.os() + "/" + platform.architecture();
         }
     },

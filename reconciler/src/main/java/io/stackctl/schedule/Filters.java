@@ -57,26 +57,26 @@ final class Filters {
                 && Filter.PLATFORM.passes(demand, candidate);
     }
 
-    static boolean runsOn(Placement placement, Node node) {
+    static boolean supportsPlatform(Placement placement, Node node) {
         var offered = node.description().platform();
-        return runs(placement.platforms(), offered) && runs(placement.imagePlatforms(), offered);
+        return isCompatible(placement.platforms(), offered) && isCompatible(placement.imagePlatforms(), offered);
     }
 
     /** Whether the list is empty or includes the node's platform. An empty field matches anything. */
-    static boolean runs(List<Platform> wanted, Platform offered) {
-        return wanted.isEmpty() || wanted.stream().anyMatch(platform -> runs(platform, offered));
+    static boolean isCompatible(List<Platform> wanted, Platform offered) {
+        return wanted.isEmpty() || wanted.stream().anyMatch(platform -> isCompatible(platform, offered));
     }
 
-    private static boolean runs(Platform wanted, Platform offered) {
+    private static boolean isCompatible(Platform wanted, Platform offered) {
         return (wanted.os().isEmpty() || wanted.os().equals(offered.os()))
                 && (wanted.architecture().isEmpty()
-                        || runs(
+                        || isCompatible(
                                 normalizeArchitecture(wanted.architecture()),
                                 normalizeArchitecture(offered.architecture())));
     }
 
     /** A 64-bit CPU also runs the 32-bit code of its family, and Docker Engine accepts such images. */
-    private static boolean runs(String wanted, String offered) {
+    private static boolean isCompatible(String wanted, String offered) {
         return wanted.equals(offered)
                 || (wanted.equals("386") && offered.equals("amd64"))
                 || (wanted.equals("arm") && offered.equals("arm64"));

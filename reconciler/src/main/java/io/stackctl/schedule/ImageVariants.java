@@ -12,13 +12,13 @@ public final class ImageVariants {
 
     /** Whether a node runs an image of this platform. */
     public static boolean runs(Platform image, Platform node) {
-        return Filters.runs(List.of(image), node);
+        return Filters.isCompatible(List.of(image), node);
     }
 
     /** Prefers the node's own architecture to the 32-bit architecture of its family. */
     public static Optional<StoredImage.Variant> best(StoredImage image, Platform node) {
         return image.variants().stream()
-                .filter(variant -> Filters.runs(List.of(variant.platform()), node))
-                .max(Comparator.comparing(variant -> Filters.runs(List.of(node), variant.platform())));
+                .filter(variant -> Filters.isCompatible(List.of(variant.platform()), node))
+                .max(Comparator.comparing(variant -> Filters.isCompatible(List.of(node), variant.platform())));
     }
 }

@@ -22,7 +22,7 @@ public final class ScaleDown {
     public static List<Place> keepFirst(List<Place> places) {
         var runningFirst = new ArrayList<>(places);
         runningFirst.sort(
-                Comparator.<Place, Boolean>comparing(place -> !runs(place)).thenComparing(Place::slot));
+                Comparator.<Place, Boolean>comparing(place -> !hasRunningTask(place)).thenComparing(Place::slot));
         var onNode = new TreeMap<NodeId, Integer>();
         var ranked = new ArrayList<Ranked>();
         for (var place : runningFirst) {
@@ -34,11 +34,11 @@ public final class ScaleDown {
         return ranked.stream().map(Ranked::place).toList();
     }
 
-    private static boolean runs(Place place) {
-        return running(place).isPresent();
+    private static boolean hasRunningTask(Place place) {
+        return runningTask(place).isPresent();
     }
 
-    private static Optional<Task> running(Place place) {
+    private static Optional<Task> runningTask(Place place) {
         return place.tasks().stream()
                 .filter(task -> task.staying() && task.phase() == Phase.RUNNING)
                 .findFirst();
@@ -50,7 +50,7 @@ public final class ScaleDown {
      */
     private static Optional<NodeId> node(Place place) {
         var staying = place.staying();
-        var current = running(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
+        var current = runningTask(place).or(() -> staying.size() == 1 ? Optional.of(staying.getFirst()) : Optional.empty());
         return current.flatMap(Task::node);
     }
 }

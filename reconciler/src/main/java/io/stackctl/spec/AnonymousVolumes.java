@@ -57,17 +57,17 @@ public final class AnonymousVolumes {
             return spec.container().mounts();
         }
         var mounts = new ArrayList<>(spec.container().mounts());
-        for (var path : uncovered(spec, imagePaths(spec))) {
+        for (var path : unmountedImagePaths(spec, imagePaths(spec))) {
             mounts.add(new MountSpec.Volume(
                     Optional.empty(), path, false, false, Optional.empty(), Immutable.emptyMap(), Optional.empty()));
         }
         mounts.replaceAll(mount ->
-                mount instanceof MountSpec.Volume volume && volume.name().isEmpty() ? named(spec, volume) : mount);
+                mount instanceof MountSpec.Volume volume && volume.name().isEmpty() ? withGeneratedName(spec, volume) : mount);
         return mounts;
     }
 
     /** Returns an equivalent spec that lists the kept volumes as named ones. */
-    public static ServiceSpec resolved(ServiceSpec spec) {
+    public static ServiceSpec withNamedVolumes(ServiceSpec spec) {
         if (generation(spec) == 0) {
             return spec;
         }
@@ -80,36 +80,36 @@ public final class AnonymousVolumes {
     public static SortedSet<String> paths(ServiceSpec spec) {
         var paths = new TreeSet<String>();
         if (generation(spec) > 0) {
-            paths.addAll(declared(spec));
-            paths.addAll(uncovered(spec, imagePaths(spec)));
+            paths.addAll(declaredPaths(spec));
+            paths.addAll(unmountedImagePaths(spec, imagePaths(spec)));
         }
         return paths;
     }
 
     /** The paths of the anonymous volumes that the spec lists. */
-    public static List<String> declared(ServiceSpec spec) {
+    public static List<String> declaredPaths(ServiceSpec spec) {
         return spec.container().mounts().stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume
                         && volume.name().isEmpty())
-                .map(mount -> clean(mount.target()))
+                .map(mount -> normalizePath(mount.target()))
                 .toList();
     }
 
     /** Those of an image's paths for which the engine creates a volume. A mount of a parent directory does not prevent that. */
-    public static SortedSet<String> uncovered(ServiceSpec spec, Collection<String> imagePaths) {
+    public static SortedSet<String> unmountedImagePaths(ServiceSpec spec, Collection<String> imagePaths) {
         var container = spec.container();
         var targets = Stream.concat(
                         container.mounts().stream().map(MountSpec::target),
                         Stream.concat(container.configs().stream(), container.secrets().stream())
                                 .map(FileReference::target))
-                .map(AnonymousVolumes::clean)
+                .map(AnonymousVolumes::normalizePath)
                 .toList();
         var paths = new TreeSet<String>();
         // A target with a placeholder might cover any path.
         if (targets.stream().noneMatch(target -> target.contains("{{"))) {
             imagePaths.stream()
                     .filter(path -> path.startsWith("/") && !path.contains("{{") && path.length() <= MAX_PATH_LENGTH)
-                    .map(AnonymousVolumes::clean)
+                    .map(AnonymousVolumes::normalizePath)
                     .filter(path -> !path.equals("/") && !targets.contains(path))
                     .forEach(paths::add);
         }
@@ -149,7 +149,7 @@ public final class AnonymousVolumes {
     }
 
     /** Returns the path as the engine reports it. */
-    public static String clean(String path) {
+    public static String normalizePath(String path) {
         var parts = new ArrayList<String>();
         for (var part : path.split("/", -1)) {
             if (part.equals("..") && !parts.isEmpty()) {
@@ -161,11 +161,11 @@ public final class AnonymousVolumes {
         return parts.stream().collect(Collectors.joining("/", "/", ""));
     }
 
-    private static MountSpec named(ServiceSpec spec, MountSpec.Volume volume) {
+    private static MountSpec withGeneratedName(ServiceSpec spec, MountSpec.Volume volume) {
         var labels = new TreeMap<>(volume.labels());
         Optional.ofNullable(spec.labels().get(Namespace.LABEL)).ifPresent(stack -> labels.put(Namespace.LABEL, stack));
         return new MountSpec.Volume(
-                Optional.of(AnonymousVolumeName.template(spec, generation(spec), clean(volume.target()))),
+                Optional.of(AnonymousVolumeName.template(spec, generation(spec), normalizePath(volume.target()))),
                 volume.target(),
                 volume.readOnly(),
                 volume.noCopy(),

@@ -24,10 +24,10 @@ public record Lease(Duration time) {
     private static final Duration KILL_MARGIN = Duration.ofSeconds(1);
 
     /** Stopping tasks may take at most 1/n of the lease. */
-    private static final int STOP_SHARE = 4;
+    private static final int STOP_TIME_DIVISOR = 4;
 
     /** A clock rate difference of up to 1/n is tolerated. */
-    private static final int CLOCK_SHARE = 10;
+    private static final int CLOCK_DRIFT_DIVISOR = 10;
 
     public Lease {
         if (time.compareTo(LEAST) < 0) {
@@ -37,7 +37,7 @@ public record Lease(Duration time) {
 
     /** The stop grace period when the lease expires. {@code usual} is the task's normal grace period. */
     public Duration stopGrace(Duration usual) {
-        var maxGrace = time.dividedBy(STOP_SHARE);
+        var maxGrace = time.dividedBy(STOP_TIME_DIVISOR);
         return usual.compareTo(maxGrace) < 0 ? usual : maxGrace;
     }
 
@@ -49,6 +49,6 @@ public record Lease(Duration time) {
     /** The time from the last contact with a node until its tasks may be replaced. */
     public Duration replacedAfter() {
         var total = time.plus(RESTART_GRACE);
-        return total.plus(total.dividedBy(CLOCK_SHARE));
+        return total.plus(total.dividedBy(CLOCK_DRIFT_DIVISOR));
     }
 }

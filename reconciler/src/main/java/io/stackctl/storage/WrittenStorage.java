@@ -42,10 +42,10 @@ public record WrittenStorage(String name, boolean local) {
         if (mount instanceof MountSpec.Bind bind
                 && !SYSTEM_PATHS.matcher(bind.source()).matches()) {
             return Optional.of(
-                    new WrittenStorage(expanded(bind.source(), spec, slot).replaceAll("/$", ""), true));
+                    new WrittenStorage(expandPlaceholders(bind.source(), spec, slot).replaceAll("/$", ""), true));
         }
         return mount instanceof MountSpec.Volume volume && volume.name().isPresent()
-                ? Optional.of(new WrittenStorage(expanded(volume.name().get(), spec, slot), volume.onNodeDisk()))
+                ? Optional.of(new WrittenStorage(expandPlaceholders(volume.name().get(), spec, slot), volume.onNodeDisk()))
                 : Optional.empty();
     }
 
@@ -53,7 +53,7 @@ public record WrittenStorage(String name, boolean local) {
      * Expands the placeholders. Writers are compared as if they ran on the same node, so the node's fields get fixed
      * dummy values. The service's name stands in for its ID and its tasks' IDs.
      */
-    private static String expanded(String text, ServiceSpec spec, Slot slot) {
+    private static String expandPlaceholders(String text, ServiceSpec spec, Slot slot) {
         if (!text.contains("{{")) {
             return text;
         }

@@ -257,7 +257,7 @@ final class Evaluator {
         return switch (receiver.present()) {
             case Value.Struct(var fields, var shape) -> {
                 Value value = fields.get(name);
-                yield value == null ? absent(receiver, fields.keySet(), shape, name) : value;
+                yield value == null ? omittedFieldValue(receiver, fields.keySet(), shape, name) : value;
             }
             case Value.Dictionary(var entries) -> {
                 if (strict && !entries.containsKey(name)) {
@@ -265,7 +265,7 @@ final class Evaluator {
                 }
                 yield entries.getOrDefault(name, Value.nothing());
             }
-            case Value.Absent(Shape.Struct shape) -> absent(receiver, Immutable.sorted(List.<String>of()), shape, name);
+            case Value.Absent(Shape.Struct shape) -> omittedFieldValue(receiver, Immutable.sorted(List.<String>of()), shape, name);
             case Value.Nothing _ -> Value.nothing();
             case Value.Text _,
                     Value.Whole _,
@@ -279,7 +279,7 @@ final class Evaluator {
     }
 
     /** Returns the zero value if the object's type has the field, and fails otherwise. */
-    private Value absent(Value receiver, Set<String> present, Shape.Struct shape, String name) {
+    private Value omittedFieldValue(Value receiver, Set<String> present, Shape.Struct shape, String name) {
         Shape field = shape.fields().get(name);
         if (field == null) {
             var known = new LinkedHashSet<>(shape.fields().keySet());

@@ -4,8 +4,8 @@ import java.math.BigDecimal;
 
 /** Formats floating-point numbers as Go does. */
 final class GoNumber {
-    private static final double PLAIN_BELOW = 1e21;
-    private static final double PLAIN_FROM = 1e-4;
+    private static final double EXPONENT_NOTATION_FROM = 1e21;
+    private static final double EXPONENT_NOTATION_BELOW = 1e-4;
 
     private GoNumber() {}
 
@@ -15,7 +15,7 @@ final class GoNumber {
      */
     static String text(double number) {
         double size = Math.abs(number);
-        if (size == 0 || (size >= PLAIN_FROM && size < PLAIN_BELOW)) {
+        if (size == 0 || (size >= EXPONENT_NOTATION_BELOW && size < EXPONENT_NOTATION_FROM)) {
             return new BigDecimal(Double.toString(number)).stripTrailingZeros().toPlainString();
         }
         return Double.toString(number).replace(".0E", "E").replace("E", "e").replaceFirst("e(\\d)", "e+$1");

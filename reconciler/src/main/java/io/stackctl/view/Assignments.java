@@ -28,7 +28,7 @@ final class Assignments {
                 .get(task.service())
                 .filter(service -> !service.version().equals(task.version()))
                 .flatMap(service -> state.specs().get(service.spec()))
-                .map(current -> ProjectLifecycle.updated(taskSpec, current))
+                .map(current -> ProjectLifecycle.withCurrentLifecycle(taskSpec, current))
                 .orElse(taskSpec);
         var files = new ArrayList<AssignedFile>();
         for (var reference : spec.container().secrets()) {
@@ -79,14 +79,14 @@ final class Assignments {
     }
 
     private static Optional<StoredSecret> secret(ClusterState state, FileReference reference, Task task) {
-        return pinned(
+        return matchingVersion(
                 newestFor(task, ContentIndex.secrets(state, reference.name()), StoredSecret::createdAt),
                 secret -> secret.version().value(),
                 reference);
     }
 
     private static Optional<StoredConfig> config(ClusterState state, FileReference reference, Task task) {
-        return pinned(
+        return matchingVersion(
                 newestFor(task, ContentIndex.configs(state, reference.name()), StoredConfig::createdAt),
                 config -> config.version().value(),
                 reference);
@@ -104,7 +104,7 @@ final class Assignments {
                 .toList();
     }
 
-    private static <T> Optional<T> pinned(List<T> stored, Function<T, String> version, FileReference reference) {
+    private static <T> Optional<T> matchingVersion(List<T> stored, Function<T, String> version, FileReference reference) {
         return stored.stream()
                 .filter(item -> reference
                         .version()

@@ -60,7 +60,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
                 after.common().services().byNetwork(),
                 changedNetworks);
         return new LastChanges(
-                shared, marked(nodes, changedNodes, revision), marked(networks, changedNetworks, revision));
+                shared, withRevision(nodes, changedNodes, revision), withRevision(networks, changedNetworks, revision));
     }
 
     /** Whether the node's desired state or registry credentials may have changed after the revision of {@code known}. */
@@ -85,7 +85,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
         before.forEachChange(after, (key, _) -> changed.add(key), changed::add);
     }
 
-    private static <K extends Comparable<K>> Table<K, Revision> marked(
+    private static <K extends Comparable<K>> Table<K, Revision> withRevision(
             Table<K, Revision> table, Set<K> keys, Revision revision) {
         var next = table;
         for (var key : keys) {

@@ -43,7 +43,7 @@ final class NodeBridges {
      * @param networks the networks that changed
      * @param nodes the nodes that changed
      */
-    static Collection<NetworkId> changed(
+    static Collection<NetworkId> changedNetworks(
             ClusterState before, ClusterState after, Collection<NetworkId> networks, Collection<NodeId> nodes) {
         var touched = new TreeSet<>(networks);
         for (var node : nodes) {

@@ -163,7 +163,7 @@ public record Pictures(
         }
         tasks.addAll(tasksMounting(deleted));
         services.addAll(servicesOnRenamedNetworks(after, networks));
-        var bridgeNetworks = NodeBridges.changed(state, after, networks, changedNodes);
+        var bridgeNetworks = NodeBridges.changedNetworks(state, after, networks, changedNodes);
         var attachedNetworks = new TreeSet<NetworkId>();
         var attached = withAttached(withoutBridges(bridgeNetworks), after, changedNodes, attachedNetworks);
         changedNodes.removeIf(node -> Endpoints.address(state, node).equals(Endpoints.address(after, node))
@@ -171,7 +171,7 @@ public record Pictures(
                 && TransitNodes.isDown(state, node) == TransitNodes.isDown(after, node)
                 && TransitNodes.key(state, node).equals(TransitNodes.key(after, node))
                 && TransitNodes.hasIpv6(state, node) == TransitNodes.hasIpv6(after, node)
-                && TaskHostname.unchanged(state, after, node));
+                && TaskHostname.expandsIdentically(state, after, node));
         for (var node : changedNodes) {
             byNode.get(node).ifPresent(assignments -> assignments.keys().forEach(tasks::add));
         }

@@ -30,7 +30,7 @@ final class TaskHostname {
                 .hostname()
                 .filter(_ -> !isOneOff(spec))
                 .flatMap(text -> text.contains("{{")
-                        ? task.node().flatMap(state.nodes()::get).flatMap(node -> expanded(text, task, spec, node))
+                        ? task.node().flatMap(state.nodes()::get).flatMap(node -> expandTemplate(text, task, spec, node))
                         : Optional.of(text))
                 // DnsZone reserves the slash.
                 .filter(name -> !name.isEmpty()
@@ -40,7 +40,7 @@ final class TaskHostname {
     }
 
     /** Whether templates expand the same for tasks on that node in both states. */
-    static boolean unchanged(ClusterState before, ClusterState after, NodeId id) {
+    static boolean expandsIdentically(ClusterState before, ClusterState after, NodeId id) {
         var previous = before.nodes().get(id).map(Node::description);
         var current = after.nodes().get(id).map(Node::description);
         return previous.map(Node.Description::hostname).equals(current.map(Node.Description::hostname))
@@ -56,7 +56,7 @@ final class TaskHostname {
                         .allMatch(attachment -> attachment.aliases().isEmpty());
     }
 
-    private static Optional<String> expanded(String template, Task task, ServiceSpec spec, Node node) {
+    private static Optional<String> expandTemplate(String template, Task task, ServiceSpec spec, Node node) {
         var data = TaskPlaceholders.data(
                 task.key(),
                 task.slot(),

@@ -49,8 +49,8 @@ final class GroupAffinity {
         }
         var location = locate(state, group);
         var first = chosen.get(key(group));
-        if (location instanceof Result.Open && first != null) {
-            location = new Result.On(first, Optional.empty());
+        if (location instanceof Result.Undecided && first != null) {
+            location = new Result.OnNode(first, Optional.empty());
         }
         return location instanceof Result.NoCommonNode
                 ? Optional.empty()
@@ -75,7 +75,7 @@ final class GroupAffinity {
 
     /** The nodes for the group's next task. The first task goes where the others will fit too, if there is such a node. */
     SortedSet<NodeId> nodes(NodeLoads loads, LocatedGroup located) {
-        if (!(located.location() instanceof Result.Open(var nodes))) {
+        if (!(located.location() instanceof Result.Undecided(var nodes))) {
             return new TreeSet<>(node(located).stream().toList());
         }
         var tasks = new TreeMap<SpecKey, Integer>();
@@ -92,7 +92,7 @@ final class GroupAffinity {
     }
 
     static Optional<NodeId> node(LocatedGroup located) {
-        return located.location() instanceof Result.On(var node, var _) ? Optional.of(node) : Optional.empty();
+        return located.location() instanceof Result.OnNode(var node, var _) ? Optional.of(node) : Optional.empty();
     }
 
     /** Whether the task is on a node that it could keep, but its group is on another node or is going to another one. */
@@ -102,7 +102,7 @@ final class GroupAffinity {
             return false;
         }
         var nodes = of(state, spec)
-                .map(located -> located.location() instanceof Result.Open(var open)
+                .map(located -> located.location() instanceof Result.Undecided(var open)
                         ? List.copyOf(open)
                         : node(located).stream().toList())
                 .orElse(List.of());
@@ -130,7 +130,7 @@ final class GroupAffinity {
         var others = list(located.group().names().stream()
                 .filter(name -> !name.equals(serviceName))
                 .toList());
-        if (!(located.location() instanceof Result.On(var node, var volume))) {
+        if (!(located.location() instanceof Result.OnNode(var node, var volume))) {
             return "must share a node with " + others + ", but no node can run all of them now";
         }
         var rejection = Scheduler.whyNot(loads, key, Optional.of(node));

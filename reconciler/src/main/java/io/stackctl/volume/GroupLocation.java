@@ -36,10 +36,10 @@ final class GroupLocation {
     /** The decision. */
     sealed interface Result {
         /** {@code volume}: a member's volume that ties the group to the node. */
-        record On(NodeId node, Optional<String> volume) implements Result {}
+        record OnNode(NodeId node, Optional<String> volume) implements Result {}
 
         /** No node has been chosen yet: the group has no task on any of the {@code nodes} that could run it. */
-        record Open(SortedSet<NodeId> nodes) implements Result {}
+        record Undecided(SortedSet<NodeId> nodes) implements Result {}
 
         /** No node can run the whole group. {@code reason} includes the remedy. */
         record NoCommonNode(String reason) implements Result {}
@@ -95,10 +95,10 @@ final class GroupLocation {
                     "no node is large enough for all of their reservations; lower the reservations");
         }
         var anchors = singleNodeMembers.stream().flatMap(this::anchors).toList();
-        return anchors.isEmpty() ? withMostTasks(nodes) : anchored(anchors, nodes);
+        return anchors.isEmpty() ? withMostTasks(nodes) : locateByAnchors(anchors, nodes);
     }
 
-    private Result anchored(List<Anchor> anchors, SortedSet<NodeId> eligible) {
+    private Result locateByAnchors(List<Anchor> anchors, SortedSet<NodeId> eligible) {
         var nodes = new TreeSet<>(anchors.getFirst().nodes());
         var narrowest = anchors.getFirst();
         for (var anchor : anchors) {
@@ -115,7 +115,7 @@ final class GroupLocation {
             return new Result.NoCommonNode(describe(narrowest)
                     + ", which their constraints or reservations exclude; change those, or " + remedy(narrowest));
         }
-        return new Result.On(
+        return new Result.OnNode(
                 nodes.first(),
                 anchors.stream().flatMap(anchor -> anchor.volume().stream()).findFirst());
     }
@@ -130,8 +130,8 @@ final class GroupLocation {
         return counts.entrySet().stream()
                 .max(Map.Entry.<NodeId, Integer>comparingByValue()
                         .thenComparing(Map.Entry::getKey, Comparator.reverseOrder()))
-                .<Result>map(best -> new Result.On(best.getKey(), Optional.empty()))
-                .orElseGet(() -> new Result.Open(nodes));
+                .<Result>map(best -> new Result.OnNode(best.getKey(), Optional.empty()))
+                .orElseGet(() -> new Result.Undecided(nodes));
     }
 
     private Stream<Anchor> anchors(Member member) {
@@ -149,7 +149,7 @@ final class GroupLocation {
         if (anchors.isEmpty()) {
             var allowed = Constraints.all(spec.placement().constraints());
             placedTasks(member)
-                    .filter(task -> !member.dependent() || usesHost(spec) || mayHaveUnrecordedData(task))
+                    .filter(task -> !member.dependent() || usesHostResources(spec) || mayHaveUnrecordedData(task))
                     .flatMap(task -> task.node().flatMap(state.nodes()::get).stream())
                     .filter(allowed)
                     .forEach(node -> anchors.add(
@@ -185,7 +185,7 @@ final class GroupLocation {
     }
 
     /** Whether the service has a device, or a host path whose location the cluster does not record. */
-    static boolean usesHost(ServiceSpec spec) {
+    static boolean usesHostResources(ServiceSpec spec) {
         var recorded = DataDirectory.of(spec);
         return !spec.container().access().devices().isEmpty()
                 || !spec.container().access().deviceRequests().isEmpty()

@@ -23,7 +23,7 @@ final class UploadCopies {
                 .flatMap(spec -> index.service(RunOnce.source(spec).orElse(spec.name())).stream()
                         .flatMap(service -> state.tasks().of(service.id()).values())
                         .filter(task -> task.node().isPresent()
-                                && ArchiveConfigs.hasVolumeAtCopy(
+                                && ArchiveConfigs.mountsVolumeOverWritableCopy(
                                         spec.container(),
                                         state.spec(task.spec()).container())))
                 .sorted(Comparator.comparing(Task::alive)

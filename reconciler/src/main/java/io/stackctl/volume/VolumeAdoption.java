@@ -30,7 +30,7 @@ import java.util.TreeSet;
  */
 public record VolumeAdoption(List<Change> changes, List<String> notes, List<String> refusals) {
     /** What a node's engine has under a volume's name. */
-    public enum Found {
+    public enum EngineVolumeState {
         EMPTY,
         /** It has data, or the node cannot determine whether it is empty. */
         DATA,
@@ -39,16 +39,16 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
     }
 
     /** The volumes of each node that responded. */
-    public record Survey(SortedMap<NodeId, SortedMap<String, Found>> nodes) {}
+    public record Survey(SortedMap<NodeId, SortedMap<String, EngineVolumeState>> nodes) {}
 
     private record Use(ServiceSpec spec, MountSpec.Volume mount) {
         /** The number of copies that the service's tasks can write. */
-        int copies() {
+        int writableCopyCount() {
             if (mount.readOnly()) {
                 return 0;
             }
-            boolean spreads = !mount.shared() && VolumeNames.of(spec, mount).size() == 1;
-            return spreads && spec.mode() instanceof Mode.Replicated(int replicas) ? Math.max(1, replicas) : 1;
+            boolean hasCopyPerReplica = !mount.shared() && VolumeNames.of(spec, mount).size() == 1;
+            return hasCopyPerReplica && spec.mode() instanceof Mode.Replicated(int replicas) ? Math.max(1, replicas) : 1;
         }
 
         boolean external() {
@@ -65,7 +65,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
     /**
      * The volumes whose location must be queried from the nodes. Usually there are none, because all have a location.
      */
-    public static List<String> unlocated(ClusterState state, List<ServiceSpec> services) {
+    public static List<String> volumesWithoutLocation(ClusterState state, List<ServiceSpec> services) {
         return List.copyOf(uses(state, services).keySet());
     }
 
@@ -94,7 +94,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         uses.keySet()
                 .removeIf(name -> state.volumes()
                                 .get(name)
-                                .filter(known -> !known.nodes().isEmpty() || known.busy())
+                                .filter(known -> !known.nodes().isEmpty() || known.hasTransferOrRestore())
                                 .isPresent()
                         || index.isShared(name));
         if (!uses.isEmpty()) {
@@ -125,13 +125,13 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         }
 
         void decide(String name, List<Use> uses) {
-            if (!nodesWith(name, Found.SHARED).isEmpty()) {
+            if (!nodesWith(name, EngineVolumeState.SHARED).isEmpty()) {
                 return;
             }
             var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
             var allowed = allowed(uses);
-            var withData = nodesWith(name, Found.DATA);
-            var empty = nodesWith(name, Found.EMPTY);
+            var withData = nodesWith(name, EngineVolumeState.DATA);
+            var empty = nodesWith(name, EngineVolumeState.EMPTY);
             boolean exists = !withData.isEmpty() || !empty.isEmpty();
             // Old and incomplete copies were abandoned deliberately.
             withData.removeAll(volume.copies().keySet());
@@ -161,7 +161,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                 SortedSet<NodeId> allowed) {
             var usable = new TreeSet<>(withData);
             usable.retainAll(allowed);
-            int writableCopies = uses.stream().mapToInt(Use::copies).max().orElse(0);
+            int writableCopies = uses.stream().mapToInt(Use::writableCopyCount).max().orElse(0);
             var prefix = "volume " + volume.name() + " already has data on " + VolumeReasons.names(state, withData);
             if (writableCopies == 0 && usable.equals(allowed)) {
                 // The volume has data on every node that may read it, so it does not restrict placement.
@@ -217,7 +217,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
 
         private void adopt(LocalVolume volume, SortedSet<NodeId> nodes) {
             if (!state.volumes().contains(volume.name()) && state.volumes().size() + changes.size() >= Limits.VOLUMES) {
-                refusals.add(VolumeReasons.tooMany(volume.name()));
+                refusals.add(VolumeReasons.limitReached(volume.name()));
                 return;
             }
             var located = volume;
@@ -227,7 +227,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             changes.add(new Change.PutVolume(located));
         }
 
-        private SortedSet<NodeId> nodesWith(String name, Found found) {
+        private SortedSet<NodeId> nodesWith(String name, EngineVolumeState found) {
             var nodes = new TreeSet<NodeId>();
             survey.nodes().forEach((node, volumes) -> {
                 if (volumes.get(name) == found && state.nodes().contains(node)) {

@@ -73,10 +73,10 @@ public final class VolumeAffinity {
         var claimed = located.stream()
                 .filter(volume -> claimedNode(volume).isPresent())
                 .toList();
-        return claimed.isEmpty() ? unclaimed() : pinned(claimed);
+        return claimed.isEmpty() ? nodesForUnclaimedSlot() : nodesForClaimedSlot(claimed);
     }
 
-    private Nodes pinned(List<LocalVolume> claimed) {
+    private Nodes nodesForClaimedSlot(List<LocalVolume> claimed) {
         var node = claimedNode(claimed.getFirst()).orElseThrow();
         for (var volume : located) {
             boolean available = claimedNode(volume)
@@ -90,7 +90,7 @@ public final class VolumeAffinity {
                 Immutable.sorted(List.of(node)), claimed.getFirst().name());
     }
 
-    private Nodes unclaimed() {
+    private Nodes nodesForUnclaimedSlot() {
         var needed = located.stream().filter(volume -> !getsOwnCopy(volume)).toList();
         if (needed.isEmpty()) {
             return located.isEmpty() ? firstPlacement() : new Nodes.Any();
@@ -104,16 +104,16 @@ public final class VolumeAffinity {
         var name = needed.getFirst().name();
         narrow(holders, this::allows);
         if (siblings.isEmpty()) {
-            return new Nodes.Only(Immutable.sorted(List.of(primary(needed.getFirst(), holders))), name);
+            return new Nodes.Only(Immutable.sorted(List.of(primaryCopyNode(needed.getFirst(), holders))), name);
         }
         // An additional replica may go to another node, unless it needs data that it shares with another service.
         var sharers = sharers(needed);
-        if (sharers.isEmpty() && !replicasShare()) {
+        if (sharers.isEmpty() && !replicasShareData()) {
             inheritedNode(needed.getFirst())
                     .filter(node -> holders.contains(node))
                     .ifPresent(node -> sharers.add(node));
         }
-        int maxPerNode = sharers.isEmpty() && writes() && !replicasShare() ? 1 : replicasPerNode();
+        int maxPerNode = sharers.isEmpty() && hasWritableMount() && !replicasShareData() ? 1 : replicasPerNode();
         narrow(holders, node -> sharers.contains(node));
         holders.removeIf(node -> siblings.getOrDefault(node, 0) >= maxPerNode || !allows(node));
         if (holders.isEmpty()) {
@@ -140,9 +140,9 @@ public final class VolumeAffinity {
     }
 
     /** Of several copies, the one that the first replica of a writing service uses. */
-    private NodeId primary(LocalVolume volume, SortedSet<NodeId> holders) {
+    private NodeId primaryCopyNode(LocalVolume volume, SortedSet<NodeId> holders) {
         var writers = index.users()
-                .pinned(volume.name())
+                .pinnedUsers(volume.name())
                 .filter(user -> !user.mount().readOnly())
                 .map(user -> user.spec().name())
                 .toList();
@@ -168,7 +168,7 @@ public final class VolumeAffinity {
         // count.
         var others = volumes.stream()
                 .filter(_ -> !common.isEmpty())
-                .flatMap(index.users()::pinned)
+                .flatMap(index.users()::pinnedUsers)
                 .map(VolumeUsers.User::spec);
         var copies = UploadCopies.tasks(state, index, Stream.concat(Stream.of(spec), others));
         var live = copies.stream()
@@ -199,7 +199,7 @@ public final class VolumeAffinity {
 
     private SortedSet<NodeId> commonNodes(Collection<String> volumes) {
         var constraints = Constraints.all(volumes.stream()
-                .flatMap(index.users()::pinned)
+                .flatMap(index.users()::pinnedUsers)
                 .flatMap(user -> user.spec().placement().constraints().stream())
                 .distinct()
                 .toList());
@@ -212,7 +212,7 @@ public final class VolumeAffinity {
     private boolean getsOwnCopy(LocalVolume volume) {
         return holders(volume).stream().noneMatch(this::allows)
                 && index.users()
-                        .pinned(volume.name())
+                        .pinnedUsers(volume.name())
                         .filter(user -> !isOwn(user.spec().name()))
                         .anyMatch(user -> state.nodes()
                                 .values()
@@ -242,7 +242,7 @@ public final class VolumeAffinity {
             return counts;
         }
         var slots = new TreeMap<Claim, NodeId>();
-        var inUse = VolumeRecords.inUse(state, index, spec);
+        var inUse = VolumeRecords.claimIsInUse(state, index, spec);
         for (var volume : located) {
             volume.claims().forEach((other, node) -> {
                 if (isOwn(other.service()) && !other.equals(claim) && inUse.test(other)) {
@@ -261,11 +261,11 @@ public final class VolumeAffinity {
         var nodes = new TreeSet<NodeId>();
         for (var volume : volumes) {
             index.users()
-                    .pinned(volume.name())
+                    .pinnedUsers(volume.name())
                     .filter(user -> !isOwn(user.spec().name())
                             && index.isRetained(user.spec().name()))
                     .forEach(user -> {
-                        var inUse = VolumeRecords.inUse(state, index, user.spec());
+                        var inUse = VolumeRecords.claimIsInUse(state, index, user.spec());
                         volume.claims().forEach((other, node) -> {
                             if (other.service().equals(user.spec().name()) && inUse.test(other)) {
                                 nodes.add(node);
@@ -286,7 +286,7 @@ public final class VolumeAffinity {
         return maxPerNode == 0 ? Integer.MAX_VALUE : maxPerNode;
     }
 
-    private boolean replicasShare() {
+    private boolean replicasShareData() {
         return spec.container().mounts().stream()
                         .anyMatch(mount -> mount instanceof MountSpec.Volume volume
                                 && volume.onNodeDisk()
@@ -295,7 +295,7 @@ public final class VolumeAffinity {
                 || !DataDirectory.of(spec).isEmpty();
     }
 
-    private boolean writes() {
+    private boolean hasWritableMount() {
         return mounts.stream().anyMatch(mount -> !mount.readOnly());
     }
 

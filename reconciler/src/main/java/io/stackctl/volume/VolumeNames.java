@@ -18,7 +18,7 @@ public final class VolumeNames {
     }
 
     /** The slot's volumes that must not be replaced unnoticed: all but the disposable ones. */
-    public static List<String> guarded(ServiceSpec spec, Slot slot) {
+    public static List<String> nonDisposable(ServiceSpec spec, Slot slot) {
         var kept = AnonymousVolumes.mounts(spec).stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume && !volume.disposable())
                 .toList();
@@ -29,7 +29,7 @@ public final class VolumeNames {
             ServiceSpec spec, List<MountSpec> mounts, Function<ServiceSpec, List<VolumeMount>> expand) {
         // Convert anonymous volumes to named ones first, so that the volumes of the image are not added again.
         var filtered =
-                AnonymousVolumes.resolved(spec).withContainer(spec.container().withMounts(mounts));
+                AnonymousVolumes.withNamedVolumes(spec).withContainer(spec.container().withMounts(mounts));
         return expand.apply(filtered).stream().map(VolumeMount::name).toList();
     }
 }

@@ -60,18 +60,18 @@ public final class VolumeOperations {
                     .filter(other -> claims.stream()
                             .anyMatch(claim -> other.claims().get(claim).equals(Optional.of(from))))
                     .forEach(other -> queue.add(other.name()));
-            users.pinned(volume.get().name())
+            users.pinnedUsers(volume.get().name())
                     .filter(user -> VolumeMount.isOneOff(user.spec()))
                     .flatMap(user -> VolumeMount.of(user.spec()).stream())
                     .filter(VolumeMount::pins)
                     .forEach(mount -> queue.add(mount.name()));
             // A group that is already split across nodes is brought together by moving its members one by one.
-            users.pinned(volume.get().name())
+            users.pinnedUsers(volume.get().name())
                     .flatMap(user -> groups.of(state, user.spec()).stream())
                     .flatMap(located -> located.group().members().stream())
                     .filter(ServiceGroup.Member::dependent)
                     // A host path or a device cannot move, so its service keeps its volumes too.
-                    .filter(member -> !GroupLocation.usesHost(member.spec())
+                    .filter(member -> !GroupLocation.usesHostResources(member.spec())
                             && DataDirectory.of(member.spec()).isEmpty())
                     .flatMap(member -> VolumeMount.of(member.spec()).stream())
                     .filter(VolumeMount::pins)
@@ -107,7 +107,7 @@ public final class VolumeOperations {
                     + "; import it there, or first " + VolumeReasons.lost(name));
         }
         if (!state.volumes().contains(name) && state.volumes().size() >= Limits.VOLUMES) {
-            return refused(VolumeReasons.tooMany(name));
+            return refused(VolumeReasons.limitReached(name));
         }
         return begin(
                 state, List.of(volume), new Transfer(id, Optional.empty(), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
@@ -132,8 +132,8 @@ public final class VolumeOperations {
         }
         var changes = new ArrayList<Change>();
         for (var volume : volumes) {
-            if (volume.busy()) {
-                return busy(state, volume);
+            if (volume.hasTransferOrRestore()) {
+                return refuseAsBusy(state, volume);
             }
             var oneOff = tasks(state, volume.name(), transfer::involves)
                     .filter(task ->
@@ -145,9 +145,9 @@ public final class VolumeOperations {
             }
             // An old copy keeps its mark, so that a retry does not mistake it for an incomplete copy that may be
             // discarded.
-            var marked =
+            var withTargetCopy =
                     volume.copies().containsKey(transfer.to()) ? volume : volume.with(transfer.to(), Copy.INCOMPLETE);
-            changes.add(new Change.PutVolume(marked.with(Optional.of(transfer))));
+            changes.add(new Change.PutVolume(withTargetCopy.with(Optional.of(transfer))));
         }
         return new Outcome.Accepted(changes);
     }
@@ -188,10 +188,10 @@ public final class VolumeOperations {
         if (!stopping(state, transfer).isEmpty()) {
             return refused("tasks that mount the volume have not stopped yet");
         }
-        return change(state, transfer, VolumeOperations::transferred);
+        return change(state, transfer, VolumeOperations::afterTransfer);
     }
 
-    private static LocalVolume transferred(LocalVolume volume) {
+    private static LocalVolume afterTransfer(LocalVolume volume) {
         var transfer = volume.transfer().orElseThrow();
         var after = volume.with(Optional.empty()).with(transfer.to(), Copy.CURRENT);
         if (transfer.from().isEmpty()) {
@@ -243,8 +243,8 @@ public final class VolumeOperations {
         if (volume.isEmpty()) {
             return refused("volume " + name + " is not on node " + VolumeReasons.name(state, node));
         }
-        if (volume.get().busy()) {
-            return busy(state, volume.get());
+        if (volume.get().hasTransferOrRestore()) {
+            return refuseAsBusy(state, volume.get());
         }
         if (state.nodes().get(node).filter(Node::keepsTasks).isPresent()
                 && tasks(state, name, node::equals).anyMatch(Task::wanted)) {
@@ -257,8 +257,8 @@ public final class VolumeOperations {
     /** Why the node's copy must not be deleted; empty if it may be. */
     public static Optional<String> inUse(ClusterState state, String name, NodeId node) {
         var volume = state.volumes().get(name);
-        if (volume.filter(LocalVolume::busy).isPresent()) {
-            return Optional.of(busy(state, volume.get()).reason());
+        if (volume.filter(LocalVolume::hasTransferOrRestore).isPresent()) {
+            return Optional.of(refuseAsBusy(state, volume.get()).reason());
         }
         boolean outdated = volume.filter(known -> known.copies().containsKey(node) && !known.isOn(node))
                 .isPresent();
@@ -313,7 +313,7 @@ public final class VolumeOperations {
                 .isEmpty();
     }
 
-    private static Outcome.Refused busy(ClusterState state, LocalVolume volume) {
+    private static Outcome.Refused refuseAsBusy(ClusterState state, LocalVolume volume) {
         if (volume.transfer().isEmpty()) {
             return refused(
                     VolumeReasons.restoring(volume.name(), volume.restores().getFirst()));

@@ -137,7 +137,7 @@ public final class VolumeReasons {
                 : "";
     }
 
-    static String tooMany(String volume) {
+    static String limitReached(String volume) {
         return Task.VOLUME_WAIT + "volume " + volume + " cannot be created, because the cluster has " + Limits.VOLUMES
                 + " volumes; remove unused ones with `stackctl volume rm`";
     }

@@ -57,7 +57,7 @@ final class VolumeRecords {
     }
 
     /** Whether a claim of the service belongs to one of its replicas, and not to a slot that a scale-down removed. */
-    static Predicate<Claim> inUse(ClusterState state, VolumeIndex index, ServiceSpec spec) {
+    static Predicate<Claim> claimIsInUse(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         int replicas = spec.mode() instanceof Mode.Replicated(int count) ? count : 0;
         var filled = new TreeSet<Slot>();
         index.service(spec.name()).stream()
@@ -101,7 +101,7 @@ final class VolumeRecords {
     private static boolean holdsData(LocalVolume volume, VolumeIndex index) {
         return !volume.nodes().isEmpty()
                 || index.users()
-                        .pinned(volume.name())
+                        .pinnedUsers(volume.name())
                         .anyMatch(user -> !user.mount().readOnly());
     }
 
@@ -111,9 +111,9 @@ final class VolumeRecords {
      */
     private static LocalVolume withoutUnusedClaims(
             ClusterState state, VolumeIndex index, LocalVolume volume, ServiceSpec spec, NodeId node) {
-        var inUse = inUse(state, index, spec);
+        var claimIsInUse = claimIsInUse(state, index, spec);
         var remaining = volume.claimsOn(node).stream()
-                .filter(claim -> claim.service().equals(spec.name()) && !inUse.test(claim))
+                .filter(claim -> claim.service().equals(spec.name()) && !claimIsInUse.test(claim))
                 .findFirst()
                 .map(volume::without)
                 .orElse(volume);

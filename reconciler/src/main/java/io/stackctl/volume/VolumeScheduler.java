@@ -111,7 +111,7 @@ public final class VolumeScheduler {
             return new Decision.Waiting(blocker.get());
         }
         var group = groups.of(state, currentSpec(state, key));
-        var groupNodes = group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> withData(nodes, allowed));
+        var groupNodes = group.map(located -> groups.nodes(loads, located)).flatMap(nodes -> allowedByVolumes(nodes, allowed));
         if (groupNodes.isPresent()) {
             var chosen = Scheduler.placeOne(
                             loads, key, id -> groupNodes.get().contains(id) && !hasOldCopy(state, spec, slot, id))
@@ -142,7 +142,7 @@ public final class VolumeScheduler {
     }
 
     /** Those of a group's nodes that the task's volumes allow; empty if its data is elsewhere. */
-    private static Optional<SortedSet<NodeId>> withData(SortedSet<NodeId> group, VolumeAffinity.Nodes allowed) {
+    private static Optional<SortedSet<NodeId>> allowedByVolumes(SortedSet<NodeId> group, VolumeAffinity.Nodes allowed) {
         return switch (allowed) {
             case VolumeAffinity.Nodes.Any _, VolumeAffinity.Nodes.Preferred _ -> Optional.of(group);
             case VolumeAffinity.Nodes.Only(var nodes, var _) ->
@@ -218,6 +218,6 @@ public final class VolumeScheduler {
         return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
                 .filter(mount -> !state.volumes().contains(mount.name()))
                 .findFirst()
-                .map(mount -> VolumeReasons.tooMany(mount.name()));
+                .map(mount -> VolumeReasons.limitReached(mount.name()));
     }
 }

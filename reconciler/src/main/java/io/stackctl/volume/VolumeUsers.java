@@ -77,7 +77,7 @@ public final class VolumeUsers {
      * The users that must run where the volume is, excluding pre-deploy and {@code stackctl run} tasks, which only
      * follow their service.
      */
-    Stream<User> pinned(String volume) {
+    Stream<User> pinnedUsers(String volume) {
         return of(volume).stream().filter(user -> user.mount().pins() && !user.derived());
     }
 
@@ -86,7 +86,7 @@ public final class VolumeUsers {
         var found = new TreeSet<>(volumes);
         var queue = new ArrayDeque<>(found);
         while (!queue.isEmpty()) {
-            pinned(queue.remove())
+            pinnedUsers(queue.remove())
                     .flatMap(user -> VolumeMount.of(user.spec(), new Slot.Replica(1)).stream())
                     .filter(mount -> mount.pins() && found.add(mount.name()))
                     .forEach(mount -> queue.add(mount.name()));

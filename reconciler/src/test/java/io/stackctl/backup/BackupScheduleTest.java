@@ -214,7 +214,7 @@ class BackupScheduleTest {
     }
 
     private void finish(int minute, Optional<String> error) {
-        apply(BackupSchedule.finished(state, due(minute).getFirst(), at(minute), at(minute), error));
+        apply(BackupSchedule.recordResult(state, due(minute).getFirst(), at(minute), at(minute), error));
     }
 
     private List<String> problems(int minute) {

@@ -27,7 +27,7 @@ class NotificationQueueTest {
 
     private void attempt(Optional<NotificationQueue.Failure> failure) {
         webhook =
-                NotificationQueue.attempted(webhook, webhook.queue().getFirst().id(), failure, Instant.EPOCH);
+                NotificationQueue.recordAttempt(webhook, webhook.queue().getFirst().id(), failure, Instant.EPOCH);
     }
 
     private List<Webhook.Notification> deliverAll(Problems problems) {
@@ -72,7 +72,7 @@ class NotificationQueueTest {
     void theLateResultOfAFormerLeaderRemovesNoOtherNotification() {
         update(nodesDown(2));
         attempt(Optional.empty());
-        assertThat(NotificationQueue.attempted(webhook, "id1", Optional.empty(), Instant.EPOCH))
+        assertThat(NotificationQueue.recordAttempt(webhook, "id1", Optional.empty(), Instant.EPOCH))
                 .isEqualTo(webhook);
     }
 

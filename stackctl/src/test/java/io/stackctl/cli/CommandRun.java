@@ -90,7 +90,7 @@ public record CommandRun(int code, String out, String err) {
                         throw new ClusterException(ClusterException.Reason.NO_DAEMON, "no daemon at " + host);
                     }
                     var client = ClusterClient.over(cluster.get().channel());
-                    return cluster.get().guarded ? client.guarded() : client;
+                    return cluster.get().guarded ? client.withOlderClusterGuard() : client;
                 },
                 new GlobalOptions());
         int code = Stackctl.run(context, arguments);

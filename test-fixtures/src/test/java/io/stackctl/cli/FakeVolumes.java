@@ -42,7 +42,7 @@ public final class FakeVolumes implements EngineVolumes {
     }
 
     @Override
-    public List<User> users(String name) {
+    public List<MountingContainer> mountingContainers(String name) {
         return List.of();
     }
 

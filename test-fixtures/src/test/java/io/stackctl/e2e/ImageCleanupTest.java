@@ -53,7 +53,7 @@ class ImageCleanupTest {
                     .forEach(name -> registry.hasImage(name, "1", emptyArchive));
             runtime.pull(host + "by-digest@" + registry.hasImage("by-digest", "1", emptyArchive), Optional.empty());
             var images = new Images(runtime);
-            images.pulled().storeIn(directory.resolve("pulled"));
+            images.pulled().persistTo(directory.resolve("pulled"));
             runtime.pull(host + "manual:1", Optional.empty());
             for (var name : List.of("manual", "by-digest", "retained", "retagged", "running")) {
                 pull(images, host + name + ":1");
@@ -66,7 +66,7 @@ class ImageCleanupTest {
             docker.tagImageCmd(host + "retagged:1", "operators/copy", "1").exec();
             var container = docker.createContainerCmd(host + "running:1").exec().getId();
             var afterRestart = new PulledImages();
-            afterRestart.storeIn(directory.resolve("pulled"));
+            afterRestart.persistTo(directory.resolve("pulled"));
             var lacking = new AtomicInteger(0);
             var cleanup = new ImageCleanup(
                     runtime,

@@ -93,7 +93,7 @@ class ImageReplicationTest {
                             RandomImage.LAYER_BYTES / 2
                                     + image.minSize(image.config().digest()));
             assertThat(push(manager, "", "web:1", true, image))
-                    .isEqualTo(new ImageClient.Uploaded(resumed.reference(), 0, 0, List.of()));
+                    .isEqualTo(new ImageClient.UploadResult(resumed.reference(), 0, 0, List.of()));
         }
     }
 
@@ -247,7 +247,7 @@ class ImageReplicationTest {
         }
     }
 
-    private static ImageClient.Uploaded push(LocalDaemon via, String stack, String name, boolean tag, RandomImage image)
+    private static ImageClient.UploadResult push(LocalDaemon via, String stack, String name, boolean tag, RandomImage image)
             throws Exception {
         try (var client = connect(via)) {
             return client.images().push(new ImageClient.Upload(stack, name, tag, List.of(image.config()), true), image);

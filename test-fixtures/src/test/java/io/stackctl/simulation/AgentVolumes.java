@@ -14,7 +14,7 @@ import java.util.TreeMap;
 /** What happens to the volumes of a simulated node outside the cluster. */
 final class AgentVolumes {
     /** The volumes that were created with Docker's own commands. */
-    final SortedMap<String, VolumeAdoption.Found> foreign = new TreeMap<>();
+    final SortedMap<String, VolumeAdoption.EngineVolumeState> foreign = new TreeMap<>();
 
     /** The volumes that tasks have used and that are no longer intact. */
     final SortedMap<String, VolumeCondition> lost = new TreeMap<>();
@@ -23,7 +23,7 @@ final class AgentVolumes {
     Optional<String> obstacle(ServiceSpec spec, Slot slot, NodeId node) {
         return lost.isEmpty()
                 ? Optional.empty()
-                : VolumeNames.guarded(spec, slot).stream()
+                : VolumeNames.nonDisposable(spec, slot).stream()
                         .flatMap(name ->
                                 lost
                                         .getOrDefault(name, VolumeCondition.INTACT)

@@ -90,7 +90,7 @@ final class BackupCommands implements Invariant {
         for (int i = 0; i < STEPS_UNTIL_STOPPED; i++) {
             world.settle(STEP);
             if (restores.stream().allMatch(one -> one.isIn(world.state) && !world.down(one.node()))
-                    && RestoreOperations.stopping(world.state, restores).isEmpty()) {
+                    && RestoreOperations.tasksYetToStop(world.state, restores).isEmpty()) {
                 swapping = restores;
                 if (interrupted) {
                     world.leader.change();

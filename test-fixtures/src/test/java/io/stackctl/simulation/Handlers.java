@@ -118,7 +118,7 @@ final class Handlers {
 
     /** The nodes report only the volumes that a test has created outside the cluster. */
     private VolumeDiscovery.Findings findings(List<ServiceSpec> services) {
-        var found = new TreeMap<NodeId, SortedMap<String, VolumeAdoption.Found>>();
+        var found = new TreeMap<NodeId, SortedMap<String, VolumeAdoption.EngineVolumeState>>();
         world.agents.forEach((node, agent) -> {
             if (agent.up()) {
                 found.put(node, agent.volumes.foreign);

@@ -138,7 +138,7 @@ class RestoreTest {
         assertThat(backups.restore(
                         new RestorePlanner.Options("a", Optional.empty(), Optional.empty(), true),
                         backups.snapshots.stream()
-                                .filter(snapshot -> snapshot.node().equals("n1"))
+                                .filter(snapshot -> snapshot.hostname().equals("n1"))
                                 .toList(),
                         false))
                 .isTrue();

@@ -188,7 +188,7 @@ final class ServiceFile {
         var labeled =
                 labeled(spec.withContainer(mounting(spec.container(), stack).withFiles(secrets, configs)), stack);
         if (!peers.isEmpty()) {
-            labeled = Colocation.with(labeled, peers);
+            labeled = Colocation.withPeers(labeled, peers);
         }
         return project
                 ? AnonymousVolumes.withGeneration(labeled, AnonymousVolumes.FIRST_GENERATION, List.of())

@@ -42,7 +42,7 @@ record StackFile(String stack, SortedMap<String, ServiceFile> services, int pass
                 externals ? List.of(ServiceFile.EXTERNAL_NETWORK) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_SECRET) : List.of(),
                 externals ? List.of(ServiceFile.EXTERNAL_CONFIG) : List.of());
-        return hasLifecycle() ? ProjectLifecycle.marked(spec) : spec;
+        return hasLifecycle() ? ProjectLifecycle.withLifecycleLabel(spec) : spec;
     }
 
     boolean hasLifecycle() {

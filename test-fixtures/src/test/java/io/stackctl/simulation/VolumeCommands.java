@@ -35,7 +35,7 @@ final class VolumeCommands {
         if (agent == null) {
             return false;
         }
-        agent.volumes.foreign.put(volume, VolumeAdoption.Found.DATA);
+        agent.volumes.foreign.put(volume, VolumeAdoption.EngineVolumeState.DATA);
         model.created(volume, agent.node());
         return true;
     }

@@ -16,7 +16,7 @@ import io.stackctl.plan.PlacementPreview;
 import io.stackctl.plan.ServiceOperations.Operation;
 import io.stackctl.plan.StackPlan;
 import io.stackctl.spec.Immutable;
-import io.stackctl.volume.VolumeAdoption.Found;
+import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
 import io.stackctl.volume.VolumeCondition;
 import java.util.Comparator;
 import java.util.List;
@@ -284,9 +284,9 @@ class VolumePlacementTest {
 
     @Test
     void aVolumeThatExistsBeforehandIsUsedWhereItHasData() {
-        disk("n1").foreign.put("a_data", Found.EMPTY);
-        disk("n2").foreign.put("a_data", Found.DATA);
-        disk("n1").foreign.put("a_logs", Found.EMPTY);
+        disk("n1").foreign.put("a_data", EngineVolumeState.EMPTY);
+        disk("n2").foreign.put("a_data", EngineVolumeState.DATA);
+        disk("n1").foreign.put("a_logs", EngineVolumeState.EMPTY);
 
         assertThat(steps.refused(deploy(file("a", "db good:1 replicas=1 volume=data node=n0"), 0)))
                 .contains("n2: holds volume a_data");
@@ -299,8 +299,8 @@ class VolumePlacementTest {
     @Test
     void ofSeveralExistingCopiesOneIsUsedOnlyIfTheFileDecidesWhich() {
         for (var node : List.of("n1", "n2")) {
-            disk(node).foreign.put("a_data", Found.DATA);
-            disk(node).foreign.put("a_logs", Found.DATA);
+            disk(node).foreign.put("a_data", EngineVolumeState.DATA);
+            disk(node).foreign.put("a_logs", EngineVolumeState.DATA);
         }
 
         assertThat(steps.refused(deploy(file("a", "db good:1 replicas=1 volume=data"), 0)))
@@ -312,8 +312,8 @@ class VolumePlacementTest {
 
     @Test
     void aVolumeThatIsOnlyReadTiesNothingDownIfEveryNodeHasIt() {
-        List.of("n0", "n1", "n2").forEach(node -> disk(node).foreign.put("a_data", Found.DATA));
-        disk("n2").foreign.put("a_logs", Found.DATA);
+        List.of("n0", "n1", "n2").forEach(node -> disk(node).foreign.put("a_data", EngineVolumeState.DATA));
+        disk("n2").foreign.put("a_logs", EngineVolumeState.DATA);
         steps.deploy("web good:1 replicas=2 volume=data read-only", "log good:2 replicas=2 volume=logs read-only");
 
         assertThat(steps.world

@@ -11,7 +11,7 @@ import io.stackctl.node.control.StatusWriter;
 import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.Namespace;
 import io.stackctl.volume.VolumeAdoption;
-import io.stackctl.volume.VolumeAdoption.Found;
+import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
 import io.stackctl.volume.VolumeCondition;
 import java.util.List;
 import java.util.Map;
@@ -32,14 +32,14 @@ class VolumeRecordsTest {
                 .singleElement()
                 .asString()
                 .contains("external volume rows was not found, but may have its data on n2");
-        assertThat(adopt(Map.of(), Map.of("rows", Found.DATA)).changes())
+        assertThat(adopt(Map.of(), Map.of("rows", EngineVolumeState.DATA)).changes())
                 .containsExactly(new Change.PutVolume(
                         LocalVolume.named("rows").with(new NodeId("n1"), LocalVolume.Copy.CURRENT)));
     }
 
     @Test
     void aVolumeOnSharedStorageGetsNoLocation() {
-        assertThat(adopt(Map.of(), Map.of("rows", Found.SHARED)))
+        assertThat(adopt(Map.of(), Map.of("rows", EngineVolumeState.SHARED)))
                 .isEqualTo(new VolumeAdoption(List.of(), List.of(), List.of()));
     }
 
@@ -62,8 +62,8 @@ class VolumeRecordsTest {
     }
 
     /** Node n0 has no volumes, and n2 does not respond. */
-    private VolumeAdoption adopt(Map<String, String> labels, Map<String, Found> onSecondNode) {
-        var found = new TreeMap<NodeId, SortedMap<String, Found>>();
+    private VolumeAdoption adopt(Map<String, String> labels, Map<String, EngineVolumeState> onSecondNode) {
+        var found = new TreeMap<NodeId, SortedMap<String, EngineVolumeState>>();
         found.put(new NodeId("n0"), new TreeMap<>());
         found.put(new NodeId("n1"), new TreeMap<>(onSecondNode));
         var spec =

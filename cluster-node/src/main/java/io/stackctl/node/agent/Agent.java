@@ -70,7 +70,7 @@ public final class Agent implements AutoCloseable {
      * The desired state that the next session can resume from. Kept only in memory, like the secrets that belong to it.
      * Used only by the session thread.
      */
-    private Optional<AgentSession.Resumable> resumable = Optional.empty();
+    private Optional<AgentSession.ResumableState> resumable = Optional.empty();
 
     /** The latest revision found on disk when the daemon started. */
     private volatile Revision savedRevision = Revision.ZERO;
@@ -84,11 +84,11 @@ public final class Agent implements AutoCloseable {
      * The identity of this node.
      *
      * @param incarnation incremented each time the node starts over with new data
-     * @param formats the highest log format that the daemon reads
+     * @param maxLogFormat the highest log format that the daemon reads
      * @param address the advertise address, HOST:PORT; without a host, the manager uses the connection's source
      *     address; empty leaves it unchanged
      */
-    public record Settings(Owner owner, int incarnation, int formats, String address) {}
+    public record Settings(Owner owner, int incarnation, int maxLogFormat, String address) {}
 
     /** Creates an agent for a node without an overlay data path. */
     public Agent(
@@ -121,7 +121,7 @@ public final class Agent implements AutoCloseable {
         this.worker = worker;
         this.reporter = reporter;
         this.disk = disk;
-        this.describer = new NodeDescriber(runtime, plane, path, settings.formats());
+        this.describer = new NodeDescriber(runtime, plane, path, settings.maxLogFormat());
         this.clients = new ClientRequests(
                 new TaskLogs(settings.owner().node(), link, worker, runtime),
                 new TaskCommands(link, worker, runtime, worker.processes()),
@@ -131,14 +131,14 @@ public final class Agent implements AutoCloseable {
         this.images = link.channel()
                 .flatMap(manager -> runtime.images()
                         .map(engine -> new LoadedImages(settings.owner().node(), manager, engine)));
-        images.ifPresent(worker.images()::loadWith);
+        images.ifPresent(worker.images()::setImageLoader);
         var layers = BlobStore.in(disk.sibling("project-files"));
         this.files = link.channel()
                 .map(manager -> new DownloadedFiles(settings.owner().node(), manager, layers));
-        files.ifPresent(worker.images()::loadFilesWith);
+        files.ifPresent(worker.images()::setFileLoader);
         worker.contents().storeLayersIn(layers);
-        worker.images().users().storeIn(disk.sibling("image-users"));
-        worker.images().pulled().storeIn(disk.sibling("pulled-images"));
+        worker.images().users().persistTo(disk.sibling("image-users"));
+        worker.images().pulled().persistTo(disk.sibling("pulled-images"));
         this.cleanup = link.channel()
                 .flatMap(manager -> runtime.images()
                         .map(engine -> new ImageCleanup(
@@ -187,7 +187,7 @@ public final class Agent implements AutoCloseable {
 
     /** Lets the node exchange volume data with other nodes without the leader. */
     public void transferVolumesWith(DirectTransfers transfers) {
-        clients.volumes().transferWith(transfers);
+        clients.volumes().setDirectTransfers(transfers);
     }
 
     /** The checks whose results the agent reports. Add checks before {@link #start}. */
@@ -317,7 +317,7 @@ public final class Agent implements AutoCloseable {
             return "the manager closed the session";
         } catch (LinkBroken broken) {
             // Ignore a removal reported by an outdated manager: the node may have rejoined since.
-            if (broken.removal().filter(applier::mayApply).isPresent()) {
+            if (broken.removalPrecedence().filter(applier::mayApply).isPresent()) {
                 onRemoved.run();
             }
             return String.valueOf(broken.getMessage());

@@ -84,7 +84,7 @@ final class AgentSession {
     private volatile Duration heartbeatInterval = Limits.HEARTBEAT_INTERVAL;
 
     /** The highest log format whose fields this session may send. The manager rejects fields of later formats. */
-    private volatile int formats = 1;
+    private volatile int maxLogFormat = 1;
     /** Send times, on the lease clock, of the heartbeats that no leader has acknowledged yet. */
     private final TreeMap<Long, Duration> pendingHeartbeats = new TreeMap<>();
 
@@ -93,12 +93,12 @@ final class AgentSession {
     private Runnable onApplied = () -> {};
 
     /** What the next session can resume from. Used only by the receiving thread. */
-    private Optional<Resumable> resumable = Optional.empty();
+    private Optional<ResumableState> resumable = Optional.empty();
 
     /**
      * A desired state that the node has received completely, and the resume point that identifies it to the managers.
      */
-    record Resumable(ResumePoint point, NodePicture nodeState) {}
+    record ResumableState(ResumePoint point, NodePicture nodeState) {}
 
     private long heartbeatNumber;
     private Optional<Long> lastHeartbeatAt = Optional.empty();
@@ -125,7 +125,7 @@ final class AgentSession {
     }
 
     void sendHello(
-            int incarnation, String address, Node.Description node, Revision revision, Optional<Resumable> previous)
+            int incarnation, String address, Node.Description node, Revision revision, Optional<ResumableState> previous)
             throws LinkBroken, InterruptedException {
         resumable = previous;
         sentDescription = Optional.of(node);
@@ -141,11 +141,11 @@ final class AgentSession {
                         .setTakesPieces(true)
                         .setTakesCommands(true)
                         .setAcceptsHostQueries(true)
-                        .setResumePoint(previous.map(Resumable::point).orElse(ResumePoint.getDefaultInstance())))
+                        .setResumePoint(previous.map(ResumableState::point).orElse(ResumePoint.getDefaultInstance())))
                 .build());
     }
 
-    Optional<Resumable> resumable() {
+    Optional<ResumableState> resumable() {
         return resumable;
     }
 
@@ -260,10 +260,10 @@ final class AgentSession {
 
     /** Raises the log format, and resends what was sent without the newer fields. */
     private void raiseFormat(int next) {
-        if (next <= formats) {
+        if (next <= maxLogFormat) {
             return;
         }
-        formats = next;
+        maxLogFormat = next;
         synchronized (this) {
             sentDescription = Optional.empty();
         }
@@ -272,7 +272,7 @@ final class AgentSession {
     }
 
     private void send(AgentMessage message) throws LinkBroken, InterruptedException {
-        session.send(FieldFormats.without(message, formats));
+        session.send(FieldFormats.without(message, maxLogFormat));
     }
 
     /**
@@ -285,11 +285,11 @@ final class AgentSession {
 
     private void apply(Assignments message) throws LinkBroken {
         if (message.getResumed() && sequence == 0) {
-            nodeState = resumable.map(Resumable::nodeState);
+            nodeState = resumable.map(ResumableState::nodeState);
         }
         // Whatever goes wrong from here on, the next session gets the complete state.
         resumable = Optional.empty();
-        boolean whole = message.getComplete() || message.getResumed();
+        boolean isFullState = message.getComplete() || message.getResumed();
         boolean inOrder = message.getSequence() == sequence + 1;
         if (!message.getComplete() && (nodeState.isEmpty() || !inOrder)) {
             throw new LinkBroken("received assignments out of order: " + message.getSequence() + " after " + sequence);
@@ -311,14 +311,14 @@ final class AgentSession {
                         Bytes.of(content.getContent().toByteArray()));
             }
             var next = DesiredNodeStateCodec.fromMessage(message, owner.node(), nodeState);
-            if (whole || message.getLoginsChanged()) {
+            if (isFullState || message.getLoginsChanged()) {
                 worker.setRegistryCredentials(RegistryCredentialCache.read(message.getLoginsList()));
             }
             nodeState = Optional.of(next);
-            worker.apply(next, contents, whole);
+            worker.apply(next, contents, isFullState);
             applier.apply(next);
             if (message.hasResumePoint()) {
-                resumable = Optional.of(new Resumable(message.getResumePoint(), next));
+                resumable = Optional.of(new ResumableState(message.getResumePoint(), next));
             }
             if (worker.hasLeasedTasks()) {
                 wakeUp.raise();
@@ -403,7 +403,7 @@ final class AgentSession {
         // The sync error is added here, because its cause may also block the thread that builds the node description.
         var current = description.map(known -> known.withSyncError(applier.syncError()));
         var conditionReport =
-                formats < NodeCondition.FORMAT ? Optional.<ConditionReport>empty() : Optional.of(conditions.report());
+                maxLogFormat < NodeCondition.FORMAT ? Optional.<ConditionReport>empty() : Optional.of(conditions.report());
         if (current.isPresent() && !(current.equals(sentDescription) && conditionReport.equals(reportedConditions))) {
             sentDescription = current;
             reportedConditions = conditionReport;

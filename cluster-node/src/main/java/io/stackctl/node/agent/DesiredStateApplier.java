@@ -85,7 +85,7 @@ final class DesiredStateApplier implements AutoCloseable {
 
     /** Returns whether this precedence is at least that of every state applied so far, including before a restart. */
     boolean mayApply(long precedence) {
-        return disk.advance(precedence);
+        return disk.acceptPrecedence(precedence);
     }
 
     void apply(NodePicture nodeState) {

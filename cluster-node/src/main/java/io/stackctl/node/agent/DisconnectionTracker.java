@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  */
 /** Tracks how long the node was disconnected from the managers before each session. */
 public final class DisconnectionTracker {
-    private static final int HEARTBEATS = Limits.HEARTBEATS_PER_DOWN_TIMEOUT - Limits.MAX_MISSED_HEARTBEATS;
+    private static final int OUTAGE_THRESHOLD_HEARTBEATS = Limits.HEARTBEATS_PER_DOWN_TIMEOUT - Limits.MAX_MISSED_HEARTBEATS;
 
     private final Supplier<Duration> clock;
     private Optional<Duration> lastContact = Optional.empty();
@@ -30,7 +30,7 @@ public final class DisconnectionTracker {
 
     /** Records the start of a session with the given heartbeat interval. */
     public synchronized void sessionStarted(Duration heartbeat) {
-        var threshold = heartbeat.multipliedBy(HEARTBEATS);
+        var threshold = heartbeat.multipliedBy(OUTAGE_THRESHOLD_HEARTBEATS);
         possiblyMarkedDown |= lastContact
                 .map(last -> clock.get().minus(last).compareTo(threshold) > 0)
                 .orElse(true);

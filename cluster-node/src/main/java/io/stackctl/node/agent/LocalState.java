@@ -129,7 +129,7 @@ public final class LocalState {
      * Accepts a precedence unless it is older than one already accepted. 0 means that the manager does not send a
      * precedence, and is always accepted.
      */
-    synchronized boolean advance(long next) {
+    synchronized boolean acceptPrecedence(long next) {
         if (next > 0 && next < precedence) {
             return false;
         }

@@ -33,17 +33,17 @@ final class NodeDescriber {
     private final ContainerRuntime runtime;
     private final Supplier<Optional<DataPath>> path;
     private final DataPlane plane;
-    private final int formats;
+    private final int maxLogFormat;
     private final HostRoutes routes = new HostRoutes();
     private volatile HostNetworks networks = HostNetworks.NONE;
     private volatile List<AttachedContainer> attached = List.of();
 
-    /** {@code formats}: the highest log format that the daemon reads. */
-    NodeDescriber(ContainerRuntime runtime, DataPlane plane, Supplier<Optional<DataPath>> path, int formats) {
+    /** {@code maxLogFormat}: the highest log format that the daemon reads. */
+    NodeDescriber(ContainerRuntime runtime, DataPlane plane, Supplier<Optional<DataPath>> path, int maxLogFormat) {
         this.runtime = runtime;
         this.plane = plane;
         this.path = path;
-        this.formats = formats;
+        this.maxLogFormat = maxLogFormat;
     }
 
     Node.Description describe() {
@@ -104,7 +104,7 @@ final class NodeDescriber {
                     engine.nanoCpus(),
                     engine.memoryBytes(),
                     engine.generic(),
-                    formats,
+                    maxLogFormat,
                     Optional.of(engine.engine()));
         } catch (RuntimeFailure _) {
             return new Node.Description(
@@ -113,7 +113,7 @@ final class NodeDescriber {
                     Runtime.getRuntime().availableProcessors() * 1_000_000_000L,
                     memory(),
                     Immutable.emptyMap(),
-                    formats,
+                    maxLogFormat,
                     Optional.empty());
         }
     }

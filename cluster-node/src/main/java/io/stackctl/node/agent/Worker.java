@@ -162,7 +162,7 @@ public final class Worker implements AutoCloseable {
     public synchronized void start() {
         if (!started) {
             started = true;
-            context.leases().onRevival(signals::anythingChanged);
+            context.leases().onStartUnblocked(signals::anythingChanged);
             context.staleTasks().onOpen(signals::anythingChanged);
             watch.start();
             keeper.start();
@@ -293,8 +293,8 @@ public final class Worker implements AutoCloseable {
     }
 
     /** Creates missing networks of the latest desired state, and leaves the rest for the next call if that is slow. */
-    Networks.Setup ensureNetworks() throws InterruptedException {
-        var deadline = leases().now().plus(AgentLimits.NETWORK_SETUP_ROUND);
+    Networks.SetupResult ensureNetworks() throws InterruptedException {
+        var deadline = leases().now().plus(AgentLimits.NETWORK_SETUP_PASS_TIMEOUT);
         return context.networks().ensureAll(() -> leases().now().compareTo(deadline) >= 0);
     }
 
@@ -302,8 +302,8 @@ public final class Worker implements AutoCloseable {
         return context.readiness();
     }
 
-    /** {@code fresh} means that tasks unknown to the worker have never run on this node. */
-    private void updateRunners(NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean fresh) {
+    /** {@code unknownTasksAreNew} means that tasks unknown to the worker have never run on this node. */
+    private void updateRunners(NodePicture nodeState, Map<TaskKey, Status> recorded, boolean confirmed, boolean unknownTasksAreNew) {
         if (closed) {
             return;
         }
@@ -313,7 +313,7 @@ public final class Worker implements AutoCloseable {
         for (var task : nodeState.tasks().values()) {
             var running = runners.get(task.key());
             if (running == null) {
-                start(task, Optional.ofNullable(recorded.get(task.key())), confirmed, fresh);
+                start(task, Optional.ofNullable(recorded.get(task.key())), confirmed, unknownTasksAreNew);
             } else {
                 running.runner().instruct(new Instructions(task, confirmed, false));
             }
@@ -328,10 +328,10 @@ public final class Worker implements AutoCloseable {
         keeper.changed();
     }
 
-    private void start(TaskAssignment task, Optional<Status> recorded, boolean confirmed, boolean fresh) {
+    private void start(TaskAssignment task, Optional<Status> recorded, boolean confirmed, boolean unknownTasksAreNew) {
         var key = task.key();
         var runner = new TaskRunner(
-                context, new Instructions(task, confirmed, false), recorded, fresh, () -> runnerFinished(key));
+                context, new Instructions(task, confirmed, false), recorded, unknownTasksAreNew, () -> runnerFinished(key));
         var thread = Thread.ofVirtual().name("task-" + key.task()).unstarted(runner);
         runners.put(key, new RunnerThread(runner, thread));
         byTask.put(key.task().value(), key);

@@ -313,7 +313,7 @@ public final class ControlPlane implements AutoCloseable {
     }
 
     /** Returns the latest state, after waiting at most about {@code wait} for a quorum to confirm that it is current. */
-    public ClusterState lastKnown(Duration wait) throws InterruptedException {
+    public ClusterState lastKnownState(Duration wait) throws InterruptedException {
         if (wait.isPositive() && freshness.isReplicated()) {
             var _ = freshness.await(wait);
         }

@@ -6,7 +6,7 @@ import io.stackctl.cluster.Vxlan;
 import io.stackctl.node.dataplane.ingress.PublishedPort;
 import io.stackctl.node.dataplane.rules.BridgeRules;
 import io.stackctl.node.dataplane.rules.Forwarding;
-import io.stackctl.node.dataplane.rules.GuestNetwork;
+import io.stackctl.node.dataplane.rules.EngineSubnet;
 import io.stackctl.node.dataplane.rules.Ipv6Bridge;
 import io.stackctl.node.dataplane.rules.Ipv6Port;
 import io.stackctl.node.dataplane.rules.Ipv6Rules;
@@ -41,14 +41,14 @@ final class FirewallRuleBuilder {
     }
 
     /**
-     * @param guests the engine's networks on this host
+     * @param engineSubnets the engine's networks on this host
      * @param resolverPort the port on which the node's resolver listens
      * @param forwarding what the engine's firewall allows
      */
-    NodeRules ipv4(SortedSet<GuestNetwork> guests, int resolverPort, List<PortRules> ports, Forwarding forwarding) {
+    NodeRules ipv4(SortedSet<EngineSubnet> engineSubnets, int resolverPort, List<PortRules> ports, Forwarding forwarding) {
         return new NodeRules(
                 nodeState.transit().map(this::overlayPaths),
-                guests,
+                engineSubnets,
                 nodeState.networks().values().stream().map(this::bridge).toList(),
                 resolverPort,
                 ports,
@@ -60,7 +60,7 @@ final class FirewallRuleBuilder {
     }
 
     /** Returns the rules for networks with IPv6 addresses. {@code bound} lists the ports that the daemon has bound. */
-    Ipv6Rules ipv6(SortedSet<GuestNetwork> guests, List<Ipv6Port> ports, Collection<PublishedPort> bound) {
+    Ipv6Rules ipv6(SortedSet<EngineSubnet> engineSubnets, List<Ipv6Port> ports, Collection<PublishedPort> bound) {
         var addresses = new Ipv6Addresses(nodeState);
         // Networks must be isolated even when DNS does not return these addresses.
         var bridges = nodeState.networks().values().stream()
@@ -77,7 +77,7 @@ final class FirewallRuleBuilder {
                 : new Ipv6Rules(
                         bridges,
                         Immutable.sorted(
-                                guests.stream().map(GuestNetwork::device).toList()),
+                                engineSubnets.stream().map(EngineSubnet::device).toList()),
                         ports,
                         Immutable.sorted(nodeState.tasks().values().stream()
                                 .flatMap(task -> task.addresses().stream())

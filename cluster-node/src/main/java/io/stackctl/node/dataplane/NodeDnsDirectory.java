@@ -35,7 +35,7 @@ final class NodeDnsDirectory implements Directory {
     private final Table<Ipv4Address, LocalTask> localTasks;
     private final HostIndex hosts;
     private final Ipv6Addresses ipv6;
-    private final Map<String, Boolean> shared = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> sharedByNetwork = new ConcurrentHashMap<>();
 
     /** {@code clients} must be built from the same state. */
     NodeDnsDirectory(NodePicture nodeState, NodeClients clients) {
@@ -117,7 +117,7 @@ final class NodeDnsDirectory implements Directory {
     }
 
     private boolean isShared(String network, DnsZone zone) {
-        return shared.computeIfAbsent(
+        return sharedByNetwork.computeIfAbsent(
                 network,
                 _ -> zone.names().keySet().stream()
                         .anyMatch(name -> DnsZone.stack(name).isPresent()));

@@ -10,7 +10,7 @@ import io.stackctl.node.dataplane.ingress.IngressProxy;
 import io.stackctl.node.dataplane.rules.ClientPath;
 import io.stackctl.node.dataplane.rules.Firewall;
 import io.stackctl.node.dataplane.rules.Forwarding;
-import io.stackctl.node.dataplane.rules.GuestNetworks;
+import io.stackctl.node.dataplane.rules.EngineSubnets;
 import io.stackctl.node.dataplane.rules.IncomingFilter;
 import io.stackctl.node.dataplane.rules.Ipv6Port;
 import io.stackctl.node.dataplane.tunnel.Inet;
@@ -69,7 +69,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private final DnsServer dns;
     private final IngressProxy proxy;
     private final ScheduledExecutorService retries;
-    private final GuestNetworks guests = new GuestNetworks();
+    private final EngineSubnets engineSubnets = new EngineSubnets();
     private final UnreachableHosts unreachableHosts;
     private final MacOverrides macOverrides;
     private final Function<NetworkId, Optional<GatewayRank>> ranks;
@@ -236,10 +236,10 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             boolean direct = routesClients();
             var published = served.rules(proxy.listening(), direct, forwarding);
             var rules = new FirewallRuleBuilder(desired, clients.hosts());
-            firewall.apply(rules.ipv4(guests.current(), resolverPort(), published, forwarding));
+            firewall.apply(rules.ipv4(engineSubnets.current(), resolverPort(), published, forwarding));
             boolean routesIpv6 = direct && forwarding == Forwarding.ALL && !filtersOnlyIpv6;
             var ipv6 = routesIpv6 ? served.ipv6(proxy.listening(), new Ipv6Addresses(desired)) : List.<Ipv6Port>of();
-            firewall.apply(rules.ipv6(guests.current(), ipv6, proxy.listening()));
+            firewall.apply(rules.ipv6(engineSubnets.current(), ipv6, proxy.listening()));
             firewallProblem = "";
             return true;
         } catch (IOException failure) {
@@ -276,7 +276,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
 
     /** Also picks up added and removed engine networks that stackctl does not manage. */
     private synchronized void reapplyFirewall() {
-        guests.invalidate();
+        engineSubnets.invalidate();
         latest.ifPresent(unreachableHosts::probeSoon);
         var _ = latest.isEmpty()
                 || applyFirewall(latest.get(), new ServedPorts(LocalPortFilter.apply(latest.get()), ranks));
@@ -326,12 +326,12 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     /** Never runs during {@link #apply}, whose sockets would look like those of another process. */
     @Override
     public synchronized Optional<String> obstacle(io.stackctl.view.Frontend frontend) {
-        return ServedPorts.published(frontend).flatMap(proxy::probe);
+        return ServedPorts.publishedPort(frontend).flatMap(proxy::probe);
     }
 
     @Override
     public synchronized Optional<String> portOwner(PortSpec port) {
-        return ServedPorts.published(port).flatMap(proxy::holder);
+        return ServedPorts.publishedPort(port).flatMap(proxy::holder);
     }
 
     @Override

@@ -50,7 +50,7 @@ final class ServedPorts {
 
     List<Frontend> frontends() {
         return nodeState.frontends().stream()
-                .flatMap(frontend -> published(frontend).stream()
+                .flatMap(frontend -> publishedPort(frontend).stream()
                         .map(port -> new Frontend(
                                 port,
                                 frontend.serviceName(),
@@ -74,7 +74,7 @@ final class ServedPorts {
      */
     List<PortRules> rules(Set<PublishedPort> bound, boolean direct, Forwarding forwarding) {
         return nodeState.frontends().stream()
-                .flatMap(frontend -> published(frontend).stream()
+                .flatMap(frontend -> publishedPort(frontend).stream()
                         .filter(ServedPorts::isFirewallRoutable)
                         .map(port -> rules(frontend, port, bound.contains(port), direct, forwarding)))
                 .toList();
@@ -90,7 +90,7 @@ final class ServedPorts {
     List<Ipv6Port> ipv6(Set<PublishedPort> bound, Ipv6Addresses addresses) {
         return nodeState.frontends().stream()
                 .filter(frontend -> !frontend.proxyProtocol())
-                .flatMap(frontend -> published(frontend).stream()
+                .flatMap(frontend -> publishedPort(frontend).stream()
                         .filter(port -> port.address().isEmpty() && bound.contains(port))
                         .map(port -> ipv6(frontend, port, addresses)))
                 .filter(port -> !port.tasks().isEmpty())
@@ -146,10 +146,10 @@ final class ServedPorts {
                 direct && reachable && !frontend.proxyProtocol() ? allTargets : List.of(),
                 transitPort(frontend),
                 forwardedTargets(frontend, allTargets, reachable, bound),
-                bound ? waiting(frontend) : List.of());
+                bound ? waitingVips(frontend) : List.of());
     }
 
-    private static List<Target> waiting(io.stackctl.view.Frontend frontend) {
+    private static List<Target> waitingVips(io.stackctl.view.Frontend frontend) {
         return frontend.alsoHeld().stream()
                 .flatMap(port -> port.addresses().stream().map(address -> new Target(address, port.number())))
                 .toList();
@@ -215,18 +215,18 @@ final class ServedPorts {
      * A port whose address cannot be parsed is not served, so that it is never exposed on more addresses than the user
      * specified.
      */
-    static Optional<PublishedPort> published(io.stackctl.view.Frontend frontend) {
-        return published(frontend.hostAddress(), frontend.port(), frontend.protocol());
+    static Optional<PublishedPort> publishedPort(io.stackctl.view.Frontend frontend) {
+        return publishedPort(frontend.hostAddress(), frontend.port(), frontend.protocol());
     }
 
-    static Optional<PublishedPort> published(PortSpec port) {
+    static Optional<PublishedPort> publishedPort(PortSpec port) {
         return port.published()
                 .filter(number -> number > 0 && number <= 0xFFFF)
-                .flatMap(number -> published(port.hostAddress(), number, port.protocol()));
+                .flatMap(number -> publishedPort(port.hostAddress(), number, port.protocol()));
     }
 
-    private static Optional<PublishedPort> published(Optional<String> host, int number, PortSpec.Protocol transport) {
-        var address = host.flatMap(ServedPorts::literal);
+    private static Optional<PublishedPort> publishedPort(Optional<String> host, int number, PortSpec.Protocol transport) {
+        var address = host.flatMap(ServedPorts::parseAddress);
         return address.isPresent() == host.isPresent()
                 ? protocol(transport).map(protocol -> new PublishedPort(address, number, protocol))
                 : Optional.empty();
@@ -315,7 +315,7 @@ final class ServedPorts {
         };
     }
 
-    private static Optional<InetAddress> literal(String address) {
+    private static Optional<InetAddress> parseAddress(String address) {
         try {
             return Optional.of(InetAddress.ofLiteral(address));
         } catch (IllegalArgumentException e) {

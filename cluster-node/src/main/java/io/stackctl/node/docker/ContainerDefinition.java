@@ -84,13 +84,13 @@ public record ContainerDefinition(
                 current.user(),
                 current.cgroup(),
                 current.uts());
-        var joined = spec.withContainer(spec.container().withAccess(access.with(namespaces)));
+        var specWithNamespaces = spec.withContainer(spec.container().withAccess(access.with(namespaces)));
         var network = Optional.ofNullable(modes.get(SharedNamespaces.Kind.NETWORK))
                 .<Networking>map(Networking.Predefined::new);
         return new ContainerDefinition(
                 name,
                 task,
-                joined,
+                specWithNamespaces,
                 labels,
                 environment,
                 hostname,

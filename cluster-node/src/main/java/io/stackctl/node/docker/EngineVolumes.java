@@ -26,7 +26,7 @@ public interface EngineVolumes {
     }
 
     /** A container that mounts a volume. {@code running} includes paused and restarting containers. */
-    record User(String id, String name, boolean task, boolean running, boolean ended, boolean writes) {}
+    record MountingContainer(String id, String name, boolean isTask, boolean running, boolean ended, boolean readWrite) {}
 
     /** All volumes but the anonymous ones. */
     List<Volume> list() throws RuntimeFailure;
@@ -36,7 +36,7 @@ public interface EngineVolumes {
     /** Creates a local volume. An existing volume is returned unchanged. */
     Volume ensure(String name, Map<String, String> labels, Map<String, String> options) throws RuntimeFailure;
 
-    List<User> users(String name) throws RuntimeFailure;
+    List<MountingContainer> mountingContainers(String name) throws RuntimeFailure;
 
     /** The directory on the engine's host that contains the local volumes. */
     String directory() throws RuntimeFailure;

@@ -20,7 +20,7 @@ public final class RegistryLimits {
     static final int MAX_CREDENTIALS_LENGTH = 32 * 1024;
 
     /** The maximum number of entries in a node's record of which stack may use which image repository. */
-    public static final int MAX_IMAGE_USERS = 4_096;
+    public static final int MAX_IMAGE_PERMISSIONS = 4_096;
 
     /**
      * How many pulled images a node remembers. Image cleanup never removes an image that is no longer in this record.

@@ -111,7 +111,7 @@ public record ApiState(
     @Override
     public Optional<ClusterState> lastKnown(Duration wait) throws InterruptedException {
         var manager = membership.get().flatMap(Membership::manager);
-        return manager.isEmpty() ? Optional.empty() : Optional.of(manager.get().lastKnown(wait));
+        return manager.isEmpty() ? Optional.empty() : Optional.of(manager.get().lastKnownState(wait));
     }
 
     @Override

@@ -147,7 +147,7 @@ public final class RemoteEngineApi {
         return Stream.of(
                         Stream.of("localhost", "127.0.0.1", Host.name()),
                         advertised.stream(),
-                        HostAddresses.reachable().stream(),
+                        HostAddresses.reachableAddresses().stream(),
                         address.names().stream())
                 .flatMap(names -> names)
                 .filter(DockerApiAddress::isName)

@@ -118,7 +118,7 @@ public final class AgentLimits {
      * How long one pass creates missing networks before DNS and load balancing are updated. The remaining networks are
      * left for the next pass.
      */
-    public static final Duration NETWORK_SETUP_ROUND = Duration.ofSeconds(1);
+    public static final Duration NETWORK_SETUP_PASS_TIMEOUT = Duration.ofSeconds(1);
 
     /** How long a task waits for its node's DNS and load balancing. It then starts anyway, because it may not need them. */
     public static final Duration NETWORK_READY_TIMEOUT = Duration.ofSeconds(30);

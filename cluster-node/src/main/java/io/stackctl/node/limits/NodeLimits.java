@@ -16,7 +16,7 @@ public final class NodeLimits {
      * Maximum nodes whose state changes in one iteration of the control loop, so that even the largest descriptions fit
      * into one transaction.
      */
-    public static final int MAX_CHANGED_PER_TURN = 200;
+    public static final int MAX_CHANGED_PER_ITERATION = 200;
 
     /**
      * Minimum time that a new leader gives nodes to connect, however short the node-down timeout is. They must notice
@@ -48,7 +48,7 @@ public final class NodeLimits {
      * The configured node-down timeout, extended in clusters that are large enough for a longer {@link #heartbeat}
      * interval.
      */
-    public static Duration downAfter(Duration configured, int nodes) {
+    public static Duration nodeDownTimeout(Duration configured, int nodes) {
         var interval = heartbeat(nodes);
         return interval.equals(Limits.HEARTBEAT_INTERVAL)
                 ? configured

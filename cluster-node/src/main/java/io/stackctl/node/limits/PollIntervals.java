@@ -36,7 +36,7 @@ public final class PollIntervals {
     public static final Duration CHECK_DELAY_PER_NODE = Duration.ofNanos(200_000);
 
     /** How often a session that is queued to compute an update reports the delay to the control loop. */
-    public static final Duration REPORTED_DELAY = Duration.ofSeconds(2);
+    public static final Duration DELAY_REPORT_INTERVAL = Duration.ofSeconds(2);
 
     /** Maximum head start that the node of a new task gets over the nodes that will route traffic to it. */
     public static final Duration HEAD_START = Duration.ofMillis(100);

@@ -34,7 +34,7 @@ final class AutolockKeeper implements AutoCloseable {
         boolean awaitFresh() throws InterruptedException;
 
         /** Takes one of several steps to replace the data encrypted with older keys. */
-        void supersede() throws IOException, InterruptedException;
+        void supersedeOlderKeys() throws IOException, InterruptedException;
     }
 
     private final DataKeys keys;
@@ -86,7 +86,7 @@ final class AutolockKeeper implements AutoCloseable {
             }
 
             @Override
-            public void supersede() throws IOException, InterruptedException {
+            public void supersedeOlderKeys() throws IOException, InterruptedException {
                 store.supersedeOlderKeys();
             }
         };
@@ -114,7 +114,7 @@ final class AutolockKeeper implements AutoCloseable {
                 if (keys.hasOlderKeys()
                         && System.nanoTime() - lastAttemptAt >= MemberLimits.KEY_CLEANUP_INTERVAL.toNanos()) {
                     lastAttemptAt = System.nanoTime();
-                    supersede();
+                    supersedeOlderKeys();
                 }
             }
         } catch (InterruptedException _) {
@@ -158,10 +158,10 @@ final class AutolockKeeper implements AutoCloseable {
         }
     }
 
-    private void supersede() throws InterruptedException {
+    private void supersedeOlderKeys() throws InterruptedException {
         try {
             if (isResealed()) {
-                store.supersede();
+                store.supersedeOlderKeys();
             }
         } catch (IOException failure) {
             LOG.warn("cannot delete this manager's old data keys: {}", failure.getMessage());

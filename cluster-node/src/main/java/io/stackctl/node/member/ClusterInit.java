@@ -73,8 +73,8 @@ public final class ClusterInit {
             throw new IllegalStateException(config.dataDirectory() + " already contains a node identity");
         }
         try {
-            var listen = HostAddresses.listening(request.getListenAddress());
-            var address = HostAddresses.advertised(request.getAdvertiseAddress(), listen);
+            var listen = HostAddresses.resolveListenAddress(request.getListenAddress());
+            var address = HostAddresses.resolveAdvertiseAddress(request.getAdvertiseAddress(), listen);
             NodeEndpoint.checkAvailable(listen);
             return new NodeIdentity(
                     new ClusterId(ids.next()),

@@ -32,10 +32,10 @@ public final class ClusterRestore {
         this.config = config;
     }
 
-    public record Restored(NodeIdentity identity, BackupLabel label, RestoredState cluster, List<String> warnings) {}
+    public record RestoreResult(NodeIdentity identity, BackupLabel label, RestoredState cluster, List<String> warnings) {}
 
     /** The host must not belong to a cluster. A failed restore leaves nothing behind. */
-    public Restored run(Path backup, RestoreOptionsMessage options)
+    public RestoreResult run(Path backup, RestoreOptionsMessage options)
             throws StatusException, StoreException, InterruptedException {
         var listen = listen(options);
         var address = address(options, listen);
@@ -64,7 +64,7 @@ public final class ClusterRestore {
         }
     }
 
-    private static Restored prepare(
+    private static RestoreResult prepare(
             BackupFile.Content content,
             RestoreOptionsMessage options,
             PeerAddress listen,
@@ -77,11 +77,11 @@ public final class ClusterRestore {
             var cluster = RestoredState.of(
                     content.state(), requestedNode, label.manager(), address.toString(), Instant.now());
             if (recovery.isPresent()) {
-                cluster = cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keeps, Instant.now());
+                cluster = cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
             }
             var self = cluster.self();
             var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listen, address);
-            return new Restored(
+            return new RestoreResult(
                     identity,
                     label,
                     cluster,
@@ -91,7 +91,7 @@ public final class ClusterRestore {
         }
     }
 
-    private Restored write(Restored restored, Optional<RepositoryRecovery> recovery) throws StoreException {
+    private RestoreResult write(RestoreResult restored, Optional<RepositoryRecovery> recovery) throws StoreException {
         var directory = config.dataDirectory();
         // Without an identity, any existing files are left over from an incomplete attempt.
         DataFiles.wipe(directory);
@@ -127,7 +127,7 @@ public final class ClusterRestore {
 
     private static PeerAddress listen(RestoreOptionsMessage options) throws StatusException {
         try {
-            return HostAddresses.listening(options.getListenAddress());
+            return HostAddresses.resolveListenAddress(options.getListenAddress());
         } catch (HostAddresses.InvalidAddressException failure) {
             throw ClusterInit.invalid(String.valueOf(failure.getMessage()));
         }
@@ -135,7 +135,7 @@ public final class ClusterRestore {
 
     private static PeerAddress address(RestoreOptionsMessage options, PeerAddress listen) throws StatusException {
         try {
-            return HostAddresses.advertised(options.getAdvertiseAddress(), listen);
+            return HostAddresses.resolveAdvertiseAddress(options.getAdvertiseAddress(), listen);
         } catch (HostAddresses.InvalidAddressException failure) {
             throw ClusterInit.invalid(String.valueOf(failure.getMessage()));
         }

@@ -204,7 +204,7 @@ public final class CurrentMembership implements AutoCloseable {
                         fatal.exit(reason, cause);
                     }
                 });
-        apply(
+        applyInBackground(
                 "put this manager on standby",
                 () -> isCurrent(member.get()) ? Optional.of(standBy(member.get())) : membership);
     }
@@ -217,7 +217,7 @@ public final class CurrentMembership implements AutoCloseable {
         Thread.ofVirtual().name("manager-standby").start(() -> {
             try {
                 if (standby.awaitSpace(() -> isCurrent(standbyMember))) {
-                    apply("resume this manager", () -> {
+                    applyInBackground("resume this manager", () -> {
                         if (isCurrent(standbyMember)) {
                             LOG.info("the disk has space again; resuming this manager");
                             reopen(standbyMember::close, standbyMember.identity());
@@ -237,7 +237,7 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     /** Runs on a separate thread, because the membership that asks for the change must be closed first. */
-    private void apply(String action, Change<Optional<Membership>, RuntimeException> change) {
+    private void applyInBackground(String action, Change<Optional<Membership>, RuntimeException> change) {
         Thread.ofVirtual().name("membership").start(() -> {
             try {
                 var _ = exclusively(change);
@@ -327,7 +327,7 @@ public final class CurrentMembership implements AutoCloseable {
         @Override
         public void onRoleChanged(Node.Role role) {
             var name = role.name().toLowerCase(Locale.ROOT);
-            apply("switch to the " + name + " role", () -> {
+            applyInBackground("switch to the " + name + " role", () -> {
                 if (membership.isPresent()) {
                     LOG.info("this node is now a {}", name);
                     reopen(membership.get()::close, membership.get().identity());
@@ -338,7 +338,7 @@ public final class CurrentMembership implements AutoCloseable {
 
         @Override
         public void onRemoved(NodeId node) {
-            apply("shut down this node's tasks after its removal", () -> {
+            applyInBackground("shut down this node's tasks after its removal", () -> {
                 var member =
                         membership.filter(current -> current.identity().node().equals(node));
                 if (member.isPresent()) {
@@ -352,7 +352,7 @@ public final class CurrentMembership implements AutoCloseable {
 
         @Override
         public void onDuplicated(NodeId node, String reason) {
-            apply("suspend this node", () -> {
+            applyInBackground("suspend this node", () -> {
                 var member =
                         membership.filter(current -> current.identity().node().equals(node));
                 if (member.isPresent()) {

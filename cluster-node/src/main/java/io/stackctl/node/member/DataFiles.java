@@ -11,12 +11,12 @@ public final class DataFiles {
     private DataFiles() {}
 
     /** The file with the last desired node state. */
-    public static Path assignment(Path dataDirectory) {
+    public static Path desiredState(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("assignment");
     }
 
     /** The file that records how the node routes published ports. */
-    public static Path clientPath(Path dataDirectory) {
+    public static Path routingMode(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("published-ports");
     }
 

@@ -69,7 +69,7 @@ public final class Departures implements AutoCloseable {
 
     /** Returns a message if the node was removed or its cleanup is incomplete. */
     public Optional<String> problem() {
-        return former.filter(node -> node.removed() || !leftovers.isEmpty())
+        return former.filter(node -> node.wasRemoved() || !leftovers.isEmpty())
                 .map(node ->
                         node.message() + (leftovers.isEmpty() ? "" : " Cleanup is incomplete: " + text(leftovers)));
     }
@@ -86,20 +86,20 @@ public final class Departures implements AutoCloseable {
      * Removes the node's remaining resources, so that the host belongs to no cluster.
      *
      * @param grace the stop grace period for containers
-     * @param force do not fail if cleanup is incomplete; the daemon keeps retrying, or gives up if {@code repeated} is
+     * @param force do not fail if cleanup is incomplete; the daemon keeps retrying, or gives up if {@code isRetry} is
      *     also set
      * @return warnings about what was not removed
      * @throws StatusException if cleanup is incomplete
      */
-    public List<String> finish(Duration grace, boolean force, boolean repeated) throws StoreException, StatusException {
-        if (former.orElseThrow().removed()) {
+    public List<String> finish(Duration grace, boolean force, boolean isRetry) throws StoreException, StatusException {
+        if (former.orElseThrow().wasRemoved()) {
             begin(Departure.Reason.LEFT);
         }
         var node = former.orElseThrow();
         node.deleteData();
         keys.clear();
         leftovers = node.cleanUp(grace);
-        if (!leftovers.isEmpty() && !(force && repeated)) {
+        if (!leftovers.isEmpty() && !(force && isRetry)) {
             LOG.warn("cleanup after leaving the cluster is incomplete: {}", text(leftovers));
             startRetries(Limits.MAX_ENGINE_RETRY_DELAY);
             if (force) {
@@ -111,7 +111,7 @@ public final class Departures implements AutoCloseable {
         }
         var warnings = leftovers.isEmpty()
                 ? List.<String>of()
-                : List.of(text(leftovers) + ". Cleanup was skipped; finish it manually: " + node.remedy());
+                : List.of(text(leftovers) + ". Cleanup was skipped; finish it manually: " + node.manualCleanupCommand());
         end(node);
         return warnings;
     }
@@ -133,7 +133,7 @@ public final class Departures implements AutoCloseable {
         if (former.isEmpty()) {
             return;
         }
-        if (former.get().keepsLog()) {
+        if (former.get().hasProtectedRaftLog()) {
             throw DaemonRefusals.of(former.get().message());
         }
         var _ = finish(DisasterLimits.LOCKED_LEAVE_GRACE, false, true);
@@ -170,7 +170,7 @@ public final class Departures implements AutoCloseable {
             }
             var node = former.get();
             leftovers = node.cleanUp(DisasterLimits.LOCKED_LEAVE_GRACE);
-            if (leftovers.isEmpty() && !node.removed()) {
+            if (leftovers.isEmpty() && !node.wasRemoved()) {
                 node.deleteData();
                 keys.clear();
                 end(node);

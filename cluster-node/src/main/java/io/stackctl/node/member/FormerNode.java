@@ -43,13 +43,13 @@ record FormerNode(
                         new FormerNode(config, engines, departure.get(), NodeIdentity.read(config.dataDirectory())));
     }
 
-    boolean removed() {
+    boolean wasRemoved() {
         return departure.reason() == Departure.Reason.REMOVED;
     }
 
     /** Whether the node has a Raft log that its cluster may still need. Only an operator may delete it. */
-    boolean keepsLog() {
-        return removed() && Files.exists(config.dataDirectory().resolve(Membership.RAFT));
+    boolean hasProtectedRaftLog() {
+        return wasRemoved() && Files.exists(config.dataDirectory().resolve(Membership.RAFT));
     }
 
     /**
@@ -101,7 +101,7 @@ record FormerNode(
     }
 
     /** Returns the command that removes the containers manually. */
-    String remedy() {
+    String manualCleanupCommand() {
         return identity.map(
                         node -> "docker rm -f $(docker ps -aq --filter label=" + Labels.NODE + "=" + node.node() + ")")
                 .orElse("");
@@ -109,10 +109,10 @@ record FormerNode(
 
     /** Returns the message for clients that call this host. */
     String message() {
-        return removed()
+        return wasRemoved()
                 ? "This node was removed from its swarm (" + departure.at().truncatedTo(ChronoUnit.SECONDS)
                         + "), and its tasks are being shut down. "
-                        + (keepsLog()
+                        + (hasProtectedRaftLog()
                                 ? "It was a manager and still has its Raft log. Delete the log with stackctl swarm leave, then "
                                         + "rejoin with: stackctl swarm join"
                                 : "To rejoin, run: stackctl swarm join")

@@ -21,7 +21,7 @@ public record LockedNode(NodeIdentity identity, ContainerRuntime runtime, Option
         var owner = new Owner(identity.cluster(), identity.node());
         var runtime = engines.apply(owner);
         try {
-            var disk = new LocalState(DataFiles.assignment(config.dataDirectory()));
+            var disk = new LocalState(DataFiles.desiredState(config.dataDirectory()));
             var leases = Leases.open(DataFiles.lease(config.dataDirectory()));
             return new LockedNode(
                     identity, runtime, LockedLeases.start(owner, runtime, disk, leases, InstantSource.system()));

@@ -68,8 +68,8 @@ final class ManagerRole implements AutoCloseable {
         var directory = config.dataDirectory().resolve(Membership.RAFT);
         // A node without a certificate is initializing a new cluster.
         this.store = certificate.credentials().isEmpty()
-                ? RaftStore.ofFounder(directory, keys, self, peers, fatal)
-                : RaftStore.ofJoiner(directory, keys, self, peers, fatal);
+                ? RaftStore.forNewCluster(directory, keys, self, peers, fatal)
+                : RaftStore.forJoiningManager(directory, keys, self, peers, fatal);
         this.control = new ControlPlane(
                 store,
                 new Peers(self, store::quorum, peers, Optional.of(store.service())),
@@ -141,7 +141,7 @@ final class ManagerRole implements AutoCloseable {
     }
 
     /** Returns the reply to a restore once this manager is the leader and other nodes can join. */
-    RestoreClusterReply awaitRestored(ClusterRestore.Restored restored, NodeEndpoint endpoint)
+    RestoreClusterReply awaitRestored(ClusterRestore.RestoreResult restored, NodeEndpoint endpoint)
             throws StatusException, InterruptedException {
         if (!control.awaitLeading(LeaderLimits.FIRST_ELECTION_TIMEOUT)
                 || !endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION_TIMEOUT)) {

@@ -152,7 +152,7 @@ public final class Membership implements AutoCloseable {
         this.network = new NodeNetwork(
                 tunnels,
                 new Firewall(identity.node()),
-                new ClientPathFile(DataFiles.clientPath(config.dataDirectory())),
+                new ClientPathFile(DataFiles.routingMode(config.dataDirectory())),
                 dns,
                 new IngressProxy(loops, IngressSettings.standard()),
                 runtime::rank,
@@ -193,7 +193,7 @@ public final class Membership implements AutoCloseable {
                 runtime,
                 network,
                 network::dataPath,
-                new LocalState(DataFiles.assignment(config.dataDirectory())));
+                new LocalState(DataFiles.desiredState(config.dataDirectory())));
         var _ = retries.scheduleWithFixedDelay(
                 tunnels::restore,
                 PollIntervals.TUNNELS.toMillis(),
@@ -311,7 +311,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Serves an operator service on the node's port once the port is open. */
-    public void alsoServe(BindableService service) {
+    public void serveToOperators(BindableService service) {
         endpoint.serveToOperators(service);
     }
 
@@ -383,7 +383,7 @@ public final class Membership implements AutoCloseable {
     }
 
     /** Returns the reply to a restore once this manager is the leader and other nodes can join. */
-    public RestoreClusterReply awaitRestored(ClusterRestore.Restored restored)
+    public RestoreClusterReply awaitRestored(ClusterRestore.RestoreResult restored)
             throws StatusException, InterruptedException {
         return manager.orElseThrow().awaitRestored(restored, endpoint);
     }
@@ -436,7 +436,7 @@ public final class Membership implements AutoCloseable {
         worker.apply(emptyState(identity.node()), Map.of(), true);
         new NodeCleanup(runtime).await(MemberLimits.LEAVE_TIMEOUT);
         worker.close();
-        closeRest();
+        closeSharedResources();
     }
 
     private static NodePicture emptyState(NodeId node) {
@@ -454,7 +454,7 @@ public final class Membership implements AutoCloseable {
         agent.close();
         closeManager();
         worker.close();
-        closeRest();
+        closeSharedResources();
     }
 
     private void closeManager() {
@@ -463,7 +463,7 @@ public final class Membership implements AutoCloseable {
         endpoint.close();
     }
 
-    private void closeRest() {
+    private void closeSharedResources() {
         managers.close();
         retries.shutdownNow();
         network.close();

@@ -47,7 +47,7 @@ public final class MembershipReplies {
                 .build();
     }
 
-    static RestoreClusterReply restored(NodeIdentity identity, ClusterRestore.Restored restored) {
+    static RestoreClusterReply restored(NodeIdentity identity, ClusterRestore.RestoreResult restored) {
         return RestoreClusterReply.newBuilder()
                 .setNodeId(identity.node().value())
                 .setLabel(BackupMessages.label(restored.label()))

@@ -70,7 +70,7 @@ public final class SwitchedServices extends HandlerRegistry {
                 AgentsGrpc.getServiceDescriptor());
         for (ServiceDescriptor service : clusterServices) {
             for (var method : service.getMethods()) {
-                refusals.put(method.getFullMethodName(), refusing(method));
+                refusals.put(method.getFullMethodName(), rejectingDefinition(method));
             }
         }
     }
@@ -126,7 +126,7 @@ public final class SwitchedServices extends HandlerRegistry {
         return registered != null ? registered : refusals.get(name);
     }
 
-    private <Q, R> ServerMethodDefinition<Q, R> refusing(MethodDescriptor<Q, R> method) {
+    private <Q, R> ServerMethodDefinition<Q, R> rejectingDefinition(MethodDescriptor<Q, R> method) {
         ServerCallHandler<Q, R> refusal = (ServerCall<Q, R> call, Metadata _) -> {
             var trailers = new Metadata();
             // The method may have been registered since the lookup.

@@ -14,12 +14,12 @@ final class ManagerMetrics {
                 .gauge("state_revision", "Revision of the cluster state on this manager.", (double)
                         manager.state().revision().value())
                 .gauge("control_queue", "Number of messages queued for the control loop.", manager.queued())
-                .durations("control_turn_seconds", "Duration of one turn of the control loop.", manager.turns())
+                .durations("control_turn_seconds", "Duration of one turn of the control loop.", manager.iterationTimes())
                 .durations(
                         "log_write_seconds",
                         "Time until a quorum of managers has written a change to disk.",
-                        manager.writes());
-        addContainment(manager, metrics);
+                        manager.writeTimes());
+        addQuarantinesAndErrors(manager, metrics);
         // Only the leader reports cluster-wide metrics, so that summing over all managers gives the right result.
         if (manager.leading()) {
             var events = new HashMap<Labels, Long>();
@@ -30,7 +30,7 @@ final class ManagerMetrics {
         }
     }
 
-    private static void addContainment(ManagerMetricsSnapshot manager, MetricsBuilder metrics) {
+    private static void addQuarantinesAndErrors(ManagerMetricsSnapshot manager, MetricsBuilder metrics) {
         var quarantined = new HashMap<Labels, Long>();
         manager.quarantines()
                 .forEach(quarantine -> quarantined.put(

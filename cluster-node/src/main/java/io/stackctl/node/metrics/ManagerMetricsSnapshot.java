@@ -13,8 +13,8 @@ import java.util.Map;
  * @param hasLeader whether this manager knows of a leader
  * @param voters the number of voting managers
  * @param queued the number of messages queued for the control loop
- * @param turns the duration of each control loop iteration
- * @param writes the time until a quorum had each transaction on disk
+ * @param iterationTimes the duration of each control loop iteration
+ * @param writeTimes the time until a quorum had each transaction on disk
  * @param bugs how many internal errors this manager has contained
  */
 public record ManagerMetricsSnapshot(
@@ -24,8 +24,8 @@ public record ManagerMetricsSnapshot(
         boolean hasLeader,
         int voters,
         int queued,
-        DurationHistogram.Snapshot turns,
-        DurationHistogram.Snapshot writes,
+        DurationHistogram.Snapshot iterationTimes,
+        DurationHistogram.Snapshot writeTimes,
         List<Quarantine> quarantines,
         Map<Activity, Long> bugs,
         boolean safeMode) {

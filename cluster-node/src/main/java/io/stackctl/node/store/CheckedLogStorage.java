@@ -42,10 +42,10 @@ final class CheckedLogStorage implements LogStorage {
 
     @Override
     public boolean init(LogStorageOptions options) {
-        encryption.opening();
+        encryption.beforeOpen();
         opened = storage.init(options);
         if (opened) {
-            encryption.opened(storage.getFirstLogIndex());
+            encryption.afterOpen(storage.getFirstLogIndex());
         }
         return opened;
     }
@@ -98,7 +98,7 @@ final class CheckedLogStorage implements LogStorage {
     public int appendEntries(List<LogEntry> entries) {
         beforeWrite.run();
         newest = null;
-        voters.written(entries);
+        voters.onWritten(entries);
         int count = storage.appendEntries(entries);
         if (checkWrite(count == entries.size()) && !entries.isEmpty()) {
             newest = entries.getLast();

@@ -24,7 +24,7 @@ public final class DataKeys implements DataCiphers {
     private final KeyFile file;
     private KeyFile.Content content;
     private volatile List<Key> keys = List.of();
-    private Optional<UnlockKey> lock = Optional.empty();
+    private Optional<UnlockKey> activeUnlockKey = Optional.empty();
     /** Log entries up to this index may be encrypted with older keys. */
     private long lastOldKeyIndex;
 
@@ -78,14 +78,14 @@ public final class DataKeys implements DataCiphers {
         var opened = locked.open(unlockKey);
         opened.ifPresent(plainKeys -> {
             keys = plainKeys.stream().map(Key::of).toList();
-            lock = Optional.of(unlockKey);
+            activeUnlockKey = Optional.of(unlockKey);
         });
         return opened.isPresent();
     }
 
     /** Returns the unlock key that encrypts the keys on disk, or empty if they are stored in plaintext. */
     public synchronized Optional<UnlockKey> unlockKey() {
-        return lock;
+        return activeUnlockKey;
     }
 
     /**
@@ -129,7 +129,7 @@ public final class DataKeys implements DataCiphers {
     }
 
     /** Records the last index of the log that was just opened. */
-    synchronized void opened(long lastIndex) {
+    synchronized void onLogOpened(long lastIndex) {
         lastSealedIndex = Math.max(lastSealedIndex, lastIndex);
         lastOldKeyIndex = lastSealedIndex;
     }
@@ -139,7 +139,7 @@ public final class DataKeys implements DataCiphers {
      * that was stored in plaintext or under another unlock key.
      */
     public synchronized void setUnlockKey(Optional<UnlockKey> next) throws IOException {
-        if (next.equals(lock)) {
+        if (next.equals(activeUnlockKey)) {
             return;
         }
         var nextKeys = new ArrayList<Key>();
@@ -166,14 +166,14 @@ public final class DataKeys implements DataCiphers {
         if (needed || !hasOlderKeys()) {
             return false;
         }
-        replace(List.of(keys.getFirst()), lock);
+        replace(List.of(keys.getFirst()), activeUnlockKey);
         return true;
     }
 
-    private void replace(List<Key> next, Optional<UnlockKey> nextLock) throws IOException {
-        file.write(next.stream().map(Key::key).toList(), nextLock);
+    private void replace(List<Key> next, Optional<UnlockKey> nextUnlockKey) throws IOException {
+        file.write(next.stream().map(Key::key).toList(), nextUnlockKey);
         keys = List.copyOf(next);
-        lock = nextLock;
+        activeUnlockKey = nextUnlockKey;
     }
 
     /** Reloads the keys after other code has created the directory. */
@@ -189,7 +189,7 @@ public final class DataKeys implements DataCiphers {
     public synchronized void clear() {
         content = new KeyFile.Content.Missing();
         keys = List.of();
-        lock = Optional.empty();
+        activeUnlockKey = Optional.empty();
         lastOldKeyIndex = 0;
         lastSealedIndex = 0;
     }

@@ -45,13 +45,13 @@ final class IssuerSnapshots {
 
     synchronized void applied(ClusterState state) {
         desired = IssuerState.of(state, self);
-        if (!requesting && isMissing()) {
+        if (!requesting && needsSnapshot()) {
             requesting = true;
             requestSoon();
         }
     }
 
-    private boolean isMissing() {
+    private boolean needsSnapshot() {
         return desired.isPresent() && !desired.equals(committed);
     }
 
@@ -70,7 +70,7 @@ final class IssuerSnapshots {
         if (status.isOk()) {
             committed = written;
         }
-        requesting = isMissing();
+        requesting = needsSnapshot();
         if (requesting) {
             requestSoon();
         }

@@ -53,7 +53,7 @@ final class KeyFile {
         }
 
         /** The encrypted keys, each with its ID. */
-        record Locked(List<Sealed> keys) implements Content {
+        record Locked(List<EncryptedKey> keys) implements Content {
             public Locked {
                 keys = List.copyOf(keys);
             }
@@ -75,7 +75,7 @@ final class KeyFile {
     }
 
     /** One encrypted key. */
-    record Sealed(String id, Bytes sealed) {}
+    record EncryptedKey(String id, Bytes sealed) {}
 
     private static byte[] context(String id) {
         var name = id.getBytes(StandardCharsets.US_ASCII);
@@ -117,9 +117,9 @@ final class KeyFile {
             throw damaged();
         }
         if (lines.get(1).equals(LOCKED)) {
-            var sealed = new ArrayList<Sealed>();
+            var sealed = new ArrayList<EncryptedKey>();
             for (var key : fields) {
-                sealed.add(new Sealed(key[1], bytes(key[2])));
+                sealed.add(new EncryptedKey(key[1], bytes(key[2])));
             }
             return new Content.Locked(sealed);
         }
@@ -156,10 +156,10 @@ final class KeyFile {
     }
 
     /** Replaces the file atomically, and returns once the new keys are on disk. */
-    void write(List<Bytes> keys, Optional<UnlockKey> lock) throws IOException {
+    void write(List<Bytes> keys, Optional<UnlockKey> lockingKey) throws IOException {
         var text = new StringBuilder(FORMAT_PREFIX + CURRENT_FORMAT + "\n");
-        text.append(lock.isPresent() ? LOCKED : UNLOCKED).append('\n');
-        var cipher = lock.map(key -> new DataCipher(key.key().toArray()));
+        text.append(lockingKey.isPresent() ? LOCKED : UNLOCKED).append('\n');
+        var cipher = lockingKey.map(key -> new DataCipher(key.key().toArray()));
         for (var key : keys) {
             var id = id(key);
             var written =

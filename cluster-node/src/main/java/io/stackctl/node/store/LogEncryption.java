@@ -43,12 +43,12 @@ final class LogEncryption implements LogEntryCodecFactory {
      * reads them at the next start, when their key may be gone. They can be ignored, because the snapshot has their
      * contents.
      */
-    void opening() {
+    void beforeOpen() {
         lastWithoutKey = 0;
     }
 
     /** Called once the storage is open. From {@code firstIndex} on, every entry must have a known key. */
-    void opened(long firstIndex) {
+    void afterOpen(long firstIndex) {
         long last = lastWithoutKey;
         lastWithoutKey = NOT_OPENING;
         if (last >= firstIndex) {

@@ -26,9 +26,9 @@ final class RaftDirectory implements AutoCloseable {
     private final Path directory;
     private final FileChannel lockFile;
     private final DataKeys keys;
-    private final Identity identity;
+    private final RaftDirectoryIdentity identity;
 
-    private RaftDirectory(Path directory, FileChannel lockFile, Identity identity, DataKeys keys) {
+    private RaftDirectory(Path directory, FileChannel lockFile, RaftDirectoryIdentity identity, DataKeys keys) {
         this.directory = directory;
         this.lockFile = lockFile;
         this.identity = identity;
@@ -44,7 +44,7 @@ final class RaftDirectory implements AutoCloseable {
             DurableFiles.createPrivateDirectory(directory);
             var lockFile = lock(directory);
             try {
-                var identity = Identity.of(directory.resolve("identity"), self);
+                var identity = RaftDirectoryIdentity.of(directory.resolve("identity"), self);
                 keys.ensureKey(identity.wasOpened());
                 var data = new RaftDirectory(directory, lockFile, identity, keys);
                 if (identity.isOutdated()) {

@@ -45,14 +45,14 @@ public final class RaftStore implements Store {
     private final Settings settings;
     private final FatalExit fatal;
     private final Optional<DataKeys> keys;
-    private volatile @Nullable Running running;
+    private volatile @Nullable RunningState running;
     private volatile @Nullable Thread tuning;
     /** Kept after the store is closed, so that a late reader never sees a state older than the one it waited for. */
     private volatile @Nullable ClusterStateMachine stateMachine;
 
     /**
      * @param directory this voter's data directory; created at the first start and locked by one process at a time
-     * @param founders the voters of a new cluster, including this one; empty for a joining manager. Ignored once a log
+     * @param initialVoters the voters of a new cluster, including this one; empty for a joining manager. Ignored once a log
      *     exists
      * @param channels the channels to the other managers
      * @param sync what is synced to disk before it is acknowledged; everything, except in tests that validate the
@@ -62,23 +62,23 @@ public final class RaftStore implements Store {
     record Settings(
             Path directory,
             Peer self,
-            List<Peer> founders,
+            List<Peer> initialVoters,
             PeerChannels channels,
             SnapshotRule snapshots,
             Sync sync,
             Runnable beforeWrite) {
         Settings {
-            founders = List.copyOf(founders);
+            initialVoters = List.copyOf(initialVoters);
         }
 
         Settings(
                 Path directory,
                 Peer self,
-                List<Peer> founders,
+                List<Peer> initialVoters,
                 PeerChannels channels,
                 SnapshotRule snapshots,
                 Sync sync) {
-            this(directory, self, founders, channels, snapshots, sync, () -> {});
+            this(directory, self, initialVoters, channels, snapshots, sync, () -> {});
         }
     }
 
@@ -89,7 +89,7 @@ public final class RaftStore implements Store {
     }
 
     /** The resources that exist between start and close. */
-    private record Running(
+    private record RunningState(
             RaftDirectory directory,
             Node node,
             ClusterStateMachine stateMachine,
@@ -124,14 +124,14 @@ public final class RaftStore implements Store {
     }
 
     /** Returns the store of the manager that creates, or created, the cluster. */
-    public static RaftStore ofFounder(
+    public static RaftStore forNewCluster(
             Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
         var settings = new Settings(directory, self, List.of(self), channels, SnapshotRule.DEFAULT, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }
 
     /** Returns the store of a manager that joins, or joined, a cluster. It waits until the leader makes it a voter. */
-    public static RaftStore ofJoiner(Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
+    public static RaftStore forJoiningManager(Path directory, DataKeys keys, Peer self, PeerChannels channels, FatalExit fatal) {
         var settings = new Settings(directory, self, List.of(), channels, SnapshotRule.DEFAULT, Sync.ALL);
         return new RaftStore(settings, Optional.of(keys), fatal);
     }
@@ -167,7 +167,7 @@ public final class RaftStore implements Store {
                 done -> Optional.ofNullable(running).ifPresent(current -> current.node.snapshot(done)));
         var created = new ClusterStateMachine(
                 listener, fatalErrors, space, new SnapshotFile(headerCodec), settings.snapshots, raft);
-        running = new Running(directory, node, created, headerCodec, storage, settings.channels, fatalErrors);
+        running = new RunningState(directory, node, created, headerCodec, storage, settings.channels, fatalErrors);
         stateMachine = created;
         initialize(
                 node,
@@ -177,8 +177,8 @@ public final class RaftStore implements Store {
                 () -> LogDiagnosis.of(directory, space));
         try {
             checkVoter(node, directory);
-            directory.keys().opened(storage.lastIndex());
-            if (!settings.founders.isEmpty()) {
+            directory.keys().onLogOpened(storage.lastIndex());
+            if (!settings.initialVoters.isEmpty()) {
                 directory.markOpened();
             }
             fatalErrors.markStarted();
@@ -219,7 +219,7 @@ public final class RaftStore implements Store {
             fatalErrors.report(new StoreException("cannot start Raft: " + failed, failed));
         }
         running = null;
-        storage.abandon();
+        storage.closeAfterFailedStart();
         throw fatalErrors.first().orElseGet(diagnosis);
     }
 
@@ -242,7 +242,7 @@ public final class RaftStore implements Store {
         // Snapshots are triggered by the amount written, never by time.
         options.setSnapshotIntervalSecs(0);
         options.setInitialConf(
-                new Configuration(settings.founders.stream().map(Peer::id).toList()));
+                new Configuration(settings.initialVoters.stream().map(Peer::id).toList()));
         options.setFsm(stateMachine);
         options.setServiceFactory(storage);
         options.setLogUri(directory.logDirectory().toString());
@@ -275,7 +275,7 @@ public final class RaftStore implements Store {
         };
     }
 
-    private static ProposalOutcome propose(Running current, TransactionDryRun.Passed passed, long term)
+    private static ProposalOutcome propose(RunningState current, TransactionDryRun.Passed passed, long term)
             throws InterruptedException {
         var proposal = new Proposal(passed);
         var task = new Task(ByteBuffer.wrap(passed.entry().toArray()), proposal);
@@ -286,11 +286,11 @@ public final class RaftStore implements Store {
 
     /** Returns the voters and leader; empty before the log is open and after the store is closed. */
     public Optional<Quorum> quorum() {
-        return initialized().map(Running::voters);
+        return initialized().map(RunningState::voters);
     }
 
-    private Optional<Running> initialized() {
-        return Optional.ofNullable(running).filter(Running::initialized);
+    private Optional<RunningState> initialized() {
+        return Optional.ofNullable(running).filter(RunningState::initialized);
     }
 
     /** Returns the gRPC service that other managers call. It is served for as long as they may reach this manager. */
@@ -300,7 +300,7 @@ public final class RaftStore implements Store {
                 settings.self.toString(),
                 () -> initialized()
                         .filter(current -> current.fatalErrors.first().isEmpty())
-                        .map(Running::backend));
+                        .map(RunningState::backend));
     }
 
     /**
@@ -334,7 +334,7 @@ public final class RaftStore implements Store {
         return current != null && takeSnapshot(current);
     }
 
-    private static boolean takeSnapshot(Running current) throws InterruptedException {
+    private static boolean takeSnapshot(RunningState current) throws InterruptedException {
         var result = new CompletableFuture<Status>();
         current.node.snapshot(result::complete);
         try {
@@ -347,7 +347,7 @@ public final class RaftStore implements Store {
         }
     }
 
-    private static boolean dropOlderKeys(Running current) throws IOException {
+    private static boolean dropOlderKeys(RunningState current) throws IOException {
         boolean dropped = current.directory
                 .keys()
                 .dropOlderKeys(current.storage.firstIndex(), current.directory.snapshotKeyIds());
@@ -371,7 +371,7 @@ public final class RaftStore implements Store {
     }
 
     /** Transfers leadership, so that the other managers need not wait for the election timeout. */
-    private static void transferLeadership(Running current) {
+    private static void transferLeadership(RunningState current) {
         if (current.stateMachine.leaderTerm() == ClusterStateMachine.NOT_LEADING
                 || current.voters().voters().size() < 2) {
             return;

@@ -60,7 +60,7 @@ final class SnapshotFile {
      * Binds the parts only to the format, because the rest of the header is re-encrypted when the file goes to another
      * manager.
      */
-    private static StateParts parts(SnapshotHeader.Sealed sealed) {
+    private static StateParts parts(SnapshotHeader.HeaderAndCipher sealed) {
         var format = Bytes.of(Arrays.copyOf(sealed.header().toArray(), Short.BYTES));
         return new StateParts(sealed.bodyCipher(), format);
     }

@@ -36,22 +36,22 @@ final class SnapshotHeader implements SnapshotTransit {
     }
 
     /** A header and the cipher for the rest of its file. */
-    record Sealed(Bytes header, DataCipher bodyCipher) {}
+    record HeaderAndCipher(Bytes header, DataCipher bodyCipher) {}
 
     /** Creates the header for a new file whose contents have the given format. */
-    Sealed create(int format) {
+    HeaderAndCipher create(int format) {
         var key = new byte[DataCipher.KEY_BYTES];
         new SecureRandom().nextBytes(key);
-        return new Sealed(Bytes.of(header((short) format, key)), new DataCipher(key));
+        return new HeaderAndCipher(Bytes.of(header((short) format, key)), new DataCipher(key));
     }
 
-    Sealed open(byte[] header) throws DecodeException {
+    HeaderAndCipher open(byte[] header) throws DecodeException {
         LogFormat.check(Short.toUnsignedInt(ByteBuffer.wrap(header).getShort()), "the file");
         if (managerKeys.byId(keyId(header)).isEmpty()) {
             throw new DecodeException("it was encrypted with a key that is not in the key file");
         }
         var key = key(header).orElseThrow(() -> new DecodeException("its header is damaged"));
-        return new Sealed(Bytes.of(header), new DataCipher(key));
+        return new HeaderAndCipher(Bytes.of(header), new DataCipher(key));
     }
 
     private Optional<byte[]> key(byte[] header) {

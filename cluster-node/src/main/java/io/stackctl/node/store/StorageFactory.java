@@ -42,7 +42,7 @@ final class StorageFactory implements JRaftServiceFactory {
      * Closes the log of a Raft node that failed to start. Such a node must not be shut down, because it would wait
      * forever for components that it never created.
      */
-    void abandon() {
+    void closeAfterFailedStart() {
         if (log != null) {
             log.shutdown();
         }

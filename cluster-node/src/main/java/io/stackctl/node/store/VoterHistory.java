@@ -23,15 +23,15 @@ final class VoterHistory {
      */
     private record VoterConfig(long index, boolean completesChange, Set<PeerId> peers, Set<PeerId> before) {}
 
-    synchronized void written(List<LogEntry> entries) {
+    synchronized void onWritten(List<LogEntry> entries) {
         for (var entry : entries) {
             if (entry.getType() == EntryType.ENTRY_TYPE_CONFIGURATION) {
-                written(entry);
+                onWritten(entry);
             }
         }
     }
 
-    private void written(LogEntry entry) {
+    private void onWritten(LogEntry entry) {
         var old = Optional.ofNullable(entry.getOldPeers()).orElse(List.of());
         var before = new HashSet<>(old);
         newest.ifPresent(earlier -> before.addAll(all(earlier)));

@@ -103,10 +103,10 @@ final class Admission {
     }
 
     private Caller node(Subject subject, ClusterState current, String host) throws StatusException {
-        boolean forwards = access == Access.OPERATOR && subject.role() == Node.Role.MANAGER;
+        boolean isForwardedCall = access == Access.OPERATOR && subject.role() == Node.Role.MANAGER;
         var node = current.nodes()
                 .get(subject.node())
-                .orElseThrow(() -> forwards
+                .orElseThrow(() -> isForwardedCall
                         ? Removal.refusalOfForwardedCall(subject.node(), current)
                         : Removal.refusal(subject.node(), current));
         boolean manager = subject.role() == Node.Role.MANAGER && node.role() == Node.Role.MANAGER;

@@ -112,7 +112,7 @@ public final class ExternalAuthority implements Issuer {
     }
 
     @Override
-    public String issue(byte[] request, CertificateHolder holder, Duration life, Instant now) throws TrustException {
+    public String issue(byte[] request, CertificateHolder holder, Duration validity, Instant now) throws TrustException {
         Authority.verifiedPublicKey(request);
         var body = JSON.createObjectNode();
         holder.hosts().forEach(body.putArray("hosts")::add);

@@ -30,12 +30,12 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     private final Map<SocketAddress, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
     /** Used only on the listening socket's event loop. */
-    private final Deque<Waiting> waiting = new ArrayDeque<>();
+    private final Deque<QueuedConnection> waiting = new ArrayDeque<>();
 
     private int usedSlots;
 
     /** {@code queuedAt} is a {@link System#nanoTime} value. */
-    private record Waiting(Channel connection, long queuedAt) {
+    private record QueuedConnection(Channel connection, long queuedAt) {
         /** The connection has no event loop yet, which an ordinary close requires. */
         void drop() {
             connection.unsafe().closeForcibly();
@@ -64,7 +64,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     @Override
     public void channelRead(ChannelHandlerContext context, Object message) {
         if (message instanceof Channel connection) {
-            waiting.addLast(new Waiting(connection, System.nanoTime()));
+            waiting.addLast(new QueuedConnection(connection, System.nanoTime()));
             admit(context);
         } else {
             context.fireChannelRead(message);
@@ -73,7 +73,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
 
     @Override
     public void handlerRemoved(ChannelHandlerContext context) {
-        waiting.forEach(Waiting::drop);
+        waiting.forEach(QueuedConnection::drop);
         waiting.clear();
     }
 

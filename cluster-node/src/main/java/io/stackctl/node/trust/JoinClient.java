@@ -66,7 +66,7 @@ public final class JoinClient {
      * @param managers the managers' addresses
      * @param warning reports clock skew
      */
-    public record Joined(NodeCredentials credentials, List<PeerAddress> managers, Optional<String> warning) {}
+    public record JoinOutcome(NodeCredentials credentials, List<PeerAddress> managers, Optional<String> warning) {}
 
     /**
      * Joins through any manager that responds. Retries for a while if the manager is busy, or if there is no leader,
@@ -74,7 +74,7 @@ public final class JoinClient {
      *
      * @throws TrustException if no manager responds or the request is rejected
      */
-    public Joined join(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
+    public JoinOutcome join(JoinParameters parameters, List<PeerAddress> managers) throws TrustException {
         long deadline = System.nanoTime() + TrustLimits.JOIN_TIMEOUT.toNanos();
         int resets = 0;
         while (true) {
@@ -141,7 +141,7 @@ public final class JoinClient {
     }
 
     private sealed interface JoinResponse {
-        record Done(Joined joined) implements JoinResponse {}
+        record Done(JoinOutcome joined) implements JoinResponse {}
 
         record Redirect(PeerAddress leader) implements JoinResponse {}
 
@@ -171,7 +171,7 @@ public final class JoinClient {
             var issued = issue(parameters, manager, root, request);
             var credentials = NodeCredentials.of(request.withCertificate(issued.getCertificates()), issued.getRoot());
             return new JoinResponse.Done(
-                    new Joined(credentials, addresses(issued.getManagersList()), root.skew.warning()));
+                    new JoinOutcome(credentials, addresses(issued.getManagersList()), root.skew.warning()));
         } catch (StatusRuntimeException failure) {
             var leader = leader(failure);
             if (leader.isPresent()) {

@@ -222,12 +222,12 @@ class LocalStateTest {
     void thePrecedenceOfTheLastChangeHoldsAfterARestart() throws IOException {
         var states = history(SMALL, 1);
         write(states.subList(0, 1));
-        assertThat(disk.advance(10_000_000)).isTrue();
+        assertThat(disk.acceptPrecedence(10_000_000)).isTrue();
         write(states.subList(1, 2));
 
         var next = new LocalState(file);
         assertThat(next.read(NODE)).isPresent();
 
-        assertThat(next.advance(9_999_999)).isFalse();
+        assertThat(next.acceptPrecedence(9_999_999)).isFalse();
     }
 }

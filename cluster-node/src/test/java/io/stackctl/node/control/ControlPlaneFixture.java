@@ -264,7 +264,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
                 .forEach(task -> next(state, task)
                         .ifPresent(phase -> statuses.put(task.key(), Status.of(phase, state.at(), "reported"))));
         if (!statuses.isEmpty()) {
-            loop.post(new Message.Reported(NODE, statuses, () -> {}));
+            loop.post(new Message.StatusesReported(NODE, statuses, () -> {}));
         }
         loop.post(new Message.RevisionApplied(NODE, state::revision));
     }

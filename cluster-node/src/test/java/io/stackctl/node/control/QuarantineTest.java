@@ -216,7 +216,7 @@ final class QuarantineTest {
     @Test
     void anUnexpectedBugFailsATest() throws Exception {
         var strict = new ControlPlaneFixture();
-        strict.loop().quarantines().record(Activity.RECONCILE, "a test", Bug.described("planted"));
+        strict.loop().quarantines().record(Activity.RECONCILE, "a test", Bug.withoutException("planted"));
 
         assertThatThrownBy(strict::close).isInstanceOf(AssertionError.class);
     }

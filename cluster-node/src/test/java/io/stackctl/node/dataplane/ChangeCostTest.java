@@ -8,7 +8,7 @@ import io.stackctl.cluster.Serving;
 import io.stackctl.fixtures.LargeCluster;
 import io.stackctl.fixtures.node.AllocatedBytes;
 import io.stackctl.node.dataplane.rules.Forwarding;
-import io.stackctl.node.dataplane.rules.GuestNetwork;
+import io.stackctl.node.dataplane.rules.EngineSubnet;
 import io.stackctl.node.dataplane.tunnel.Inet;
 import io.stackctl.spec.Immutable;
 import io.stackctl.view.NodePicture;
@@ -46,7 +46,7 @@ class ChangeCostTest {
                 .isEmpty();
         var served = new ServedPorts(LocalPortFilter.apply(nodeState)).rules(Set.of(), true, Forwarding.ALL);
         assertThat(new FirewallRuleBuilder(nodeState, clients.next(nodeState).hosts())
-                        .ipv4(Immutable.sorted(List.<GuestNetwork>of()), 0, served, Forwarding.ALL)
+                        .ipv4(Immutable.sorted(List.<EngineSubnet>of()), 0, served, Forwarding.ALL)
                         .bridges())
                 .hasSize(1);
     }

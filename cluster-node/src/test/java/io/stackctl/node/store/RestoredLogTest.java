@@ -23,7 +23,7 @@ class RestoredLogTest {
     private Path directory;
 
     private RaftStore store(Recorder recorder, Peer self) throws StoreException {
-        return RaftStore.ofFounder(
+        return RaftStore.forNewCluster(
                 directory.resolve("raft"), DataKeys.load(directory.resolve("raft")), self, PeerChannels.NONE, recorder);
     }
 

@@ -26,21 +26,21 @@ class VoterHistoryTest {
 
     @Test
     void aVoterThatIsRemovedCountsUntilTheLastHalfOfTheChangeIsCommitted() {
-        history.written(List.of(entry(1, List.of(M1, M2, M3), List.of())));
+        history.onWritten(List.of(entry(1, List.of(M1, M2, M3), List.of())));
         assertThat(history.possibleVoters(1).orElseThrow()).containsExactlyInAnyOrder(M1, M2, M3);
 
-        history.written(List.of(entry(7, List.of(M1, M2), List.of(M1, M2, M3))));
+        history.onWritten(List.of(entry(7, List.of(M1, M2), List.of(M1, M2, M3))));
         assertThat(history.possibleVoters(6).orElseThrow()).contains(M3);
         assertThat(history.possibleVoters(7).orElseThrow()).contains(M3);
 
-        history.written(List.of(entry(8, List.of(M1, M2), List.of())));
+        history.onWritten(List.of(entry(8, List.of(M1, M2), List.of())));
         assertThat(history.possibleVoters(7).orElseThrow()).contains(M3);
         assertThat(history.possibleVoters(8).orElseThrow()).containsExactlyInAnyOrder(M1, M2);
     }
 
     @Test
     void nothingIsKnownOfAPartOfTheLogThatWasCutOff() {
-        history.written(List.of(entry(5, List.of(M1), List.of())));
+        history.onWritten(List.of(entry(5, List.of(M1), List.of())));
         history.truncateAfter(4);
         assertThat(history.possibleVoters(9)).isEmpty();
     }

@@ -68,7 +68,7 @@ public final class ArchiveConfigs {
     }
 
     /** Whether the stored image holds an archive's contents, rather than a container image for an engine to load. */
-    public static boolean holdsFiles(String reference) {
+    public static boolean isArchiveImage(String reference) {
         return reference.startsWith(IMAGE_PREFIX);
     }
 
@@ -92,7 +92,7 @@ public final class ArchiveConfigs {
     }
 
     /** Whether {@code mounting} has a project's volume where {@code copying} has a writable copy. */
-    public static boolean hasVolumeAtCopy(ContainerSpec mounting, ContainerSpec copying) {
+    public static boolean mountsVolumeOverWritableCopy(ContainerSpec mounting, ContainerSpec copying) {
         return projectVolumes(mounting).stream().anyMatch(volume -> hasWritableCopy(copying, volume.target()));
     }
 
@@ -110,7 +110,7 @@ public final class ArchiveConfigs {
     }
 
     /** Whether the container needs {@link #SYNC_FORMAT}. Its references need not be pinned yet. */
-    public static boolean needsSync(ContainerSpec container) {
+    public static boolean needsSyncFormat(ContainerSpec container) {
         return projectVolumes(container).stream()
                 .anyMatch(volume -> volume.subpath().isPresent()
                         || container.configs().stream()

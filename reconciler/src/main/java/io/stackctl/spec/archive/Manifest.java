@@ -91,9 +91,9 @@ public record Manifest(List<ArchiveEntry> entries) {
         var directories = new TreeSet<String>();
         long bytes = 0;
         for (var entry : entries) {
-            boolean placed =
+            boolean hasValidPath =
                     paths.isEmpty() ? entry.path().equals(ArchiveEntry.ROOT) : hasParentIn(directories, entry.path());
-            if (!placed || !paths.add(entry.path())) {
+            if (!hasValidPath || !paths.add(entry.path())) {
                 throw new InvalidArchive(
                         "the entry " + entry.path() + " is repeated or outside the archive's directories");
             }

@@ -52,7 +52,7 @@ public final class Colocation {
     }
 
     /** Returns the spec with exactly these peers, given by their names within the stack. */
-    public static ServiceSpec with(ServiceSpec spec, Collection<String> peers) {
+    public static ServiceSpec withPeers(ServiceSpec spec, Collection<String> peers) {
         var labels = new TreeMap<>(spec.labels());
         labels.put(LABEL, String.join(",", new TreeSet<>(peers)));
         return spec.withLabels(labels);
@@ -70,7 +70,7 @@ public final class Colocation {
         };
         return Optional.of(path)
                 .filter(source -> source.startsWith("/") && !DockerSocket.isEnginePath(source))
-                .map(AnonymousVolumes::clean)
+                .map(AnonymousVolumes::normalizePath)
                 .filter(clean -> !(clean.equals("/") && mount.readOnly()))
                 .filter(clean -> ON_EVERY_NODE.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));
     }

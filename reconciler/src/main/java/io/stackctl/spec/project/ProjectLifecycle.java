@@ -26,7 +26,7 @@ public final class ProjectLifecycle {
     private ProjectLifecycle() {}
 
     /** Returns the stack with all of its services marked. */
-    public static StackSpec marked(StackSpec stack) {
+    public static StackSpec withLifecycleLabel(StackSpec stack) {
         var awaited = new TreeSet<String>();
         stack.services().stream()
                 .flatMap(service -> service.dependencies().stream())
@@ -36,12 +36,12 @@ public final class ProjectLifecycle {
                     }
                 }));
         return stack.withServices(stack.services().stream()
-                .map(service -> marked(service, awaited.contains(service.name())))
+                .map(service -> withLifecycleLabel(service, awaited.contains(service.name())))
                 .toList());
     }
 
     /** {@code awaited}: whether another service waits for this one to complete. */
-    public static ServiceSpec marked(ServiceSpec spec, boolean awaited) {
+    public static ServiceSpec withLifecycleLabel(ServiceSpec spec, boolean awaited) {
         var labels = new TreeMap<>(spec.labels());
         labels.put(LABEL, awaited && spec.restart().condition() != Restart.Condition.ANY ? ONE_SHOT : SERVICE);
         return spec.withLabels(labels);
@@ -82,7 +82,7 @@ public final class ProjectLifecycle {
     }
 
     /** Returns a task's spec with the service's current mark and restart policy, both of which change in place. */
-    public static ServiceSpec updated(ServiceSpec task, ServiceSpec service) {
+    public static ServiceSpec withCurrentLifecycle(ServiceSpec task, ServiceSpec service) {
         if (!applies(task) && !applies(service)) {
             return task;
         }

@@ -154,18 +154,18 @@ public final class StoredArchive {
 
     /** Returns the contents of all files, in the order of the manifest. */
     InputStream open(Layers stored) {
-        return new JoinedStreams(layers.size(), index -> ciphered(groups.get(index), stored.open(layers.get(index))));
+        return new ConcatenatedInputStream(layers.size(), index -> applyCipher(groups.get(index), stored.open(layers.get(index))));
     }
 
     private static InputStream encrypted(List<ArchiveEntry.Regular> files, Sources sources) {
-        return ciphered(
+        return applyCipher(
                 files,
-                new JoinedStreams(
+                new ConcatenatedInputStream(
                         files.size(), index -> new VerifiedContent(sources.open(files.get(index)), files.get(index))));
     }
 
     /** Encryption and decryption are the same operation. */
-    private static InputStream ciphered(List<ArchiveEntry.Regular> files, InputStream source) {
+    private static InputStream applyCipher(List<ArchiveEntry.Regular> files, InputStream source) {
         var cipher = cipher(files);
         return new FilterInputStream(source) {
             @Override

@@ -41,12 +41,12 @@ final class BindClassifier {
      * What earlier deploys did with a path that already has a volume.
      *
      * @param volumeRoot the path that the volume stands for: the classified path, or a directory that contains it
-     * @param bound whether the compose file binds the classified path itself
+     * @param boundDirectly whether the compose file binds the classified path itself
      * @param synced whether the volume currently receives project files
-     * @param mounted whether tasks currently mount the classified path from that volume
-     * @param used whether tasks currently mount any part of that volume
+     * @param pathMounted whether tasks currently mount the classified path from that volume
+     * @param volumeInUse whether tasks currently mount any part of that volume
      */
-    record History(BindSource volumeRoot, boolean bound, boolean synced, boolean mounted, boolean used) {}
+    record History(BindSource volumeRoot, boolean boundDirectly, boolean synced, boolean pathMounted, boolean volumeInUse) {}
 
     /**
      * Decides only which files are sent to the volume that already holds the path. Call this too for a path before the
@@ -59,7 +59,7 @@ final class BindClassifier {
                     "`" + source.name() + "` is a file here, but an earlier deploy made it a volume",
                     "bind the file with `x-bind: upload`, or delete the volume with `stackctl volume rm`");
         }
-        var choice = source.choice().filter(value -> history.bound() || value.equals("data"));
+        var choice = source.choice().filter(value -> history.boundDirectly() || value.equals("data"));
         var outcome = choice.isPresent()
                 ? classifyExplicit(source, choice.get())
                 : classifyExisting(source, history, isVolumeRoot);
@@ -76,7 +76,7 @@ final class BindClassifier {
             boolean needed = !source.isCreatedIfMissing() || PathHints.isNamedLikeFile(source.path());
             if (needed
                     && !isVolumeRoot
-                    && !history.mounted()
+                    && !history.pathMounted()
                     && !inData
                     && !isMissingOrEmpty(history.volumeRoot().path())) {
                 throw missing(source);
@@ -89,8 +89,8 @@ final class BindClassifier {
         }
         // After `rm`, nothing records that the path was an upload, so files that would not be synced to the volume
         // become an upload again.
-        boolean readOnlyPart = !isVolumeRoot && !source.writable() && !history.mounted();
-        if (readOnlyPart && !directory && (!inData || !history.used())) {
+        boolean readOnlyPart = !isVolumeRoot && !source.writable() && !history.pathMounted();
+        if (readOnlyPart && !directory && (!inData || !history.volumeInUse())) {
             return upload(source);
         }
         boolean ignored = isIgnored(source, git);
@@ -98,7 +98,7 @@ final class BindClassifier {
         if (inData
                 || (directory && (ignored || (tree.isEmpty() && !tree.ignored().isEmpty())))) {
             boolean hasFiles = readOnlyPart && !isMissingOrEmpty(source.path());
-            if (hasFiles && !history.used()) {
+            if (hasFiles && !history.volumeInUse()) {
                 return upload(source);
             }
             if (hasFiles && !inData) {
@@ -115,7 +115,7 @@ final class BindClassifier {
             return history.synced() ? Outcome.Volume.with(tree) : new Outcome.Volume("empty here");
         }
         var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
-        if (warning.isPresent() && isVolumeRoot && history.synced() && history.bound()) {
+        if (warning.isPresent() && isVolumeRoot && history.synced() && history.boundDirectly()) {
             throw BindProblem.ambiguous(source.name(), warning.get(), true);
         }
         return warning.isPresent() || !canSync
@@ -274,13 +274,13 @@ final class BindClassifier {
         return tree.isEmpty() && !tree.ignored().isEmpty() ? scan(source, git, false) : tree;
     }
 
-    private BoundTree scan(BindSource source, WorkTree git, boolean ignoring) throws BindProblem {
+    private BoundTree scan(BindSource source, WorkTree git, boolean skipIgnored) throws BindProblem {
         // A path outside the project is allowed if the compose file names it, but not if a symlink in the project
         // merely points to it.
         var allowedRoots = source.path().startsWith(project.root())
                 ? List.of(project.root())
                 : List.of(project.root(), realPath(source.path()));
-        Predicate<Path> ignores = ignoring ? git::ignores : _ -> false;
+        Predicate<Path> ignores = skipIgnored ? git::ignores : _ -> false;
         var inner = volumes.stream()
                 .filter(volume -> !realPath(source.path()).startsWith(volume))
                 .toList();

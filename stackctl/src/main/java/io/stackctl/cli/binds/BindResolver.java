@@ -18,7 +18,7 @@ final class BindResolver {
     private final BindClassifier classifier;
 
     /** The paths that already have a volume. */
-    private final TreeMap<Path, BindSource> stored = new TreeMap<>();
+    private final TreeMap<Path, BindSource> existingVolumes = new TreeMap<>();
 
     /**
      * A path and its outcome.
@@ -40,16 +40,16 @@ final class BindResolver {
         this.paths = paths;
         this.names = names;
         this.deployed = deployed;
-        this.classifier = new BindClassifier(project, deployed.keepsWrites());
+        this.classifier = new BindClassifier(project, deployed.supportsSync());
     }
 
     SortedMap<Path, Resolved> resolve(List<BindSource> bound, Diagnostics.Collector diagnostics) {
         for (var name : deployed.pathsWithVolume(
                 names, bound.stream().map(BindSource::name).toList())) {
-            paths.named(name, bound).ifPresent(source -> stored.put(source.path(), source));
+            paths.named(name, bound).ifPresent(source -> existingVolumes.put(source.path(), source));
         }
         var all = new TreeMap<Path, BindSource>(Comparator.reverseOrder());
-        for (var volume : stored.values()) {
+        for (var volume : existingVolumes.values()) {
             bound.stream()
                     .filter(outer -> outer.origin() != Origin.ABSOLUTE && outer.contains(volume))
                     .max(Comparator.comparing(BindSource::path))
@@ -65,8 +65,8 @@ final class BindResolver {
                 diagnostics.add(problem.at(source.span()));
             }
         }
-        if (deployed.keepsWrites()) {
-            List.copyOf(resolved.values()).forEach(bind -> nest(bind, resolved));
+        if (deployed.supportsSync()) {
+            List.copyOf(resolved.values()).forEach(bind -> shareOuterVolume(bind, resolved));
         }
         return resolved;
     }
@@ -90,10 +90,10 @@ final class BindResolver {
         if (bound
                 && inferred
                 && deployed.isUploaded(config)
-                && (!deployed.keepsWrites() || (!source.writable() && !deployed.hasWritableCopies(config)))) {
+                && (!deployed.supportsSync() || (!source.writable() && !deployed.hasWritableCopies(config)))) {
             return new Resolved(source, classifier.upload(source), source);
         }
-        var volumeRoot = stored.values().stream()
+        var volumeRoot = existingVolumes.values().stream()
                 .filter(volume ->
                         source.origin() != Origin.ABSOLUTE && source.path().startsWith(volume.path()))
                 .max(Comparator.comparing(BindSource::path));
@@ -102,8 +102,8 @@ final class BindResolver {
         }
         var volume = volumeRoot.get();
         var subpath = volume.path().relativize(source.path()).toString();
-        if (!subpath.isEmpty() && !deployed.keepsWrites()) {
-            return withoutSubpath(source, volume);
+        if (!subpath.isEmpty() && !deployed.supportsSync()) {
+            return resolveWithoutSubpathSupport(source, volume);
         }
         var history = new BindClassifier.History(
                 volume,
@@ -119,7 +119,7 @@ final class BindResolver {
      * An older cluster cannot mount part of a volume, and a separate volume for the path would hide the data that the
      * outer volume has there.
      */
-    private Resolved withoutSubpath(BindSource source, BindSource volume) throws BindProblem {
+    private Resolved resolveWithoutSubpathSupport(BindSource source, BindSource volume) throws BindProblem {
         var outcome = classifier.classify(source);
         if (outcome instanceof Outcome.Volume) {
             throw BindProblem.invalid(
@@ -134,13 +134,13 @@ final class BindResolver {
      * A new writable path with project files shares the volume of a directory that contains it. A new data directory
      * keeps its own volume, which the engine initializes from the image. Call this for outer directories first.
      */
-    private void nest(Resolved bind, SortedMap<Path, Resolved> resolved) {
+    private void shareOuterVolume(Resolved bind, SortedMap<Path, Resolved> resolved) {
         var source = bind.source();
         var files =
                 bind.outcome() instanceof Outcome.Upload(var tree) && source.writable() && !source.hasChoice("upload")
                         ? Optional.of(tree)
                         : bind.syncedFiles();
-        if (files.isPresent() && !stored.containsKey(bind.volumeRoot().path())) {
+        if (files.isPresent() && !existingVolumes.containsKey(bind.volumeRoot().path())) {
             resolved.values().stream()
                     .filter(outer -> outer.outcome() instanceof Outcome.Volume
                             && outer.source().contains(source))
@@ -165,7 +165,7 @@ final class BindResolver {
             var name = names.volume(source);
             if (!bound.contains(source) && !deployed.isMounted(name)) {
                 // Without running services, either volume may have the path's current data.
-                stored.values().stream()
+                existingVolumes.values().stream()
                         .filter(outer -> outer.contains(source))
                         .max(Comparator.comparing(BindSource::path))
                         .ifPresent(outer -> warnings.add("volume " + name + " is mounted at " + source.name()
@@ -178,6 +178,6 @@ final class BindResolver {
     }
 
     boolean hasVolume(BindSource source) {
-        return stored.containsKey(source.path());
+        return existingVolumes.containsKey(source.path());
     }
 }

@@ -63,7 +63,7 @@ final class BoundTree {
     record Rules(List<Path> allowedRoots, Predicate<Path> ignores, Predicate<Path> tracks, Collection<Path> volumes) {}
 
     /** A packed tree. */
-    record Archive(ContentVersion version, Bytes content, Optional<LargeUpload> large) {}
+    record Archive(ContentVersion version, Bytes content, Optional<LargeUpload> largeUpload) {}
 
     private BoundTree(BindSource source, Rules rules) {
         this.source = source;

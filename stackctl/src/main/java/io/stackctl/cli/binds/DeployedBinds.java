@@ -17,9 +17,9 @@ import java.util.stream.Stream;
  *
  * @param volumes the labels of each volume in the cluster, by name; they are empty if its node is down
  * @param services the stack's current services
- * @param keepsWrites whether every manager supports {@link ArchiveConfigs#SYNC_FORMAT}
+ * @param supportsSync whether every manager supports {@link ArchiveConfigs#SYNC_FORMAT}
  */
-public record DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean keepsWrites) {
+public record DeployedBinds(Map<String, Map<String, String>> volumes, List<ServiceSpec> services, boolean supportsSync) {
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
 
     /**

@@ -36,20 +36,20 @@ public final class ProjectBinds {
     private final Diagnostics.Collector diagnostics = new Diagnostics.Collector();
     private final TreeMap<Path, Resolved> resolved = new TreeMap<>();
     private final TreeMap<String, Bytes> archives = new TreeMap<>();
-    private final List<LargeUpload> large = new ArrayList<>();
+    private final List<LargeUpload> largeUploads = new ArrayList<>();
 
     /**
      * The result.
      *
      * @param stack empty if there are errors
      * @param archives the contents of the configs that were added to the stack, by name
-     * @param large the uploads whose contents must be sent before the deploy
+     * @param largeUploads the uploads whose contents must be sent before the deploy
      * @param listing a line for each bind and each warning, for the plan
      */
     public record Result(
             Optional<StackSpec> stack,
             SortedMap<String, Bytes> archives,
-            List<LargeUpload> large,
+            List<LargeUpload> largeUploads,
             List<String> listing,
             Diagnostics diagnostics) {}
 
@@ -106,7 +106,7 @@ public final class ProjectBinds {
         }
         var mountPoints = new TreeMap<Path, Map<String, Boolean>>();
         var binds = stack.services().stream()
-                .map(spec -> new ServiceBinds(spec, declared(spec), paths, resolved, names, syncedOwners))
+                .map(spec -> new ServiceBinds(spec, declaredMounts(spec), paths, resolved, names, syncedOwners))
                 .toList();
         binds.forEach(ServiceBinds::claimSyncedFiles);
         var services =
@@ -115,7 +115,7 @@ public final class ProjectBinds {
         return new Result(
                 Optional.of(rewritten).filter(_ -> !diagnostics.hasErrors()),
                 archives,
-                List.copyOf(large),
+                List.copyOf(largeUploads),
                 listing(resolver.warnings(resolved, bound)),
                 diagnostics.toDiagnostics());
     }
@@ -144,7 +144,7 @@ public final class ProjectBinds {
                 .ifPresent(problem -> diagnostics.add(problem.at(source.span())));
     }
 
-    private List<Mount> declared(ServiceSpec spec) {
+    private List<Mount> declaredMounts(ServiceSpec spec) {
         var service = file.services().get(spec.name().substring(stack.name().length() + 1));
         return service == null ? List.of() : service.mounts();
     }
@@ -152,7 +152,7 @@ public final class ProjectBinds {
     private List<ConfigSpec> configs(Map<Path, Map<String, Boolean>> mountPoints) {
         var configs = new ArrayList<>(stack.configs());
         var packed = new TreeSet<Path>();
-        var uploads = new StackArchives(deployed.keepsWrites());
+        var uploads = new StackArchives(deployed.supportsSync());
         for (var bind : resolved.values()) {
             var tree = files(bind);
             if (tree.isPresent()
@@ -198,9 +198,9 @@ public final class ProjectBinds {
         return name;
     }
 
-    private ConfigSpec config(String name, StackArchives.Packed packed) {
+    private ConfigSpec config(String name, StackArchives.PackedUpload packed) {
         archives.put(name, packed.archive().content());
-        packed.archive().large().ifPresent(large::add);
+        packed.archive().largeUpload().ifPresent(largeUploads::add);
         return new ConfigSpec(
                 name,
                 new TreeMap<>(Map.of(
@@ -227,7 +227,7 @@ public final class ProjectBinds {
                 }
             }
         });
-        large.forEach(upload -> lines.add(TerminalText.singleLine("Large upload " + upload.name()
+        largeUploads.forEach(upload -> lines.add(TerminalText.singleLine("Large upload " + upload.name()
                 + ": stored encrypted with the cluster's images, which `cluster backup` omits")));
         warnings.forEach(warning -> lines.add(TerminalText.singleLine("WARNING: " + warning)));
         return lines;

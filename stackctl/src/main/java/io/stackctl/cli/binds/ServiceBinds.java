@@ -22,7 +22,7 @@ import java.util.TreeMap;
 /** Replaces the binds of one service with their outcomes. */
 final class ServiceBinds {
     private final ServiceSpec spec;
-    private final List<Mount> declared;
+    private final List<Mount> declaredMounts;
     private final BindSources paths;
     private final SortedMap<Path, Resolved> resolved;
     private final BindNames names;
@@ -36,17 +36,17 @@ final class ServiceBinds {
     /** The owner of the project's files in each volume that has any, by the volume's path. All services must agree on it. */
     private final Map<Path, String> syncedOwners;
 
-    /** {@code declared} are the service's mounts in the compose file. */
+    /** {@code declaredMounts} are the service's mounts in the compose file. */
     ServiceBinds(
             ServiceSpec spec,
-            List<Mount> declared,
+            List<Mount> declaredMounts,
             BindSources paths,
             SortedMap<Path, Resolved> resolved,
             BindNames names,
             Map<Path, String> syncedOwners) {
         this.syncedOwners = syncedOwners;
         this.spec = spec;
-        this.declared = declared;
+        this.declaredMounts = declaredMounts;
         this.paths = paths;
         this.resolved = resolved;
         this.names = names;
@@ -225,7 +225,7 @@ final class ServiceBinds {
     }
 
     private String owner(MountSpec mount) {
-        return declared.stream()
+        return declaredMounts.stream()
                 .filter(other -> other.target().equals(mount.target()))
                 .flatMap(other -> other.project().flatMap(Mount.ProjectBind::owner).stream())
                 .map(Located::value)

@@ -8,40 +8,40 @@ import java.util.TreeMap;
 
 /** Packs the uploads of a stack. While they exceed what one deploy can carry, the largest moves to the image store. */
 final class StackArchives {
-    private final boolean mayStore;
-    private final SortedMap<String, Packed> packed = new TreeMap<>();
+    private final boolean supportsLargeUploads;
+    private final SortedMap<String, PackedUpload> packed = new TreeMap<>();
 
     /** The archive of a bound path, and what is needed to pack it again. */
-    record Packed(BindSource source, BoundTree tree, Map<String, Boolean> mountPoints, BoundTree.Archive archive) {}
+    record PackedUpload(BindSource source, BoundTree tree, Map<String, Boolean> mountPoints, BoundTree.Archive archive) {}
 
-    /** {@code mayStore}: whether every manager supports large uploads. */
-    StackArchives(boolean mayStore) {
-        this.mayStore = mayStore;
+    /** {@code supportsLargeUploads}: whether every manager supports large uploads. */
+    StackArchives(boolean supportsLargeUploads) {
+        this.supportsLargeUploads = supportsLargeUploads;
     }
 
     /** By the name of the config. */
-    SortedMap<String, Packed> all() {
+    SortedMap<String, PackedUpload> all() {
         return packed;
     }
 
     void add(String config, BindSource source, BoundTree tree, Map<String, Boolean> mountPoints) throws BindProblem {
         if (tree.bytes() > ArchiveLimits.UNPACKED_BYTES) {
-            requireStore("`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB");
-            packed.put(config, new Packed(source, tree, mountPoints, tree.packLarge(mountPoints)));
+            requireLargeUploads("`" + source.name() + "` is larger than " + (ArchiveLimits.UNPACKED_BYTES >> 20) + " MiB");
+            packed.put(config, new PackedUpload(source, tree, mountPoints, tree.packLarge(mountPoints)));
         } else {
-            packed.put(config, new Packed(source, tree, mountPoints, tree.pack(mountPoints)));
+            packed.put(config, new PackedUpload(source, tree, mountPoints, tree.pack(mountPoints)));
         }
         var limit = " are larger than " + (ArchiveLimits.STACK_BYTES >> 20) + " MiB";
         while (packed.values().stream().mapToLong(StackArchives::size).sum() > ArchiveLimits.STACK_BYTES) {
-            requireStore("with `" + source.name() + "`, the uploaded files" + limit + " after compression");
+            requireLargeUploads("with `" + source.name() + "`, the uploaded files" + limit + " after compression");
             var largest = packed.entrySet().stream()
-                    .filter(entry -> entry.getValue().archive().large().isEmpty())
+                    .filter(entry -> entry.getValue().archive().largeUpload().isEmpty())
                     .max(Comparator.comparingLong(entry -> size(entry.getValue())))
                     .orElseThrow(() -> BindProblem.invalid(
                             "with `" + source.name() + "`, the lists of the uploaded files" + limit,
                             BoundTree.TOO_LARGE_HINT));
             var previous = largest.getValue();
-            largest.setValue(new Packed(
+            largest.setValue(new PackedUpload(
                     previous.source(),
                     previous.tree(),
                     previous.mountPoints(),
@@ -49,12 +49,12 @@ final class StackArchives {
         }
     }
 
-    private static long size(Packed upload) {
+    private static long size(PackedUpload upload) {
         return upload.archive().content().size();
     }
 
-    private void requireStore(String problem) throws BindProblem {
-        if (!mayStore) {
+    private void requireLargeUploads(String problem) throws BindProblem {
+        if (!supportsLargeUploads) {
             throw BindProblem.invalid(problem, "upgrade every manager, or " + BoundTree.TOO_LARGE_HINT);
         }
     }

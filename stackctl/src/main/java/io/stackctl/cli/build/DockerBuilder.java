@@ -240,7 +240,7 @@ final class DockerBuilder {
             throw failure(target, verb, "cannot run docker; install the Docker CLI on this host");
         }
         try {
-            Thread.ofVirtual().name("dockerfile").start(() -> feed(process, input));
+            Thread.ofVirtual().name("dockerfile").start(() -> writeInput(process, input));
             var tail = forward(process.getInputStream());
             int code = process.waitFor();
             if (code != 0) {
@@ -254,7 +254,7 @@ final class DockerBuilder {
         }
     }
 
-    private static void feed(Process process, String input) {
+    private static void writeInput(Process process, String input) {
         try (var stream = process.getOutputStream()) {
             stream.write(input.getBytes(StandardCharsets.UTF_8));
         } catch (IOException _) {

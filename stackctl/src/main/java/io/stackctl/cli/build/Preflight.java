@@ -29,7 +29,7 @@ final class Preflight {
         this.deploying = deploying;
     }
 
-    List<ServiceSpec> deployed(Requests.Deploy request) throws ClusterException, InterruptedException {
+    List<ServiceSpec> deployedServices(Requests.Deploy request) throws ClusterException, InterruptedException {
         return client.services(Optional.of(request.stack().name()), List.of()).services().stream()
                 .map(ServiceState::spec)
                 .toList();
@@ -41,14 +41,14 @@ final class Preflight {
      * @param pending the platforms of each image whose identity is not known yet
      * @return the plan, if the managers provided one
      */
-    Optional<Responses.Preview> beforeBuilds(Requests.Deploy request, Map<String, List<Platform>> pending)
+    Optional<Responses.Preview> checkBeforeBuilds(Requests.Deploy request, Map<String, List<Platform>> pending)
             throws ClusterException, InterruptedException {
         var changed = withAssumedImages(request, pending, List.of());
         try {
             return check(changed);
         } catch (ClusterException refused) {
             // Some rules apply only to services that change.
-            var unchanged = withAssumedImages(request, pending, deployed(request));
+            var unchanged = withAssumedImages(request, pending, deployedServices(request));
             if (unchanged.stack().equals(changed.stack())) {
                 throw refused;
             }
@@ -57,7 +57,7 @@ final class Preflight {
         }
     }
 
-    /** Whether the result of {@link #beforeBuilds} also holds for images that have changed. */
+    /** Whether the result of {@link #checkBeforeBuilds} also holds for images that have changed. */
     boolean isConclusive() {
         return conclusive;
     }
@@ -67,11 +67,11 @@ final class Preflight {
      * placeholder ID, which counts as a changed image.
      */
     private static Requests.Deploy withAssumedImages(
-            Requests.Deploy request, Map<String, List<Platform>> pending, List<ServiceSpec> deployed) {
+            Requests.Deploy request, Map<String, List<Platform>> pending, List<ServiceSpec> deployedServices) {
         var services = request.stack().services().stream()
                 .map(service -> Optional.ofNullable(
                                 pending.get(service.container().image()))
-                        .map(platforms -> withAssumedImages(service, platforms, deployed))
+                        .map(platforms -> withAssumedImages(service, platforms, deployedServices))
                         .orElse(service))
                 .toList();
         var assumed = request.withStack(request.stack().withServices(services));
@@ -80,8 +80,8 @@ final class Preflight {
     }
 
     private static ServiceSpec withAssumedImages(
-            ServiceSpec service, List<Platform> platforms, List<ServiceSpec> deployed) {
-        return deployed.stream()
+            ServiceSpec service, List<Platform> platforms, List<ServiceSpec> deployedServices) {
+        return deployedServices.stream()
                 .filter(live -> live.name().equals(service.name()))
                 .filter(live -> live.container().image().contains("@"))
                 .filter(live -> Set.copyOf(live.placement().imagePlatforms()).equals(Set.copyOf(platforms)))

@@ -71,7 +71,7 @@ public final class ProjectImages {
             return request;
         }
         var preflight = new Preflight(client, delivery != Delivery.NONE);
-        var plan = preflight.beforeBuilds(request, pending);
+        var plan = preflight.checkBeforeBuilds(request, pending);
 
         var uploads = new ArrayList<Upload>();
         targets.stream()
@@ -79,25 +79,25 @@ public final class ProjectImages {
                 .forEach(target -> uploads.add(new Upload(target.image(), target.localNames(), NodePlatforms.ANY)));
         var reasons = new TreeMap<String, String>();
         local.neverInRegistry().keySet().forEach(image -> reasons.put(image, ""));
-        if (plan.isPresent() && !plan.get().unchecked().isEmpty()) {
-            reasons.putAll(local.unresolvable(plan.get(), preflight.deployed(request), this::printNotice));
+        if (plan.isPresent() && !plan.get().uncheckedServices().isEmpty()) {
+            reasons.putAll(local.unresolvable(plan.get(), preflight.deployedServices(request), this::printNotice));
         }
         reasons.forEach((image, reason) -> {
             printNotice("Image " + image + " is taken from the local Docker Engine, because the nodes cannot pull it"
                     + (reason.isEmpty() ? "" : ": " + reason));
             uploads.add(new Upload(image, List.of(image), platforms));
         });
-        boolean sends = delivery != Delivery.NONE && (uploadsFiles || !uploads.isEmpty());
-        if (sends) {
-            client.images().requireUploads(request.stack().name());
+        boolean shouldUpload = delivery != Delivery.NONE && (uploadsFiles || !uploads.isEmpty());
+        if (shouldUpload) {
+            client.images().checkUploadAllowed(request.stack().name());
         }
 
         var built = targets.isEmpty() ? request : build(file, targets, request);
-        if (sends && !(preflight.isConclusive() && request.settings().plan().isEmpty())) {
+        if (shouldUpload && !(preflight.isConclusive() && request.settings().plan().isEmpty())) {
             var _ = preflight.check(pinned(built, uploads, false));
         }
         // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
-        return pinned(built, uploads, sends);
+        return pinned(built, uploads, shouldUpload);
     }
 
     /** An image of the user's engine, as {@link ImagePush} takes it. */

@@ -100,7 +100,7 @@ public final class BackupClient {
                 .setMode(BackupCodec.toMessage(mode))
                 .setReplace(replace);
         defaultPolicy.ifPresent(request::setDefaultPolicy);
-        var _ = result(streams().addBackupRepository(request.build()), progress).orElseThrow(BackupClient::unconfirmed);
+        var _ = result(streamingStub().addBackupRepository(request.build()), progress).orElseThrow(BackupClient::unconfirmedError);
     }
 
     /** An absent setting keeps its value. An empty string removes the default policy. */
@@ -111,7 +111,7 @@ public final class BackupClient {
                 .setName(name);
         mode.ifPresent(other -> request.setMode(BackupCodec.toMessage(other)));
         defaultPolicy.ifPresent(request::setDefaultPolicy);
-        Calls.retried(() -> stub().updateBackupRepository(request.build()));
+        Calls.withRetries(() -> stub().updateBackupRepository(request.build()));
     }
 
     public void removeRepository(String name) throws ClusterException, InterruptedException {
@@ -119,11 +119,11 @@ public final class BackupClient {
                 .setRequestId(UUID.randomUUID().toString())
                 .setName(name)
                 .build();
-        Calls.retried(() -> stub().removeBackupRepository(request));
+        Calls.withRetries(() -> stub().removeBackupRepository(request));
     }
 
     public BackupOverview describe() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = stub().describeBackups(DescribeBackupsRequest.getDefaultInstance());
             var repositories = new ArrayList<BackupRepository>();
             for (var message : reply.getRepositoriesList()) {
@@ -158,7 +158,7 @@ public final class BackupClient {
     /** Oldest first. {@code warnings} receives a warning for each repository that could not be read. */
     public List<BackupSnapshot> list(Selector selector, Consumer<String> warnings)
             throws ClusterException, InterruptedException {
-        var call = streams().listBackups(selector.toMessage());
+        var call = streamingStub().listBackups(selector.toMessage());
         try {
             var snapshots = new ArrayList<BackupSnapshot>();
             for (var part = call.read(); part != null; part = call.read()) {
@@ -185,13 +185,13 @@ public final class BackupClient {
                 .setTarget(target)
                 .setRepository(repository)
                 .setClusterState(true);
-        return result(streams().createBackup(request.build()), progress).orElseThrow(BackupClient::unconfirmed);
+        return result(streamingStub().createBackup(request.build()), progress).orElseThrow(BackupClient::unconfirmedError);
     }
 
     /** Returns the backup's ID, or empty if the stack has nothing to save. */
     public Optional<String> createIfAny(String stack, Progress progress) throws ClusterException, InterruptedException {
         return result(
-                streams()
+                streamingStub()
                         .createBackup(CreateBackupRequest.newBuilder()
                                 .setTarget(stack)
                                 .setIfAny(true)
@@ -200,7 +200,7 @@ public final class BackupClient {
     }
 
     public void verify(Selector selector, Progress progress) throws ClusterException, InterruptedException {
-        VolumeClient.streamProgress(streams().verifyBackup(selector.toMessage()), progress);
+        VolumeClient.streamProgress(streamingStub().verifyBackup(selector.toMessage()), progress);
     }
 
     /** A dry run reports one step for each volume. */
@@ -212,7 +212,7 @@ public final class BackupClient {
                 .setAsStack(restore.asStack())
                 .setDetach(restore.detach())
                 .setDryRun(dryRun);
-        VolumeClient.streamProgress(streams().restoreBackup(request.build()), progress);
+        VolumeClient.streamProgress(streamingStub().restoreBackup(request.build()), progress);
     }
 
     public void cancelRestore(String target) throws ClusterException, InterruptedException {
@@ -220,18 +220,18 @@ public final class BackupClient {
                 .setRequestId(UUID.randomUUID().toString())
                 .setTarget(target)
                 .build();
-        Calls.retried(() -> stub().cancelRestore(request));
+        Calls.withRetries(() -> stub().cancelRestore(request));
     }
 
     /** The dump is complete and verified when this method returns. */
     public void export(Selector selector, OutputStream dump, Progress progress)
             throws ClusterException, IOException, InterruptedException {
-        VolumeClient.download(streams().exportDump(selector.toMessage()), dump, progress);
+        VolumeClient.download(streamingStub().exportDump(selector.toMessage()), dump, progress);
     }
 
     public void prune(String repository, Progress progress) throws ClusterException, InterruptedException {
         VolumeClient.streamProgress(
-                streams()
+                streamingStub()
                         .pruneBackups(PruneBackupsRequest.newBuilder()
                                 .setRepository(repository)
                                 .build()),
@@ -246,12 +246,12 @@ public final class BackupClient {
         return committed.stream().findFirst();
     }
 
-    private static ClusterException unconfirmed() {
+    private static ClusterException unconfirmedError() {
         return new ClusterException(
                 Reason.OTHER, "the manager did not confirm the request; check its log for the cause");
     }
 
-    private BackupsGrpc.BackupsBlockingV2Stub streams() {
+    private BackupsGrpc.BackupsBlockingV2Stub streamingStub() {
         return BackupsGrpc.newBlockingV2Stub(channel);
     }
 

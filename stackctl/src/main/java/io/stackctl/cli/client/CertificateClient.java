@@ -34,7 +34,7 @@ public final class CertificateClient {
     }
 
     /** An issued certificate and its key, as the text of one file. */
-    public record Issued(Trust.Client client, String cluster, String text) {
+    public record IssuedCertificate(Trust.Client client, String cluster, String text) {
         /** Splits the certificate into the files that Docker clients read. */
         public DockerFiles dockerFiles() {
             var certificate = new StringBuilder();
@@ -79,29 +79,29 @@ public final class CertificateClient {
                     .build();
         }
 
-        Issued issued(IssueClientCertificateReply reply) throws DecodeException {
+        IssuedCertificate issued(IssueClientCertificateReply reply) throws DecodeException {
             return CertificateClient.issued(key, reply);
         }
     }
 
-    static Issued issued(ClientKey key, IssueClientCertificateReply reply) throws DecodeException {
+    static IssuedCertificate issued(ClientKey key, IssueClientCertificateReply reply) throws DecodeException {
         var client = TrustCodec.client(reply.getClient());
         var heading = "Client certificate " + client.name() + " (" + client.id() + ") of swarm "
                 + reply.getClusterId() + ", valid until " + client.expires()
                 + (client.grant().isAdmin()
                         ? ". This file grants full control of the swarm: protect it like a root SSH key."
                         : ". It was issued with " + client.grant().text() + ": protect it like a password.");
-        return new Issued(
+        return new IssuedCertificate(
                 client,
                 reply.getClusterId(),
                 ClientCertificate.text(heading, key, reply.getCertificates(), reply.getRoots()));
     }
 
-    public Issued issue(String name, Duration lifetime) throws ClusterException, InterruptedException {
+    public IssuedCertificate issue(String name, Duration lifetime) throws ClusterException, InterruptedException {
         return issue(new CertificateRequest(name, lifetime));
     }
 
-    public Issued issue(String name, Duration lifetime, Grant grant) throws ClusterException, InterruptedException {
+    public IssuedCertificate issue(String name, Duration lifetime, Grant grant) throws ClusterException, InterruptedException {
         if (grant.isAdmin()) {
             return issue(name, lifetime);
         }
@@ -109,17 +109,17 @@ public final class CertificateClient {
         var request = options.message().toBuilder()
                 .setGrant(TrustCodec.toMessage(grant))
                 .build();
-        return Calls.retried(() -> options.issued(control().issueScopedClientCertificate(request)));
+        return Calls.withRetries(() -> options.issued(control().issueScopedClientCertificate(request)));
     }
 
-    public Issued issue(CertificateRequest options) throws ClusterException, InterruptedException {
+    public IssuedCertificate issue(CertificateRequest options) throws ClusterException, InterruptedException {
         var request = options.message();
-        return Calls.retried(() -> options.issued(control().issueClientCertificate(request)));
+        return Calls.withRetries(() -> options.issued(control().issueClientCertificate(request)));
     }
 
     /** Lists the valid certificates. */
     public List<Trust.Client> list() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> read(control()
+        return Calls.withRetries(() -> read(control()
                 .listClientCertificates(ListClientCertificatesRequest.getDefaultInstance())
                 .getClientsList()));
     }
@@ -133,24 +133,24 @@ public final class CertificateClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovedContent> revoke(List<String> namesOrIds)
+    public List<Responses.RemovalResult> revoke(List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)
                 .build();
-        return ResponseMessages.removals(Calls.retried(() -> control().revokeClientCertificates(request)));
+        return ResponseMessages.removals(Calls.withRetries(() -> control().revokeClientCertificates(request)));
     }
 
     /** Replaces the grant of certificates. Returns one result per name. */
-    public List<Responses.RemovedContent> update(List<String> namesOrIds, Grant grant)
+    public List<Responses.RemovalResult> update(List<String> namesOrIds, Grant grant)
             throws ClusterException, InterruptedException {
         var request = UpdateClientCertificatesRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)
                 .setGrant(TrustCodec.toMessage(grant))
                 .build();
-        return ResponseMessages.removals(Calls.retried(() -> control().updateClientCertificates(request)));
+        return ResponseMessages.removals(Calls.withRetries(() -> control().updateClientCertificates(request)));
     }
 
     private ControlGrpc.ControlBlockingStub control() {

@@ -68,7 +68,7 @@ public final class ClusterClient implements AutoCloseable {
 
     /** Connects to a daemon, or fails immediately with the reason. */
     public static ClusterClient connect(HostAddress host) throws ClusterException, InterruptedException {
-        return open(host).guarded();
+        return open(host).withOlderClusterGuard();
     }
 
     private static ClusterClient open(HostAddress host) throws ClusterException, InterruptedException {
@@ -120,7 +120,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Returns a client that rejects a request if an older manager would ignore part of it. */
-    public ClusterClient guarded() {
+    public ClusterClient withOlderClusterGuard() {
         return new ClusterClient(connection, ClientInterceptors.intercept(channel, new OlderClusterGuard()), onClose);
     }
 
@@ -130,7 +130,7 @@ public final class ClusterClient implements AutoCloseable {
      *
      * @param notices receives one notice of how old the data is
      */
-    public ClusterClient stale(Consumer<String> notices) {
+    public ClusterClient withStaleReads(Consumer<String> notices) {
         return new ClusterClient(
                 connection, ClientInterceptors.intercept(connection, new StaleReads(notices)), onClose);
     }
@@ -166,7 +166,7 @@ public final class ClusterClient implements AutoCloseable {
         return StackLock.acquire(ControlGrpc.newBlockingV2Stub(channel), request, timeout, onWait);
     }
 
-    public Responses.Deployed deploy(Requests.Deploy deploy, StackLock lock)
+    public Responses.DeployResult deploy(Requests.Deploy deploy, StackLock lock)
             throws ClusterException, InterruptedException {
         var request = RequestMessages.deploy(newRequestId(), deploy).toBuilder();
         var stored = StoredArchives.unchanged(deploy.stack(), revisions());
@@ -174,7 +174,7 @@ public final class ClusterClient implements AutoCloseable {
                 .filter(content -> !stored.contains(content.getName()))
                 .toList();
         request.clearConfigContents().addAllConfigContents(missing);
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var control = control(Limits.DEPLOY_TIMEOUT);
             var message = request.setLockToken(lock.token()).build();
             return ResponseMessages.deployed(
@@ -187,14 +187,14 @@ public final class ClusterClient implements AutoCloseable {
         var request = RequestMessages.deploy(newRequestId(), deploy).toBuilder()
                 .setTakesWarnings(true)
                 .build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.preview(control(Limits.DEPLOY_TIMEOUT).planStack(request)));
     }
 
     /**
      * Rolls back a stack. {@code to} is a retained revision, or 0 for the most recent earlier revision that converged.
      */
-    public Responses.Deployed rollback(
+    public Responses.DeployResult rollback(
             String stack, long to, String author, String message, boolean allowPending, StackLock lock)
             throws ClusterException, InterruptedException {
         var request = RollbackStackRequest.newBuilder()
@@ -204,7 +204,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setAllowPending(allowPending)
                 .setAuthor(author)
                 .setMessage(message);
-        return Calls.retried(() -> ResponseMessages.deployed(control(Limits.CALL_TIMEOUT)
+        return Calls.withRetries(() -> ResponseMessages.deployed(control(Limits.CALL_TIMEOUT)
                 .rollbackStack(request.setLockToken(lock.token()).build())));
     }
 
@@ -217,49 +217,49 @@ public final class ClusterClient implements AutoCloseable {
                 .setRequestId(newRequestId())
                 .addAllNames(names)
                 .setDryRun(true);
-        Calls.retried(() -> control(Limits.CALL_TIMEOUT)
+        Calls.withRetries(() -> control(Limits.CALL_TIMEOUT)
                 .removeStacks(request.setLockToken(lock.token()).build()));
     }
 
-    public Responses.Removed removeStacks(List<String> names, StackLock lock)
+    public Responses.RemoveStacksResult removeStacks(List<String> names, StackLock lock)
             throws ClusterException, InterruptedException {
         var request =
                 RemoveStacksRequest.newBuilder().setRequestId(newRequestId()).addAllNames(names);
-        return Calls.retried(() -> ResponseMessages.removed(control(Limits.CALL_TIMEOUT)
+        return Calls.withRetries(() -> ResponseMessages.removed(control(Limits.CALL_TIMEOUT)
                 .removeStacks(request.setLockToken(lock.token()).build())));
     }
 
-    public Responses.ServiceChanged createService(Requests.Service service)
+    public Responses.ServiceChangeResult createService(Requests.Service service)
             throws ClusterException, InterruptedException {
         var request = RequestMessages.create(newRequestId(), service);
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.service(control(Limits.DEPLOY_TIMEOUT).createService(request)));
     }
 
     /** Updates a service. {@code basedOn} is the service as it was when its spec was edited. */
-    public Responses.ServiceChanged updateService(Service basedOn, Requests.Service service)
+    public Responses.ServiceChangeResult updateService(Service basedOn, Requests.Service service)
             throws ClusterException, InterruptedException {
         var request = RequestMessages.update(newRequestId(), basedOn, service);
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.service(control(Limits.DEPLOY_TIMEOUT).updateService(request)));
     }
 
     /** Rolls a service back to its previous spec. */
-    public Responses.ServiceChanged rollbackService(String nameOrId) throws ClusterException, InterruptedException {
+    public Responses.ServiceChangeResult rollbackService(String nameOrId) throws ClusterException, InterruptedException {
         var request = RollbackServiceRequest.newBuilder()
                 .setRequestId(newRequestId())
                 .setNameOrId(nameOrId)
                 .build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.service(control(Limits.CALL_TIMEOUT).rollbackService(request)));
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovedContent> removeServices(List<String> namesOrIds)
+    public List<Responses.RemovalResult> removeServices(List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
         return ResponseMessages.removals(
-                Calls.retried(() -> control(Limits.CALL_TIMEOUT).removeServices(request)));
+                Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).removeServices(request)));
     }
 
     /** Watches one service, by ID, until the feed is closed. */
@@ -282,7 +282,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     public List<Responses.StackSummary> stacks() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> ResponseMessages.stacks(
+        return Calls.withRetries(() -> ResponseMessages.stacks(
                 control(Limits.CALL_TIMEOUT).listStacks(ListStacksRequest.getDefaultInstance())));
     }
 
@@ -296,7 +296,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setStack(stack.orElse(""))
                 .addAllNamesOrIds(namesOrIds)
                 .build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.services(control(Limits.CALL_TIMEOUT).listServices(request)));
     }
 
@@ -310,7 +310,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setStack(stack.orElse(""))
                 .addAllServices(services)
                 .build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.tasks(control(Limits.CALL_TIMEOUT).listTasks(request)));
     }
 
@@ -320,7 +320,7 @@ public final class ClusterClient implements AutoCloseable {
                 .addServices(service)
                 .setExplainPlacement(true)
                 .build();
-        return Calls.retried(() -> control(Limits.CALL_TIMEOUT).listTasks(request).getRejectionsList().stream()
+        return Calls.withRetries(() -> control(Limits.CALL_TIMEOUT).listTasks(request).getRejectionsList().stream()
                 .map(rejection -> new Capacity.NodeReason(new NodeId(rejection.getNodeId()), rejection.getReason()))
                 .toList());
     }
@@ -328,7 +328,7 @@ public final class ClusterClient implements AutoCloseable {
     /** Lists the tasks on the nodes with the given IDs. */
     public Responses.Tasks tasksOn(List<String> nodes) throws ClusterException, InterruptedException {
         var request = ListTasksRequest.newBuilder().addAllNodes(nodes).build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.tasks(control(Limits.CALL_TIMEOUT).listTasks(request)));
     }
 
@@ -342,7 +342,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     private Responses.Nodes nodes(ListNodesRequest request) throws ClusterException, InterruptedException {
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = control(Limits.CALL_TIMEOUT).listNodes(request);
             return new Responses.Nodes(
                     ResponseMessages.nodes(reply.getNodesList()),
@@ -357,7 +357,7 @@ public final class ClusterClient implements AutoCloseable {
     /** Creates a secret or config and returns its ID. */
     public String create(ContentKind kind, Requests.Content content) throws ClusterException, InterruptedException {
         var request = RequestMessages.content(newRequestId(), content);
-        return Calls.retried(() -> switch (kind) {
+        return Calls.withRetries(() -> switch (kind) {
             case SECRET -> control(Limits.CALL_TIMEOUT).createSecret(request).getId();
             case CONFIG -> control(Limits.CALL_TIMEOUT).createConfig(request).getId();
         });
@@ -368,7 +368,7 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request =
                 ListContentsRequest.newBuilder().addAllNamesOrIds(namesOrIds).build();
-        return Calls.retried(() -> ResponseMessages.contents(
+        return Calls.withRetries(() -> ResponseMessages.contents(
                 switch (kind) {
                     case SECRET -> control(Limits.CALL_TIMEOUT).listSecrets(request);
                     case CONFIG -> control(Limits.CALL_TIMEOUT).listConfigs(request);
@@ -376,10 +376,10 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovedContent> remove(ContentKind kind, List<String> namesOrIds)
+    public List<Responses.RemovalResult> remove(ContentKind kind, List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = removal(namesOrIds);
-        var reply = Calls.retried(() -> switch (kind) {
+        var reply = Calls.withRetries(() -> switch (kind) {
             case SECRET -> control(Limits.CALL_TIMEOUT).removeSecrets(request);
             case CONFIG -> control(Limits.CALL_TIMEOUT).removeConfigs(request);
         });
@@ -428,12 +428,12 @@ public final class ClusterClient implements AutoCloseable {
         return Calls.once(() -> ResponseMessages.status(daemon().status(DaemonStatusRequest.getDefaultInstance())));
     }
 
-    public Responses.Initialized initCluster(Requests.InitCluster cluster)
+    public Responses.InitResult initCluster(Requests.InitCluster cluster)
             throws ClusterException, InterruptedException {
         var request = RequestMessages.initCluster(newRequestId(), cluster);
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = daemon().initCluster(request);
-            return new Responses.Initialized(
+            return new Responses.InitResult(
                     reply.getNodeId(),
                     new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()),
                     reply.getUnlockKey());

@@ -58,13 +58,13 @@ public final class DisasterRecoveryClient {
     /**
      * The result of a restore.
      *
-     * @param dropped the managers that were removed from the cluster
+     * @param removedManagers the managers that were removed from the cluster
      * @param unlockKey empty unless autolock is enabled
      */
-    public record Restored(
+    public record RestoreResult(
             String node,
             Label label,
-            List<String> dropped,
+            List<String> removedManagers,
             SwarmClient.Token workerToken,
             String unlockKey,
             List<String> warnings) {
@@ -79,7 +79,7 @@ public final class DisasterRecoveryClient {
      * Which backup of a repository to restore, and how. {@code nodes} is how many nodes must be ready before a volume
      * is restored.
      */
-    public record FromRepository(
+    public record RepositorySource(
             BackupClient.Access access,
             String cluster,
             Optional<Instant> at,
@@ -87,8 +87,8 @@ public final class DisasterRecoveryClient {
             boolean keepWorkers,
             boolean readOnly) {}
 
-    /** The result of a recovery. {@code dropped} lists the managers that were removed from the cluster. */
-    public record Recovered(String node, String cluster, List<String> dropped, SwarmClient.Token workerToken) {}
+    /** The result of a recovery. {@code removedManagers} lists the managers that were removed from the cluster. */
+    public record RecoveryResult(String node, String cluster, List<String> removedManagers, SwarmClient.Token workerToken) {}
 
     /** Starts a backup, which is streamed as the feed is read. */
     public BackupFeed backup(String passphrase) {
@@ -101,7 +101,7 @@ public final class DisasterRecoveryClient {
      *
      * @throws IOException if the backup cannot be read
      */
-    public Restored restore(Restore request, InputStream backup)
+    public RestoreResult restore(Restore request, InputStream backup)
             throws ClusterException, IOException, InterruptedException {
         var stub = DaemonGrpc.newBlockingV2Stub(channel)
                 .withDeadlineAfter(Limits.RESTORE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
@@ -109,7 +109,7 @@ public final class DisasterRecoveryClient {
     }
 
     /** Restores from a repository. The call has no deadline, because the daemon downloads the stored images. */
-    public Restored restore(Restore request, FromRepository source)
+    public RestoreResult restore(Restore request, RepositorySource source)
             throws ClusterException, IOException, InterruptedException {
         var repository = RepositoryRestoreMessage.newBuilder()
                 .setAccess(source.access().toMessage())
@@ -132,7 +132,7 @@ public final class DisasterRecoveryClient {
                 .setNode(request.node());
     }
 
-    private static Restored send(
+    private static RestoreResult send(
             DaemonGrpc.DaemonBlockingV2Stub stub, RestoreOptionsMessage options, InputStream backup)
             throws ClusterException, IOException, InterruptedException {
         var call = stub.restoreCluster();
@@ -170,8 +170,8 @@ public final class DisasterRecoveryClient {
         return reply;
     }
 
-    private static Restored restored(RestoreClusterReply reply) {
-        return new Restored(
+    private static RestoreResult restored(RestoreClusterReply reply) {
+        return new RestoreResult(
                 reply.getNodeId(),
                 label(reply.getLabel()),
                 List.copyOf(reply.getDroppedList()),
@@ -194,7 +194,7 @@ public final class DisasterRecoveryClient {
     }
 
     /** Makes the connected manager the only manager of its cluster. */
-    public Recovered recover() throws ClusterException {
+    public RecoveryResult recover() throws ClusterException {
         var request = RecoverClusterRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .build();
@@ -202,7 +202,7 @@ public final class DisasterRecoveryClient {
             var reply = DaemonGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(Limits.RECOVER_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .recoverCluster(request);
-            return new Recovered(
+            return new RecoveryResult(
                     reply.getNodeId(),
                     reply.getClusterId(),
                     List.copyOf(reply.getDroppedList()),

@@ -46,25 +46,25 @@ public final class ImageClient {
     }
 
     /** The result of an upload. {@code layers} and {@code bytes} count only what had to be sent. */
-    public record Uploaded(String reference, int layers, long bytes, List<String> warnings) {}
+    public record UploadResult(String reference, int layers, long bytes, List<String> warnings) {}
 
     ImageClient(Channel channel) {
         this.channel = channel;
     }
 
     /** Uploads what the cluster lacks, and returns once a majority of managers has the image. */
-    public Uploaded push(Upload upload, Source source) throws ClusterException, IOException, InterruptedException {
+    public UploadResult push(Upload upload, Source source) throws ClusterException, IOException, InterruptedException {
         return new ImageUpload(channel, upload, source).run();
     }
 
     /** Fails if the cluster cannot store images, or the caller may not upload any for the stack. */
-    public void requireUploads(String stack) throws ClusterException, InterruptedException {
-        var _ = Calls.retried(() -> stub(channel)
+    public void checkUploadAllowed(String stack) throws ClusterException, InterruptedException {
+        var _ = Calls.withRetries(() -> stub(channel)
                 .findBlobs(FindBlobsRequest.newBuilder().setStack(stack).build()));
     }
 
     public List<ImageState> list() throws ClusterException, InterruptedException {
-        var reply = Calls.retried(() -> stub(channel).listImages(ListImagesRequest.getDefaultInstance()));
+        var reply = Calls.withRetries(() -> stub(channel).listImages(ListImagesRequest.getDefaultInstance()));
         return reply.getImagesList().stream()
                 .map(image -> new ImageState(
                         image.getStack(),
@@ -88,7 +88,7 @@ public final class ImageClient {
                 .setImage(image)
                 .setForce(force)
                 .build();
-        var _ = Calls.retried(() -> stub(channel).removeImage(request));
+        var _ = Calls.withRetries(() -> stub(channel).removeImage(request));
     }
 
     static ImagesGrpc.ImagesBlockingStub stub(Channel channel) {

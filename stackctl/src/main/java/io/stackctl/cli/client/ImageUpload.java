@@ -65,13 +65,13 @@ final class ImageUpload {
         this.commit = request.build();
     }
 
-    ImageClient.Uploaded run() throws ClusterException, IOException, InterruptedException {
+    ImageClient.UploadResult run() throws ClusterException, IOException, InterruptedException {
         while (true) {
             try {
                 sendMissing();
                 var reply = commit();
                 image.configs().forEach(config -> sent.remove(config.digest()));
-                return new ImageClient.Uploaded(reply.getReference(), sent.size(), bytes, reply.getWarningsList());
+                return new ImageClient.UploadResult(reply.getReference(), sent.size(), bytes, reply.getWarningsList());
             } catch (ClusterException failure) {
                 if (failure.reason() != Reason.TRY_AGAIN) {
                     throw failure;

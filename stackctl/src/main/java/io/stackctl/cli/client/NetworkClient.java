@@ -33,16 +33,16 @@ public final class NetworkClient {
     public record LookupResult(List<NetworkState> networks, List<String> notFound) {}
 
     /** The ID of a created network, and any warnings for the user. */
-    public record Created(String id, List<String> warnings) {}
+    public record CreateResult(String id, List<String> warnings) {}
 
-    public Created create(NetworkSpec spec) throws ClusterException, InterruptedException {
+    public CreateResult create(NetworkSpec spec) throws ClusterException, InterruptedException {
         var request = CreateNetworkRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .setSpec(NetworkSpecCodec.toMessage(spec))
                 .build();
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = control().createNetwork(request);
-            return new Created(reply.getId(), List.copyOf(reply.getWarningsList()));
+            return new CreateResult(reply.getId(), List.copyOf(reply.getWarningsList()));
         });
     }
 
@@ -60,7 +60,7 @@ public final class NetworkClient {
     }
 
     private LookupResult lookUp(ListNetworksRequest request) throws ClusterException, InterruptedException {
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = control().listNetworks(request);
             return new LookupResult(
                     reply.getNetworksList().stream().map(NetworkClient::network).toList(),
@@ -69,13 +69,13 @@ public final class NetworkClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovedContent> remove(List<String> namesOrIds)
+    public List<Responses.RemovalResult> remove(List<String> namesOrIds)
             throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(namesOrIds)
                 .build();
-        return ResponseMessages.removals(Calls.retried(() -> control().removeNetworks(request)));
+        return ResponseMessages.removals(Calls.withRetries(() -> control().removeNetworks(request)));
     }
 
     private ControlGrpc.ControlBlockingStub control() {

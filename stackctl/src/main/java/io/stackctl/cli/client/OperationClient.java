@@ -51,14 +51,14 @@ public final class OperationClient {
                 .setOperation(OperationCodec.toMessage(operation))
                 .addAllNames(names)
                 .build();
-        return Calls.retried(() -> read(OperationsGrpc.newBlockingStub(channel)
+        return Calls.withRetries(() -> read(OperationsGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .operate(request)));
     }
 
     /** The result of a rebalance. {@code skipped} lists the services whose tasks are not moved, with the reason. */
-    public record Rebalanced(List<Move> moves, List<String> skipped) {
-        public Rebalanced {
+    public record RebalanceResult(List<Move> moves, List<String> skipped) {
+        public RebalanceResult {
             moves = List.copyOf(moves);
             skipped = List.copyOf(skipped);
         }
@@ -74,16 +74,16 @@ public final class OperationClient {
      * Moves tasks of the named stacks and services to nodes that have fewer tasks. An empty {@code names} selects all
      * services.
      */
-    public Rebalanced rebalance(List<String> names, boolean dryRun) throws ClusterException, InterruptedException {
+    public RebalanceResult rebalance(List<String> names, boolean dryRun) throws ClusterException, InterruptedException {
         var request = RebalanceRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNames(names)
                 .setDryRun(dryRun)
                 .build();
-        var reply = Calls.retried(() -> OperationsGrpc.newBlockingStub(channel)
+        var reply = Calls.withRetries(() -> OperationsGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .rebalance(request));
-        return new Rebalanced(
+        return new RebalanceResult(
                 reply.getMovesList().stream()
                         .map(move -> new Move(move.getTaskId(), move.getName(), move.getFrom(), move.getTo()))
                         .toList(),

@@ -91,12 +91,12 @@ public final class ResponseMessages {
         return nodes;
     }
 
-    static Responses.Deployed deployed(DeployReply reply) throws DecodeException {
+    static Responses.DeployResult deployed(DeployReply reply) throws DecodeException {
         var losses = new ArrayList<DataLoss>();
         for (var message : reply.getDataLossList()) {
             losses.add(ResponseCodec.dataLoss(message));
         }
-        return new Responses.Deployed(
+        return new Responses.DeployResult(
                 new Revision(reply.getRevision()),
                 reply.getStackRevision(),
                 reply.getChanged(),
@@ -111,8 +111,8 @@ public final class ResponseMessages {
                 ResponseCodec.plan(reply), List.copyOf(reply.getWarningsList()), List.copyOf(reply.getUncheckedList()));
     }
 
-    static Responses.ServiceChanged service(ServiceReply reply) throws DecodeException {
-        return new Responses.ServiceChanged(
+    static Responses.ServiceChangeResult service(ServiceReply reply) throws DecodeException {
+        return new Responses.ServiceChangeResult(
                 new Revision(reply.getRevision()),
                 reply.getId(),
                 reply.getName(),
@@ -131,15 +131,15 @@ public final class ResponseMessages {
         return List.copyOf(steps);
     }
 
-    static List<Responses.RemovedContent> removals(RemoveContentsReply reply) {
+    static List<Responses.RemovalResult> removals(RemoveContentsReply reply) {
         return reply.getResultsList().stream()
-                .map(result -> new Responses.RemovedContent(
+                .map(result -> new Responses.RemovalResult(
                         result.getNameOrId(), result.hasError() ? Optional.of(result.getError()) : Optional.empty()))
                 .toList();
     }
 
-    static Responses.Removed removed(RemoveStacksReply reply) {
-        return new Responses.Removed(
+    static Responses.RemoveStacksResult removed(RemoveStacksReply reply) {
+        return new Responses.RemoveStacksResult(
                 new Revision(reply.getRevision()),
                 List.copyOf(reply.getNotFoundList()),
                 reply.getRemovedList().stream()

@@ -26,27 +26,27 @@ public final class Responses {
      * The result of an accepted deploy.
      *
      * @param stackRevision 0 if nothing changed and the stack has no revision yet
-     * @param unchecked services whose registry could not be checked for a newer image
+     * @param uncheckedServices services whose registry could not be checked for a newer image
      */
-    public record Deployed(
+    public record DeployResult(
             Revision revision,
             long stackRevision,
             boolean changed,
             List<PlanStep> steps,
             List<String> warnings,
-            List<String> unchecked,
+            List<String> uncheckedServices,
             List<DataLoss> dataLoss) {}
 
-    /** The plan of a deploy. {@code warnings} and {@code unchecked} are as in {@link Deployed}. */
-    public record Preview(StackPlan plan, List<String> warnings, List<String> unchecked) {}
+    /** The plan of a deploy. {@code warnings} and {@code uncheckedServices} are as in {@link DeployResult}. */
+    public record Preview(StackPlan plan, List<String> warnings, List<String> uncheckedServices) {}
 
     /**
      * The result of creating or updating a service.
      *
      * @param version the spec version that the service is converging to
-     * @param unchecked as in {@link Deployed}
+     * @param uncheckedServices as in {@link DeployResult}
      */
-    public record ServiceChanged(
+    public record ServiceChangeResult(
             Revision revision,
             String id,
             String name,
@@ -54,10 +54,10 @@ public final class Responses {
             boolean changed,
             List<PlanStep> steps,
             List<String> warnings,
-            List<String> unchecked) {}
+            List<String> uncheckedServices) {}
 
     /** The result of removing stacks. {@code notFound} lists the names that matched nothing. */
-    public record Removed(Revision revision, List<String> notFound, List<RemovedObject> objects) {}
+    public record RemoveStacksResult(Revision revision, List<String> notFound, List<RemovedObject> objects) {}
 
     /** A removed object. {@code kind} is service, network, secret or config. */
     public record RemovedObject(String stack, String kind, String name) {}
@@ -76,7 +76,7 @@ public final class Responses {
      * The result of creating a cluster. {@code node} is its first manager, {@code workerToken} is the join token for
      * workers, and {@code unlockKey} is empty without autolock.
      */
-    public record Initialized(String node, SwarmClient.Token workerToken, String unlockKey) {
+    public record InitResult(String node, SwarmClient.Token workerToken, String unlockKey) {
         /** Omits the secret keys. */
         @Override
         public String toString() {
@@ -125,7 +125,7 @@ public final class Responses {
     public record Contents(List<StoredContent> contents, List<String> notFound) {}
 
     /** The result of removing one object. {@code error} is the reason if it was not removed. */
-    public record RemovedContent(String nameOrId, Optional<String> error) {}
+    public record RemovalResult(String nameOrId, Optional<String> error) {}
 
     /** One line of a container's output, without its line break. */
     public record LoggedLine(String taskId, String serviceId, String nodeId, Instant at, boolean stderr, Bytes text) {}
@@ -134,7 +134,7 @@ public final class Responses {
      * The status of a daemon, whether or not it is in a cluster.
      *
      * @param commit the Git commit of its build; empty if unknown
-     * @param readsFormat the highest Raft log format that it can read; 0 from older daemons
+     * @param maxLogFormat the highest Raft log format that it can read; 0 from older daemons
      * @param address the HOST:PORT at which other nodes reach this node
      * @param managerAddresses the manager addresses that it knows
      * @param swarm the swarm's settings; present only on a manager
@@ -142,7 +142,7 @@ public final class Responses {
     public record DaemonStatus(
             String version,
             String commit,
-            int readsFormat,
+            int maxLogFormat,
             boolean active,
             boolean locked,
             String problem,

@@ -26,7 +26,7 @@ public final class RevisionClient {
     /** Returns the stack's current spec, including drift. */
     public StackSpec describe(String stack) throws ClusterException, InterruptedException {
         var request = DescribeStackRequest.newBuilder().setName(stack).build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> SpecCodec.fromMessage(control(Limits.CALL_TIMEOUT).describeStack(request)));
     }
 
@@ -36,7 +36,7 @@ public final class RevisionClient {
                 .setName(stack)
                 .setRevision(revision)
                 .build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> SpecCodec.fromMessage(control(Limits.CALL_TIMEOUT).describeRevision(request)));
     }
 
@@ -46,14 +46,14 @@ public final class RevisionClient {
                 .setTakesWarnings(true)
                 .setCheckPorts(true)
                 .build();
-        return Calls.retried(
+        return Calls.withRetries(
                 () -> ResponseMessages.preview(control(Limits.DEPLOY_TIMEOUT).planStack(request)));
     }
 
     /** Waits up to several seconds for a cluster revision newer than {@code known}, and returns the newest revision. */
     public Revision await(Revision known) throws ClusterException, InterruptedException {
         var request = AwaitRevisionRequest.newBuilder().setKnown(known.value()).build();
-        return Calls.retried(() -> new Revision(
+        return Calls.withRetries(() -> new Revision(
                 control(Limits.LONG_POLL_DEADLINE).awaitRevision(request).getRevision()));
     }
 

@@ -65,7 +65,7 @@ public final class SwarmClient {
     }
 
     /** The result of joining. {@code warnings} reports problems such as clock skew. */
-    public record Joined(String node, boolean manager, List<String> warnings) {}
+    public record JoinResult(String node, boolean manager, List<String> warnings) {}
 
     /** A join token and the address of a manager to join. */
     public record Token(String token, String address) {
@@ -100,7 +100,7 @@ public final class SwarmClient {
      *
      * @param root the root certificate, in PEM format
      * @param desiredRoot the new root certificate during a rotation; otherwise the same as {@code root}
-     * @param renewed the number of nodes with a certificate from the desired root
+     * @param renewedNodes the number of nodes with a certificate from the desired root
      * @param waitingFor the names of some nodes that do not have such a certificate yet
      * @param addressPools the pools from which networks get their subnets
      */
@@ -110,7 +110,7 @@ public final class SwarmClient {
             String root,
             boolean rotating,
             String desiredRoot,
-            int renewed,
+            int renewedNodes,
             int nodes,
             List<String> waitingFor,
             List<String> addressPools) {}
@@ -143,7 +143,7 @@ public final class SwarmClient {
      * Changes to the connected node: its addresses, a manager to contact, and how it routes published ports. Empty
      * values leave a setting unchanged.
      */
-    public record Move(
+    public record LocalNodeUpdate(
             String advertiseAddress,
             String listenAddress,
             String manager,
@@ -154,7 +154,7 @@ public final class SwarmClient {
      * Applies the changes and returns the node's new HOST:PORT. The host is omitted if other nodes use the source
      * address of this node's connections.
      */
-    public String move(Move move) throws ClusterException {
+    public String updateLocalNode(LocalNodeUpdate move) throws ClusterException {
         var request = MoveNodeRequest.newBuilder()
                 .setAdvertiseAddress(move.advertiseAddress())
                 .setListenAddress(move.listenAddress())
@@ -168,7 +168,7 @@ public final class SwarmClient {
                 .getAddress());
     }
 
-    public Joined join(Join join) throws ClusterException {
+    public JoinResult join(Join join) throws ClusterException {
         var request = JoinClusterRequest.newBuilder()
                 .setToken(join.token())
                 .addAllManagers(join.managers())
@@ -181,7 +181,7 @@ public final class SwarmClient {
             var reply = DaemonGrpc.newBlockingStub(channel)
                     .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .joinCluster(request);
-            return new Joined(reply.getNodeId(), reply.getManager(), List.copyOf(reply.getWarningsList()));
+            return new JoinResult(reply.getNodeId(), reply.getManager(), List.copyOf(reply.getWarningsList()));
         });
     }
 
@@ -191,7 +191,7 @@ public final class SwarmClient {
                 .setRole(NodeCodec.toMessage(role))
                 .setRotate(rotate)
                 .build();
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = control().joinToken(request);
             return new Token(reply.getToken(), reply.getAddress());
         });
@@ -210,7 +210,7 @@ public final class SwarmClient {
         boolean demotesItself = update.role().equals(Optional.of(Node.Role.WORKER)) && isConnectedManager(node);
         var attempts = new AtomicInteger();
         try {
-            return Calls.retried(() -> {
+            return Calls.withRetries(() -> {
                 attempts.incrementAndGet();
                 return control().updateNode(request.build()).getChanged();
             });
@@ -248,11 +248,11 @@ public final class SwarmClient {
                 .setNode(node)
                 .setForce(force)
                 .build();
-        Calls.retried(() -> control().removeNode(request));
+        Calls.withRetries(() -> control().removeNode(request));
     }
 
     public Cluster cluster() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = control().describeCluster(DescribeClusterRequest.getDefaultInstance());
             return new Cluster(
                     reply.getId(),
@@ -270,19 +270,19 @@ public final class SwarmClient {
     /** Returns the connected manager's view of the other managers, and each of their views. */
     public Diagnosis diagnose() throws ClusterException, InterruptedException {
         var request = DiagnoseRequest.newBuilder().setDepth(2).build();
-        return Calls.retried(() -> Diagnosis.of(control().diagnose(request)));
+        return Calls.withRetries(() -> Diagnosis.of(control().diagnose(request)));
     }
 
     /** Tests the network paths between all nodes, which takes several seconds. */
     public NetworkPaths probe() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> NetworkPaths.of(NodeProbesGrpc.newBlockingStub(channel)
+        return Calls.withRetries(() -> NetworkPaths.of(NodeProbesGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .probeNodes(ProbeNodesRequest.getDefaultInstance())));
     }
 
     /** Checks the ports and firewalls of every node's host. */
     public NodeHosts probeHosts() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> NodeHosts.of(NodeProbesGrpc.newBlockingStub(channel)
+        return Calls.withRetries(() -> NodeHosts.of(NodeProbesGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.PROBE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .probeHosts(ProbeHostsRequest.getDefaultInstance())));
     }
@@ -303,7 +303,7 @@ public final class SwarmClient {
         update.externalCas()
                 .ifPresent(externalCas -> request.setExternals(ExternalAuthoritiesMessage.newBuilder()
                         .addAllExternals(RequestMessages.externals(externalCas))));
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var key = control().updateCluster(request.build()).getUnlockKey();
             return key.isEmpty() ? Optional.empty() : Optional.of(key);
         });
@@ -315,7 +315,7 @@ public final class SwarmClient {
                 .setRequestId(newRequestId())
                 .setRotate(rotate)
                 .build();
-        return Calls.retried(() -> control().unlockKey(request).getUnlockKey());
+        return Calls.withRetries(() -> control().unlockKey(request).getUnlockKey());
     }
 
     /** Unlocks the manager on this host. */
@@ -332,7 +332,7 @@ public final class SwarmClient {
      * @param root the new root certificate in PEM format; empty if the daemon does not report it
      * @param certificate the caller's new client certificate; empty if none was requested or issued
      */
-    public record RotationStarted(String root, Optional<CertificateClient.Issued> certificate) {}
+    public record RotationStarted(String root, Optional<CertificateClient.IssuedCertificate> certificate) {}
 
     /**
      * Starts a rotation; {@link #cluster()} reports its progress. {@code clientRequest} requests a replacement for the caller's
@@ -347,7 +347,7 @@ public final class SwarmClient {
                 .addAllExternals(RequestMessages.externals(next.externalCas()));
         next.certificateLifetime().map(Duration::toSeconds).ifPresent(request::setCertificateLifeSeconds);
         clientRequest.map(CertificateClient.CertificateRequest::message).ifPresent(request::setClient);
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var reply = control().rotateRoot(request.build());
             return new RotationStarted(
                     reply.getRoot(),

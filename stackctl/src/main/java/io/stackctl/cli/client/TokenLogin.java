@@ -46,7 +46,7 @@ public final class TokenLogin {
     }
 
     /** {@code rule} is empty to let the manager choose. */
-    public static CertificateClient.Issued exchange(HostAddress.Tcp host, String digest, String token, String rule)
+    public static CertificateClient.IssuedCertificate exchange(HostAddress.Tcp host, String digest, String token, String rule)
             throws ClusterException, InterruptedException {
         TcpConnection.probe(host);
         try (var thread = new ConnectionThread()) {
@@ -114,7 +114,7 @@ public final class TokenLogin {
     private static <T> T call(ManagedChannel channel, Calls.Call<T> call)
             throws ClusterException, InterruptedException {
         try {
-            return Calls.retried(call);
+            return Calls.withRetries(call);
         } finally {
             channel.shutdownNow();
         }

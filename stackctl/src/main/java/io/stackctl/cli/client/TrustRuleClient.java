@@ -32,11 +32,11 @@ public final class TrustRuleClient {
         } else {
             request.setRule(FederationCodec.toMessage(rule));
         }
-        return Calls.retried(() -> stub().addTrustRule(request.build()).getRootDigest());
+        return Calls.withRetries(() -> stub().addTrustRule(request.build()).getRootDigest());
     }
 
     public List<TrustRule> list() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var rules = new ArrayList<TrustRule>();
             for (var message : stub().listTrustRules(ListTrustRulesRequest.getDefaultInstance())
                     .getRulesList()) {
@@ -47,12 +47,12 @@ public final class TrustRuleClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovedContent> remove(List<String> names) throws ClusterException, InterruptedException {
+    public List<Responses.RemovalResult> remove(List<String> names) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(names)
                 .build();
-        return ResponseMessages.removals(Calls.retried(() -> stub().removeTrustRules(request)));
+        return ResponseMessages.removals(Calls.withRetries(() -> stub().removeTrustRules(request)));
     }
 
     private TrustRulesGrpc.TrustRulesBlockingStub stub() {

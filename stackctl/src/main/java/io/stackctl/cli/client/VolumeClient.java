@@ -72,7 +72,7 @@ public final class VolumeClient {
                 .addAllNames(names)
                 .setSizes(sizes)
                 .build();
-        var reply = Calls.retried(() -> stub(Limits.CALL_TIMEOUT).listVolumes(request));
+        var reply = Calls.withRetries(() -> stub(Limits.CALL_TIMEOUT).listVolumes(request));
         return new Listing(
                 reply.getVolumesList().stream().map(VolumeClient::read).toList(), reply.getWarningsList());
     }
@@ -104,12 +104,12 @@ public final class VolumeClient {
 
     public void remove(String name, String nodeId) throws ClusterException, InterruptedException {
         var request = copyRequest(name, nodeId);
-        var _ = Calls.retried(() -> stub(REMOVAL_TIMEOUT).removeVolume(request));
+        var _ = Calls.withRetries(() -> stub(REMOVAL_TIMEOUT).removeVolume(request));
     }
 
     public void forget(String name, String nodeId) throws ClusterException, InterruptedException {
         var request = copyRequest(name, nodeId);
-        var _ = Calls.retried(() -> stub(Limits.CALL_TIMEOUT).forgetVolume(request));
+        var _ = Calls.withRetries(() -> stub(Limits.CALL_TIMEOUT).forgetVolume(request));
     }
 
     private static VolumeCopyRequest copyRequest(String name, String nodeId) {

@@ -31,12 +31,12 @@ public final class WebhookClient {
                 .setType(WebhookCodec.toMessage(type))
                 .setUrl(url)
                 .build();
-        Calls.retried(() -> stub().addWebhook(request));
+        Calls.withRetries(() -> stub().addWebhook(request));
     }
 
     /** The webhooks, without their URLs. */
     public List<Webhook> list() throws ClusterException, InterruptedException {
-        return Calls.retried(() -> {
+        return Calls.withRetries(() -> {
             var webhooks = new ArrayList<Webhook>();
             for (var message : stub().listWebhooks(ListWebhooksRequest.getDefaultInstance())
                     .getWebhooksList()) {
@@ -47,17 +47,17 @@ public final class WebhookClient {
     }
 
     /** Returns one result per name. */
-    public List<Responses.RemovedContent> remove(List<String> names) throws ClusterException, InterruptedException {
+    public List<Responses.RemovalResult> remove(List<String> names) throws ClusterException, InterruptedException {
         var request = RemoveContentsRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())
                 .addAllNamesOrIds(names)
                 .build();
-        return ResponseMessages.removals(Calls.retried(() -> stub().removeWebhooks(request)));
+        return ResponseMessages.removals(Calls.withRetries(() -> stub().removeWebhooks(request)));
     }
 
     /** Fails unless the receiver accepts a test notification from the leader. */
     public void test(String name) throws ClusterException, InterruptedException {
-        Calls.retried(() ->
+        Calls.withRetries(() ->
                 stub().testWebhook(TestWebhookRequest.newBuilder().setName(name).build()));
     }
 

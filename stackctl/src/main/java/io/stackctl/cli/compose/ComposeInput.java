@@ -52,7 +52,7 @@ final class ComposeInput {
     private final LocalFiles files;
     private final Reading reading;
     private final List<Diagnostic> notes = new ArrayList<>();
-    private final List<String> checkedBinds = new ArrayList<>();
+    private final List<String> bindNotes = new ArrayList<>();
 
     ComposeInput(CommandContext context, ComposeFileOption option, Reading reading) {
         this(context, option, reading, Optional.empty());
@@ -72,8 +72,8 @@ final class ComposeInput {
                                 .environment(),
                         files)
                 : option.files();
-        boolean withFiles = reading != Reading.PEER || !envFiles.isEmpty();
-        var envResult = withFiles
+        boolean readsEnvFiles = reading != Reading.PEER || !envFiles.isEmpty();
+        var envResult = readsEnvFiles
                 ? EnvironmentFiles.read(fileNames, envFiles, process, files)
                 : new EnvironmentFiles.Read(process, Diagnostics.none());
         boolean project = reading == Reading.PROJECT;
@@ -169,11 +169,11 @@ final class ComposeInput {
                 .stack()
                 .map(spec -> {
                     var binds = ProjectBinds.resolve(file, spec, directory());
-                    checkedBinds.addAll(binds.listing());
+                    bindNotes.addAll(binds.listing());
                     binds.stack()
                             .filter(_ -> reading == Reading.PROJECT)
                             .ifPresent(resolved ->
-                                    checkedBinds.addAll(HostSharing.of(resolved).notes()));
+                                    bindNotes.addAll(HostSharing.of(resolved).notes()));
                     return binds.diagnostics();
                 })
                 .map(converted.diagnostics()::and)
@@ -181,8 +181,8 @@ final class ComposeInput {
     }
 
     /** After {@link #check}, returns a line for each bind mount that describes how a first deploy would provide it. */
-    List<String> checkedBinds() {
-        return checkedBinds;
+    List<String> bindNotes() {
+        return bindNotes;
     }
 
     /** The base of relative paths. For standard input, it is the working directory. */
@@ -204,9 +204,9 @@ final class ComposeInput {
             return binds;
         }
         var listing = new ArrayList<>(binds.listing());
-        var marked = HostSharing.of(stack).apply(deployed.keepsWrites(), listing::add);
+        var colocatedStack = HostSharing.of(stack).apply(deployed.supportsSync(), listing::add);
         return new ProjectBinds.Result(
-                Optional.of(marked), binds.archives(), binds.large(), listing, binds.diagnostics());
+                Optional.of(colocatedStack), binds.archives(), binds.largeUploads(), listing, binds.diagnostics());
     }
 
     private static String declaredName(ComposeFile file) {

@@ -90,7 +90,7 @@ final class HostSharing {
         return stack.withServices(stack.services().stream()
                 .map(service -> Optional.ofNullable(peers.get(name(service)))
                         .filter(_ -> !service.mode().onEachNode())
-                        .map(others -> Colocation.with(service, others))
+                        .map(others -> Colocation.withPeers(service, others))
                         .orElse(service))
                 .toList());
     }
@@ -157,14 +157,14 @@ final class HostSharing {
                             mount instanceof MountSpec.Bind bind && DockerSocket.isEnginePath(bind.source()))) {
                 link(
                         service,
-                        candidates.stream().filter(HostSharing::isDiscovered),
+                        candidates.stream().filter(HostSharing::isDiscoverable),
                         "the Docker socket lists only the labeled containers of its own node");
             }
         }
     }
 
     /** nginx-proxy reads a variable instead of a label. */
-    private static boolean isDiscovered(ServiceSpec service) {
+    private static boolean isDiscoverable(ServiceSpec service) {
         return service.container().labels().entrySet().stream().anyMatch(HostSharing::enablesDiscovery)
                 || service.container().command().environment().stream()
                         .anyMatch(variable -> variable.startsWith("VIRTUAL_HOST="));

@@ -110,13 +110,13 @@ public final class StackInput {
         var deployed = reading == Reading.PROJECT ? fetchDeployedBinds(context, stack, file) : DeployedBinds.NONE;
         var binds = files.resolveBinds(file, converted.stack().orElseThrow(), deployed);
         notes.addAll(binds.listing());
-        largeUploads = binds.large();
+        largeUploads = binds.largeUploads();
         var spec = binds.stack().orElseThrow();
-        if (reading == Reading.PROJECT && deployed.keepsWrites()) {
-            spec = ProjectLifecycle.marked(keepingAnonymousVolumes(spec));
+        if (reading == Reading.PROJECT && deployed.supportsSync()) {
+            spec = ProjectLifecycle.withLifecycleLabel(keepingAnonymousVolumes(spec));
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
-                        .anyMatch(service -> !AnonymousVolumes.declared(service).isEmpty())) {
+                        .anyMatch(service -> !AnonymousVolumes.declaredPaths(service).isEmpty())) {
             notes.add("WARNING: anonymous volumes are not kept until every manager is upgraded");
         }
         var configs = contents(converted.configs());
@@ -153,14 +153,14 @@ public final class StackInput {
                     .filter(node -> node.role() == Node.Role.MANAGER)
                     .mapToInt(node -> node.description().formats())
                     // The format is 0 for a manager that has not reported its node description yet.
-                    .filter(formats -> formats > 0)
+                    .filter(managerFormat -> managerFormat > 0)
                     .min()
                     .orElse(ArchiveConfigs.SYNC_FORMAT);
-            boolean keepsWrites = format >= ArchiveConfigs.SYNC_FORMAT;
+            boolean supportsSync = format >= ArchiveConfigs.SYNC_FORMAT;
             var volumes = new TreeMap<String, Map<String, String>>();
             // Managers that are too old to support --project may be unable to list volumes.
             if (!ProjectBinds.hasBinds(file) || format < ArchiveConfigs.FORMAT) {
-                return new DeployedBinds(volumes, List.of(), keepsWrites);
+                return new DeployedBinds(volumes, List.of(), supportsSync);
             }
             for (var volume : client.volumes().list(List.of(), false).volumes()) {
                 var labels = new TreeMap<String, String>();
@@ -169,12 +169,12 @@ public final class StackInput {
             }
             try {
                 return new DeployedBinds(
-                        volumes, client.revisions().describe(stack).services(), keepsWrites);
+                        volumes, client.revisions().describe(stack).services(), supportsSync);
             } catch (ClusterException failure) {
                 if (failure.reason() != ClusterException.Reason.NOT_FOUND) {
                     throw failure;
                 }
-                return new DeployedBinds(volumes, List.of(), keepsWrites);
+                return new DeployedBinds(volumes, List.of(), supportsSync);
             }
         }
     }
@@ -185,7 +185,7 @@ public final class StackInput {
     }
 
     /** With {@code --build} or {@code --project}, pins the services of the request to the images that it builds and delivers, and sends large files. */
-    public Requests.Deploy withImages(
+    public Requests.Deploy buildAndUpload(
             CommandContext context,
             ClusterClient client,
             Requests.Deploy request,

@@ -68,7 +68,7 @@ public final class ValidateCommand implements Callable<Integer> {
         DiagnosticAnnotations.report(context, diagnostics);
         switch (output) {
             case "text" -> {
-                input.checkedBinds().forEach(context::printNotice);
+                input.bindNotes().forEach(context::printNotice);
                 if (!diagnostics.all().isEmpty()) {
                     var printer = new DiagnosticPrinter(context.color() ? Palette.ANSI : Palette.PLAIN);
                     context.printColoredNotice(printer.print(diagnostics).stripTrailing());

@@ -14,7 +14,7 @@ public final class ServiceFlags {
     /** Returns the flags of {@code service create}. */
     public static List<Flag> createFlags() {
         var flags = new ArrayList<Flag>(ProcessFlags.createFlags());
-        flags.add(SizeFlags.mode());
+        flags.add(ModeFlags.mode());
         flags.addAll(common());
         listSettings().map(ListSetting::createFlag).forEach(flags::add);
         return flags;
@@ -32,7 +32,7 @@ public final class ServiceFlags {
         return Stream.of(
                         ProcessFlags.common(),
                         HealthFlags.common(),
-                        SizeFlags.common(),
+                        ModeFlags.common(),
                         ResourceFlags.common(),
                         RestartFlags.common(),
                         RolloutFlags.of("update", "an update", draft -> draft.update),

@@ -34,7 +34,7 @@ public record CommandContext(
 
     public ClusterClient connect() throws CommandException, ClusterException, InterruptedException {
         var client = connector.connect(host()).withWaitNotices(this::printNotice);
-        return globals.stale ? client.stale(this::printNotice) : client;
+        return globals.stale ? client.withStaleReads(this::printNotice) : client;
     }
 
     public HostAddress host() throws CommandException {

@@ -1,6 +1,6 @@
 package io.stackctl.cli.framework;
 
-import io.stackctl.cli.client.Responses.RemovedContent;
+import io.stackctl.cli.client.Responses.RemovalResult;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -8,7 +8,7 @@ import java.util.List;
 public final class RemovalOutput {
     private RemovalOutput() {}
 
-    public static void printResult(CommandContext context, List<RemovedContent> results) throws CommandException {
+    public static void printResult(CommandContext context, List<RemovalResult> results) throws CommandException {
         var errors = new ArrayList<String>();
         for (var result : results) {
             if (result.error().isPresent()) {

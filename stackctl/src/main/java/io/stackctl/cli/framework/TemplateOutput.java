@@ -28,7 +28,7 @@ public final class TemplateOutput {
         var template = "";
         var previous = "";
         for (var argument : arguments) {
-            if (isOption(previous, inspect) || isOption(argument.split("=", 2)[0], inspect)) {
+            if (isFormatOption(previous, inspect) || isFormatOption(argument.split("=", 2)[0], inspect)) {
                 template = argument;
             }
             previous = argument;
@@ -36,7 +36,7 @@ public final class TemplateOutput {
         return template;
     }
 
-    private static boolean isOption(String name, boolean inspect) {
+    private static boolean isFormatOption(String name, boolean inspect) {
         return name.equals("--format") || (inspect && name.equals("-f"));
     }
 

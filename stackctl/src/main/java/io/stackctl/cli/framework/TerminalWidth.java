@@ -8,7 +8,7 @@ public final class TerminalWidth {
     public static final int DEFAULT_WIDTH = 80;
 
     private int columns = DEFAULT_WIDTH;
-    private long requestedAt = System.nanoTime() - Limits.WIDTH_REFRESH_INTERVAL.toNanos();
+    private long queriedAt = System.nanoTime() - Limits.WIDTH_REFRESH_INTERVAL.toNanos();
 
     /** Returns the width to wrap stdout to. On a terminal, {@code COLUMNS} overrides the window's size. */
     public static int ofOutput(CommandContext context) {
@@ -20,9 +20,9 @@ public final class TerminalWidth {
     }
 
     public int columns() {
-        if (System.nanoTime() - requestedAt >= Limits.WIDTH_REFRESH_INTERVAL.toNanos()) {
+        if (System.nanoTime() - queriedAt >= Limits.WIDTH_REFRESH_INTERVAL.toNanos()) {
             columns = query();
-            requestedAt = System.nanoTime();
+            queriedAt = System.nanoTime();
         }
         return columns;
     }

@@ -55,7 +55,7 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
         totalBytes = 0;
         bytesRead = 0;
         for (var digest : digests) {
-            var saved = find(owners, digest).saved();
+            var saved = find(owners, digest).savedImage();
             prepared.put(digest, saved);
             totalBytes += saved.size(digest);
         }

@@ -34,7 +34,7 @@ final class LocalImage implements Closeable {
     /** The options of {@code docker save} that select one platform of the image. */
     private final List<String> platformFlags;
 
-    private Optional<SavedImage> saved = Optional.empty();
+    private Optional<SavedImage> savedImage = Optional.empty();
 
     private LocalImage(
             LocalEngine engine, String name, TransferLine progress, JsonNode description, List<String> platformFlags) {
@@ -58,7 +58,7 @@ final class LocalImage implements Closeable {
         for (var platform : description.has("Descriptor") ? nodes.names() : List.<String>of()) {
             var image = new LocalImage(engine, name, progress, description, List.of("--platform=" + platform));
             try {
-                image.saved();
+                image.savedImage();
                 images.add(image);
             } catch (LocalEngine.Failed _) {
                 // The engine lacks this platform. Any other error recurs below, or shows as a missing platform.
@@ -88,7 +88,7 @@ final class LocalImage implements Closeable {
         if (description.has("Descriptor")
                 || !CLASSIC_DRIVERS.contains(
                         description.path("GraphDriver").path("Name").asString(""))) {
-            return saved().config();
+            return savedImage().config();
         }
         var layers = new ArrayList<String>();
         description.path("RootFS").path("Layers").forEach(layer -> layers.add(digest(layer)));
@@ -104,11 +104,11 @@ final class LocalImage implements Closeable {
         return text.asString("").replace(ImageConfig.ALGORITHM, "");
     }
 
-    SavedImage saved() throws IOException, InterruptedException {
-        if (saved.isEmpty()) {
-            saved = Optional.of(save());
+    SavedImage savedImage() throws IOException, InterruptedException {
+        if (savedImage.isEmpty()) {
+            savedImage = Optional.of(save());
         }
-        return saved.orElseThrow();
+        return savedImage.orElseThrow();
     }
 
     private SavedImage save() throws IOException, InterruptedException {
@@ -167,8 +167,8 @@ final class LocalImage implements Closeable {
 
     @Override
     public void close() throws IOException {
-        if (saved.isPresent()) {
-            saved.get().close();
+        if (savedImage.isPresent()) {
+            savedImage.get().close();
         }
     }
 }

@@ -80,6 +80,6 @@ public final class ContextRows {
     static String validity(Instant expiry, Instant now) {
         return now.isBefore(expiry)
                 ? "for " + Durations.human(Duration.between(now, expiry))
-                : "expired " + Cells.lowerAgo(expiry, now);
+                : "expired " + Cells.lowercaseAgo(expiry, now);
     }
 }

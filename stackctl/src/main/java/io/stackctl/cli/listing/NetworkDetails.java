@@ -28,7 +28,7 @@ public final class NetworkDetails {
     }
 
     private Value.Struct value(boolean verbose) {
-        var fields = network.inspected()
+        var fields = network.toInspectedNetwork()
                 .alone()
                 .put("Containers", containers())
                 .put("Peers", items(network.nodes().stream().map(this::peer).toList()));
@@ -136,7 +136,7 @@ public final class NetworkDetails {
     }
 
     private void service(StringBuilder text, Member service) {
-        var noAddressNote = network.withoutAddress().contains(service.name())
+        var noAddressNote = network.servicesWithoutVirtualIp().contains(service.name())
                 ? "  (no free address for a virtual IP: its name resolves to its tasks)"
                 : "";
         var address = service.address().isEmpty() ? noAddressNote : "  " + withIpv6(service.address());

@@ -18,7 +18,7 @@ public final class NodeConditions {
     private NodeConditions() {}
 
     /** The condition on one line, with the time at which it began. */
-    public static String withStart(NodeCondition condition) {
+    public static String describeWithStartTime(NodeCondition condition) {
         return Cells.oneLine(condition.text()) + " (since " + condition.since().truncatedTo(ChronoUnit.SECONDS) + ")";
     }
 

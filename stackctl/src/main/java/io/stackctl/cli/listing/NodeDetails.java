@@ -61,7 +61,7 @@ public final class NodeDetails {
             text.append("Conditions:\n");
             node.conditions()
                     .forEach(condition -> text.append(" - ")
-                            .append(NodeConditions.withStart(condition))
+                            .append(NodeConditions.describeWithStartTime(condition))
                             .append('\n'));
         }
         if (node.role() == Node.Role.MANAGER) {

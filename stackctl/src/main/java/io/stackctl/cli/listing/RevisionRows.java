@@ -56,7 +56,7 @@ public final class RevisionRows {
                 .map(revision -> rowWithChanges(revision, changes)
                         .put("Revision", Long.toString(revision.number()))
                         .put("At", revision.at().toString())
-                        .put("When", Cells.lowerAgo(revision.at(), now))
+                        .put("When", Cells.lowercaseAgo(revision.at(), now))
                         .put("Author", revision.author())
                         .put("Caller", revision.caller())
                         .put("Who", authorAndCaller(revision))

@@ -91,11 +91,11 @@ public final class ServiceSummary {
         line(" State:\t\t" + ServiceDetails.state(progress));
         switch (progress) {
             case Progress.Settled _ -> {
-                line(" Started:\t" + Cells.lowerAgo(state.service().updatedAt(), now));
+                line(" Started:\t" + Cells.lowercaseAgo(state.service().updatedAt(), now));
                 line(" Message:\t" + ServiceDetails.COMPLETED);
             }
             case Progress.Rolling rolling -> {
-                line(" Started:\t" + Cells.lowerAgo(rolling.startedAt(), now));
+                line(" Started:\t" + Cells.lowercaseAgo(rolling.startedAt(), now));
                 line(" Message:\t" + rolling.why().orElse("update in progress"));
             }
             case Progress.Paused(var _, var reason, var at, var _) -> completion(reason, at, now);
@@ -104,7 +104,7 @@ public final class ServiceSummary {
     }
 
     private void completion(String reason, Instant at, Instant now) {
-        line(" Completed:\t" + Cells.lowerAgo(at, now));
+        line(" Completed:\t" + Cells.lowercaseAgo(at, now));
         line(" Message:\t" + Cells.oneLine(reason));
     }
 

@@ -26,7 +26,7 @@ public final class TaskDetails {
         var attached = networks.stream()
                 .filter(network -> network.id().equals(id))
                 .findFirst()
-                .map(network -> network.inspected().attached())
+                .map(network -> network.toInspectedNetwork().attached())
                 .orElseGet(() -> new Fields().text("ID", id));
         return new Fields()
                 .object("Network", attached)

@@ -238,25 +238,25 @@ public final class TaskRows {
                 .flatMap(id -> Optional.ofNullable(nodes.get(id)))
                 .filter(node -> node.status().state() == Node.State.DOWN && task.alive());
         if (down.isPresent()) {
-            return "Unknown (node down) " + Cells.lowerAgo(down.get().updatedAt(), options.now());
+            return "Unknown (node down) " + Cells.lowercaseAgo(down.get().updatedAt(), options.now());
         }
         if (task.status().halted() && task.alive() && task.stopFailure().isEmpty()) {
-            return "Unknown (engine down) " + Cells.lowerAgo(task.status().at(), options.now());
+            return "Unknown (engine down) " + Cells.lowercaseAgo(task.status().at(), options.now());
         }
         boolean pending = task.phase() == Phase.NEW && task.waiting().isPresent();
         return (pending ? "Pending" : Cells.capitalize(task.phase())) + " "
-                + Cells.lowerAgo(task.status().at(), options.now());
+                + Cells.lowercaseAgo(task.status().at(), options.now());
     }
 
     /** Never truncated, because a partial error message is useless. */
-    private String error(Task task, List<Task> others) {
+    private String error(Task task, List<Task> serviceTasks) {
         if (task.rests(options.now())) {
             return "\"next run in " + Durations.brief(Duration.between(options.now(), task.notBefore())) + "\"";
         }
         return task.status()
                 .error()
                 .or(() -> task.alive() ? task.waiting() : Optional.empty())
-                .or(() -> TaskWaits.reason(task, others, options.now()))
+                .or(() -> TaskWaits.reason(task, serviceTasks, options.now()))
                 .map(error -> "\"" + Cells.oneLine(error) + "\"")
                 .orElse("");
     }

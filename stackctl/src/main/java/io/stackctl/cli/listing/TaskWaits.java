@@ -20,8 +20,8 @@ public final class TaskWaits {
 
     private TaskWaits() {}
 
-    /** {@code others} are the tasks of the same service. */
-    public static Optional<String> reason(Task task, List<Task> others, Instant now) {
+    /** {@code serviceTasks} are the tasks of the same service. */
+    public static Optional<String> reason(Task task, List<Task> serviceTasks, Instant now) {
         if (!task.staying()
                 || task.node().isEmpty()
                 || task.phase().compareTo(Phase.RUNNING) >= 0
@@ -35,7 +35,7 @@ public final class TaskWaits {
             return Optional.of(message);
         }
         if (task.phase() == Phase.READY && task.desired() == Desired.READY) {
-            return others.stream()
+            return serviceTasks.stream()
                     .filter(other -> other.slot().equals(task.slot()) && other.alive() && !other.staying())
                     .findFirst()
                     .map(old -> "waiting for task " + old.id() + " to stop"

@@ -1,7 +1,7 @@
 package io.stackctl.cli.progress;
 
-import io.stackctl.cli.client.Responses.Deployed;
-import io.stackctl.cli.client.Responses.ServiceChanged;
+import io.stackctl.cli.client.Responses.DeployResult;
+import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cluster.Revision;
 import io.stackctl.plan.PlanStep;
 import java.util.List;
@@ -33,18 +33,18 @@ public record Expectation(
     }
 
     /** Returns the expectation for a single service, whose version takes the place of the stack revision. */
-    public static Expectation of(ServiceChanged service) {
+    public static Expectation of(ServiceChangeResult service) {
         return new Expectation(
-                service.revision(), service.version(), service.changed(), service.steps(), service.unchecked(), false);
+                service.revision(), service.version(), service.changed(), service.steps(), service.uncheckedServices(), false);
     }
 
-    public static Expectation of(Deployed deployed) {
+    public static Expectation of(DeployResult deployed) {
         return new Expectation(
                 deployed.revision(),
                 deployed.stackRevision(),
                 deployed.changed(),
                 deployed.steps(),
-                deployed.unchecked(),
+                deployed.uncheckedServices(),
                 false);
     }
 

@@ -296,7 +296,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                                 replicas.running() == 0 ? Level.FAILED : Level.WARNING,
                                 "degraded",
                                 label(lost.get()) + " is unreachable")
-                        .withSince(lostAt(lost.get()));
+                        .withSince(unreachableSince(lost.get()));
             }
             if (slots.stream().anyMatch(slot -> slot.stage() != SlotView.Stage.DONE)) {
                 var message = waitReason();
@@ -338,7 +338,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     .orElse("");
         }
 
-        private Instant lostAt(Task task) {
+        private Instant unreachableSince(Task task) {
             return task.status().halted()
                     ? task.status().at()
                     : lastChange(node -> task.node().equals(Optional.of(node.id())));

@@ -37,10 +37,10 @@ final class ServiceViews {
         this.status = status;
         this.service = service;
         this.step = step;
-        var counted = SlotView.slots(status, service);
-        this.slots = SlotView.of(status, service, counted);
+        var serviceSlots = SlotView.slots(status, service);
+        this.slots = SlotView.of(status, service, serviceSlots);
         int unlisted =
-                counted.wanted() - counted.kept().size() - counted.missing().size();
+                serviceSlots.wanted() - serviceSlots.kept().size() - serviceSlots.missing().size();
         this.desired = slots.size() + unlisted;
         this.done = (int) slots.stream().filter(this::isDone).count();
     }

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 public record ClusterUpgrade(
         CommandContext context, Logins logins, PackageOptions packages, PlanOptions approval, Duration timeout) {
     /** The fewest managers that keep their quorum while one restarts. */
-    private static final int REDUNDANT_MANAGERS = 3;
+    private static final int MIN_FAULT_TOLERANT_MANAGERS = 3;
 
     /** Writes a backup of the cluster. */
     public interface Backup {
@@ -55,20 +55,20 @@ public record ClusterUpgrade(
         }
         backup.write();
         var manager = targets.getLast().host();
-        List<String> degraded;
+        List<String> preexistingProblems;
         try (var cluster = manager.server().connect()) {
             for (var target : targets) {
                 target.host().recordLogin(cluster, target.node().id().value());
             }
-            degraded = ClusterHealth.serviceProblems(cluster);
+            preexistingProblems = ClusterHealth.serviceProblems(cluster);
         }
-        degraded.forEach(problem ->
+        preexistingProblems.forEach(problem ->
                 context.printNotice("WARNING: " + problem + " before the upgrade, which will not wait for it"));
         for (var target : pending) {
             try {
                 // A manager serves reads only when it has caught up, so the health check after a manager's restart
                 // queries that manager.
-                upgrade(target, target.isManager() ? target.host() : manager, degraded);
+                upgrade(target, target.isManager() ? target.host() : manager, preexistingProblems);
             } catch (CommandException | ClusterException failure) {
                 throw CommandException.error(
                         failure.getMessage() + "\nThe upgrade stopped at "
@@ -103,7 +103,7 @@ public record ClusterUpgrade(
         for (var host : hosts) {
             HostRequirements.checkInstallation(host, packages, problems);
             if (nodes.nodes().stream()
-                    .noneMatch(node -> node.id().value().equals(host.facts().node()))) {
+                    .noneMatch(node -> node.id().value().equals(host.facts().nodeId()))) {
                 problems.add(host, "is not a running node of this cluster");
             }
         }
@@ -125,7 +125,7 @@ public record ClusterUpgrade(
 
     private static Optional<Host> hostOf(Node node, List<Host> hosts) {
         return hosts.stream()
-                .filter(host -> host.facts().node().equals(node.id().value()))
+                .filter(host -> host.facts().nodeId().equals(node.id().value()))
                 .findFirst();
     }
 
@@ -138,18 +138,18 @@ public record ClusterUpgrade(
                     + target.file().path());
         }
         plan.add("Containers keep running. A downgrade may be impossible once all managers are upgraded.");
-        if (targets.stream().filter(Target::isManager).count() < REDUNDANT_MANAGERS) {
+        if (targets.stream().filter(Target::isManager).count() < MIN_FAULT_TOLERANT_MANAGERS) {
             plan.add("WARNING: with fewer than three managers, the cluster accepts no changes while one restarts.");
         }
         return plan;
     }
 
-    private void upgrade(Target target, Host manager, List<String> degraded)
+    private void upgrade(Target target, Host manager, List<String> preexistingProblems)
             throws CommandException, ClusterException, InterruptedException {
         var host = target.host();
         String unlockKey;
         try (var cluster = manager.server().connect()) {
-            awaitHealth(cluster, degraded);
+            awaitHealth(cluster, preexistingProblems);
             unlockKey = target.isManager() && cluster.status().autolock()
                     ? cluster.swarm().unlockKey(false)
                     : "";
@@ -160,19 +160,19 @@ public record ClusterUpgrade(
                 cluster.swarm().unlock(unlockKey);
             }
             context.printNotice(host.name() + ": waiting for the cluster to be healthy");
-            awaitHealth(cluster, degraded);
+            awaitHealth(cluster, preexistingProblems);
         }
         context.printNotice(host.name() + ": upgraded");
     }
 
-    private void awaitHealth(ClusterClient cluster, List<String> degraded)
+    private void awaitHealth(ClusterClient cluster, List<String> preexistingProblems)
             throws CommandException, InterruptedException {
         ClusterHealth.await(
                 timeout,
                 () -> Stream.concat(
                                 ClusterHealth.nodeProblems(cluster.nodes(), _ -> true).stream(),
                                 ClusterHealth.serviceProblems(cluster).stream()
-                                        .filter(problem -> !degraded.contains(problem)))
+                                        .filter(problem -> !preexistingProblems.contains(problem)))
                         .toList());
     }
 }

@@ -62,7 +62,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     }
 
     /** The interface of the default route. */
-    String uplink() {
+    String defaultRouteInterface() {
         return text("uplink");
     }
 
@@ -72,7 +72,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     }
 
     /** The version of Docker Engine; {@code unknown} if there is only a {@code docker} command. */
-    String engine() {
+    String engineVersion() {
         return text("engine");
     }
 
@@ -112,11 +112,11 @@ record HostFacts(List<String> lines, Instant receivedAt) {
         return has("data") && !has("state");
     }
 
-    String node() {
+    String nodeId() {
         return text("node");
     }
 
-    String cluster() {
+    String clusterId() {
         return text("cluster");
     }
 

@@ -68,13 +68,13 @@ final class HostRequirements {
 
     static void checkNewNode(Host host, Problems problems) {
         var facts = host.facts();
-        if (facts.engine().isEmpty() && !facts.engineInstallable()) {
+        if (facts.engineVersion().isEmpty() && !facts.engineInstallable()) {
             problems.add(host, "its distribution has no Docker Engine package; install the engine first");
         }
-        if (!facts.engine().isEmpty() && new Version(facts.engine()).isBefore(MIN_ENGINE)) {
+        if (!facts.engineVersion().isEmpty() && new Version(facts.engineVersion()).isBefore(MIN_ENGINE)) {
             problems.add(
                     host,
-                    "its Docker Engine version is " + facts.engine() + "; install Docker Engine " + MIN_ENGINE
+                    "its Docker Engine version is " + facts.engineVersion() + "; install Docker Engine " + MIN_ENGINE
                             + " or newer (not the snap or Podman)");
         }
         boolean oldDistribution =

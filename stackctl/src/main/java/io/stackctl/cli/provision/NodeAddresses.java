@@ -75,7 +75,7 @@ final class NodeAddresses {
         var first = hosts.getFirst().facts();
         return first.addresses().stream()
                 .filter(address -> !isPublic(address.ip().toString()))
-                .sorted(Comparator.comparing(address -> address.device().equals(first.uplink())))
+                .sorted(Comparator.comparing(address -> address.device().equals(first.defaultRouteInterface())))
                 .map(address -> hosts.stream()
                         .flatMap(host -> nearest(host, address).stream())
                         .distinct()
@@ -112,7 +112,7 @@ final class NodeAddresses {
                     .orElseThrow(() -> CommandException.error(host.name() + ": has no route to the manager at "
                             + manager + "; connect it to that network"));
         }
-        var interfaceName = device.isEmpty() ? host.facts().uplink() : device;
+        var interfaceName = device.isEmpty() ? host.facts().defaultRouteInterface() : device;
         return host.facts().addresses().stream()
                 .filter(address -> address.device().equals(interfaceName))
                 .map(address -> address.ip().toString())

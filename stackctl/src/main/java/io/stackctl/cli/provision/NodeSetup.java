@@ -138,10 +138,10 @@ public record NodeSetup(
                                     + "; rename this one with hostnamectl set-hostname");
                 }
             } else if (existing.nodes().stream()
-                    .noneMatch(node -> node.id().value().equals(facts.node()))) {
+                    .noneMatch(node -> node.id().value().equals(facts.nodeId()))) {
                 problems.add(
                         host,
-                        "is already part of cluster " + facts.cluster()
+                        "is already part of cluster " + facts.clusterId()
                                 + "; connect to that with stackctl context create, or run stackctl swarm leave there");
             }
         }
@@ -167,7 +167,7 @@ public record NodeSetup(
             var facts = target.host().facts();
             plan.add(target.host().name() + " (" + facts.hostname() + ", " + target.address() + ")");
             if (target.needsInstallation()) {
-                if (facts.engine().isEmpty()) {
+                if (facts.engineVersion().isEmpty()) {
                     plan.add("  install Docker Engine from the distribution");
                 }
                 plan.add("  install " + target.file().path() + " and its dependencies");

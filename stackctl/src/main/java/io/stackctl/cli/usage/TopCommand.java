@@ -91,7 +91,7 @@ public final class TopCommand implements Callable<Integer> {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
             if (!live) {
-                samples.failIncomplete();
+                samples.failIncompleteNodes();
             }
             while (true) {
                 var hostnames = hostnames(client);

@@ -83,7 +83,7 @@ public final class UsageSamples implements AutoCloseable {
     }
 
     /** Reports the nodes that have not sent two samples as failed, so that their tasks are not omitted silently. */
-    void failIncomplete() {
+    void failIncompleteNodes() {
         for (var node : nodes.values()) {
             synchronized (node) {
                 if (!node.hasTwoSamples && node.problem.isEmpty()) {

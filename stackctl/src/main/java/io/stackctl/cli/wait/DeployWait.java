@@ -40,7 +40,7 @@ public final class DeployWait {
     private final FailureLogs logs;
     private final Optional<Duration> timeout;
     private Countdown countdown;
-    private boolean extended;
+    private boolean timeoutExtended;
     private final TaskFailures failures = new TaskFailures();
     private Optional<StackStatus> last = Optional.empty();
 
@@ -73,8 +73,8 @@ public final class DeployWait {
 
     private ExitCode await(StackFeed feed) throws ClusterException, InterruptedException {
         while (true) {
-            if (countdown.hasExpired() && !extended && isProjectRollingBack()) {
-                extended = true;
+            if (countdown.hasExpired() && !timeoutExtended && isProjectRollingBack()) {
+                timeoutExtended = true;
                 countdown = new Countdown(timeout);
             }
             if (countdown.hasExpired()) {
@@ -194,13 +194,13 @@ public final class DeployWait {
             printRemark(Expectation.unchangedMessage(expected.unchecked()));
         }
         printer.end();
-        warnOfNodes();
+        warnAboutNodes();
         printer.onFinished(Optional.empty());
         return ExitCode.SUCCESS;
     }
 
     /** Warns about nodes whose clients may not reach the deployed version, or whose tasks may not work. */
-    private void warnOfNodes() {
+    private void warnAboutNodes() {
         last.ifPresent(status -> {
             OutOfSyncNodes.warnings(status.nodes()).forEach(context::printNotice);
             NodeConditions.warnings(status.nodes(), status.services()).forEach(context::printNotice);
@@ -209,7 +209,7 @@ public final class DeployWait {
 
     private ExitCode canary(String summary) {
         printRepeatCounts("");
-        warnOfNodes();
+        warnAboutNodes();
         context.printNotice(
                 "canary of " + awaited.name() + " is serving: " + summary + ". Continue with: stackctl promote "
                         + awaited.name() + ", or roll back with: stackctl abort " + awaited.name());
@@ -228,7 +228,7 @@ public final class DeployWait {
 
     private Optional<ExitCode> finish(ExitCode code, String reason, List<String> hints) {
         printRepeatCounts(reason);
-        warnOfNodes();
+        warnAboutNodes();
         context.printNotice(reason);
         hints.forEach(context::printNotice);
         reportFailure(reason);
@@ -239,7 +239,7 @@ public final class DeployWait {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
         printRepeatCounts("");
-        warnOfNodes();
+        warnAboutNodes();
         String reason = "timeout after " + Durations.brief(timeout.orElse(Duration.ZERO)) + ": " + awaited.name()
                 + " has not converged" + (missing.isEmpty() ? "" : ", still waiting for " + missing);
         context.printNotice(

@@ -334,10 +334,10 @@ class ProjectBindsTest {
             Files.write(project.write("noise" + mebibytes, ""), noise);
         }
 
-        assertThat(project.resolve("./noise1:/a:ro, ./noise4:/c:ro").large()).isEmpty();
+        assertThat(project.resolve("./noise1:/a:ro, ./noise4:/c:ro").largeUploads()).isEmpty();
         var result = project.resolve("./noise1:/a:ro, ./noise3:/b:ro, ./noise4:/c:ro");
 
-        assertThat(result.large()).extracting(LargeUpload::name).containsExactly("./noise4");
+        assertThat(result.largeUploads()).extracting(LargeUpload::name).containsExactly("./noise4");
         assertThat(result.listing().getLast()).contains("./noise4", "`cluster backup` omits");
         assertThat(result.archives().values()).allMatch(archive -> archive.size() < 4 << 20);
     }

@@ -15,7 +15,7 @@ public final class ClockCheck implements ConditionCheck {
     private final Supplier<Duration> uptime;
 
     /** For each recent heartbeat, the leader's time minus this host's uptime at its arrival. */
-    private final ArrayDeque<Instant> origins = new ArrayDeque<>();
+    private final ArrayDeque<Instant> leaderTimesAtBoot = new ArrayDeque<>();
 
     /** {@code uptime} is a monotonic clock. */
     public ClockCheck(InstantSource clock, Supplier<Duration> uptime) {
@@ -24,24 +24,24 @@ public final class ClockCheck implements ConditionCheck {
     }
 
     public synchronized void recordLeaderTime(Instant leaderTime) {
-        origins.addLast(leaderTime.minus(uptime.get()));
-        if (origins.size() > ConditionLimits.CLOCK_SAMPLES) {
-            origins.removeFirst();
+        leaderTimesAtBoot.addLast(leaderTime.minus(uptime.get()));
+        if (leaderTimesAtBoot.size() > ConditionLimits.CLOCK_SAMPLES) {
+            leaderTimesAtBoot.removeFirst();
         }
     }
 
     /** Discards the samples, because the next leader has a different clock. */
     public synchronized void sessionEnded() {
-        origins.clear();
+        leaderTimesAtBoot.clear();
     }
 
     @Override
     public synchronized Optional<String> problem() throws IOException {
-        if (origins.size() < ConditionLimits.CLOCK_SAMPLES) {
+        if (leaderTimesAtBoot.size() < ConditionLimits.CLOCK_SAMPLES) {
             throw new IOException("too few heartbeats from the leader");
         }
         // Use the latest estimate: a delayed heartbeat makes the leader's clock appear behind, never ahead.
-        var leaderTime = origins.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
+        var leaderTime = leaderTimesAtBoot.stream().max(Instant::compareTo).orElseThrow().plus(uptime.get());
         var skew = Duration.between(leaderTime, clock.instant());
         if (skew.abs().compareTo(TrustLimits.CLOCK_SKEW_WARNING) <= 0) {
             return Optional.empty();

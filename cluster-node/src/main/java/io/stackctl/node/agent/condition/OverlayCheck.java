@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Checks that packets pass through the tunnel to other nodes and back. */
 public final class OverlayCheck implements ConditionCheck {
     private final Supplier<Optional<Transit>> transit;
-    private final BiPredicate<Ipv4Address, Ipv4Address> throughTunnel;
+    private final BiPredicate<Ipv4Address, Ipv4Address> respondsThroughTunnel;
     private final Predicate<String> daemonListens;
 
     /**
@@ -41,10 +41,10 @@ public final class OverlayCheck implements ConditionCheck {
 
     OverlayCheck(
             Supplier<Optional<Transit>> transit,
-            BiPredicate<Ipv4Address, Ipv4Address> throughTunnel,
+            BiPredicate<Ipv4Address, Ipv4Address> respondsThroughTunnel,
             Predicate<String> daemonListens) {
         this.transit = transit;
-        this.throughTunnel = throughTunnel;
+        this.respondsThroughTunnel = respondsThroughTunnel;
         this.daemonListens = daemonListens;
     }
 
@@ -54,7 +54,7 @@ public final class OverlayCheck implements ConditionCheck {
         var others = network.map(OverlayCheck::neighbors).orElse(List.of());
         if (others.isEmpty()
                 || others.stream()
-                        .anyMatch(other -> throughTunnel.test(network.get().own(), other.getKey()))) {
+                        .anyMatch(other -> respondsThroughTunnel.test(network.get().own(), other.getKey()))) {
             return Optional.empty();
         }
         // A host that is off or still booting does not respond either, and is probed until the leader marks it down.

@@ -35,7 +35,7 @@ public final class Leases {
     private Optional<Duration> renewedAt;
     private boolean lastSaveSucceeded = true;
     private volatile boolean assignmentsCurrent;
-    private volatile Runnable onRevival = () -> {};
+    private volatile Runnable onStartUnblocked = () -> {};
 
     public Leases(BootClock clock, Path file) {
         this.clock = clock;
@@ -50,8 +50,8 @@ public final class Leases {
     }
 
     /** Sets the callback to run when a task that waits for its lease may have become able to start. */
-    public void onRevival(Runnable callback) {
-        onRevival = callback;
+    public void onStartUnblocked(Runnable callback) {
+        onStartUnblocked = callback;
     }
 
     public BootClock clock() {
@@ -65,17 +65,17 @@ public final class Leases {
 
     /** Records that a leader acknowledged the heartbeat sent at this time. */
     public void renew(Duration sentAt) {
-        boolean revived;
+        boolean wasStale;
         synchronized (this) {
             if (renewedAt.isPresent() && renewedAt.get().compareTo(sentAt) >= 0) {
                 return;
             }
-            revived = renewedAt.isEmpty() || sentAt.minus(renewedAt.get()).compareTo(AgentLimits.LEASE_STALE_AFTER) > 0;
+            wasStale = renewedAt.isEmpty() || sentAt.minus(renewedAt.get()).compareTo(AgentLimits.LEASE_STALE_AFTER) > 0;
             renewedAt = Optional.of(sentAt);
             save(sentAt);
         }
-        if (revived) {
-            onRevival.run();
+        if (wasStale) {
+            onStartUnblocked.run();
         }
     }
 
@@ -88,7 +88,7 @@ public final class Leases {
     public void assignmentsReceived() {
         if (!assignmentsCurrent) {
             assignmentsCurrent = true;
-            onRevival.run();
+            onStartUnblocked.run();
         }
     }
 

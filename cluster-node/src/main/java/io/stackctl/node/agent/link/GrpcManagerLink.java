@@ -81,7 +81,7 @@ public final class GrpcManagerLink implements ManagerLink {
     }
 
     /** Only a manager can report a removal, because the channel accepts no other certificate. */
-    private static Optional<Long> removal(StatusException failure) {
+    private static Optional<Long> removalPrecedence(StatusException failure) {
         return detail(failure, ProblemKind.PROBLEM_KIND_NODE_REMOVED)
                 .filter(number -> number.matches("[1-9][0-9]{0,17}"))
                 .map(Long::parseLong);
@@ -91,7 +91,7 @@ public final class GrpcManagerLink implements ManagerLink {
         var status = failure.getStatus();
         var description = status.getDescription();
         return new LinkBroken(
-                status.getCode() + (description == null ? "" : ": " + description), failure, removal(failure));
+                status.getCode() + (description == null ? "" : ": " + description), failure, removalPrecedence(failure));
     }
 
     private final class GrpcSession implements Session {

@@ -82,25 +82,25 @@ public interface ManagerLink {
         private static final long serialVersionUID = 1;
 
         /** 0 if the node was not removed. */
-        private final long removal;
+        private final long removalPrecedence;
 
         public LinkBroken(String message, Throwable cause) {
             this(message, cause, Optional.empty());
         }
 
-        LinkBroken(String message, Throwable cause, Optional<Long> removal) {
+        LinkBroken(String message, Throwable cause, Optional<Long> removalPrecedence) {
             super(message, cause);
-            this.removal = removal.orElse(0L);
+            this.removalPrecedence = removalPrecedence.orElse(0L);
         }
 
         public LinkBroken(String message) {
             super(message);
-            this.removal = 0;
+            this.removalPrecedence = 0;
         }
 
         /** The precedence of the state in which the node was removed from the cluster; empty for any other failure. */
-        public Optional<Long> removal() {
-            return removal == 0 ? Optional.empty() : Optional.of(removal);
+        public Optional<Long> removalPrecedence() {
+            return removalPrecedence == 0 ? Optional.empty() : Optional.of(removalPrecedence);
         }
     }
 }

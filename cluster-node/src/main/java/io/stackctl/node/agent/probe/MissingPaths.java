@@ -13,17 +13,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Finds the paths that do not exist on this host, without hanging on an unresponsive network file system. */
 final class MissingPaths {
     /** Set while a check runs, so that at most one thread is ever blocked in the kernel. */
-    private final AtomicBoolean stuck = new AtomicBoolean();
+    private final AtomicBoolean checkInProgress = new AtomicBoolean();
 
     /** Returns no paths if the file system does not respond in time. */
     synchronized List<String> find(List<String> paths) {
-        if (paths.isEmpty() || inContainer() || !stuck.compareAndSet(false, true)) {
+        if (paths.isEmpty() || inContainer() || !checkInProgress.compareAndSet(false, true)) {
             return List.of();
         }
         var result = new CompletableFuture<List<String>>();
         Thread.ofPlatform().daemon().name("path-check").start(() -> {
             var missing = paths.stream().filter(MissingPaths::isMissing).toList();
-            stuck.set(false);
+            checkInProgress.set(false);
             result.complete(missing);
         });
         return result.completeOnTimeout(List.of(), ProbeLimits.FILE_CHECK_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

@@ -27,7 +27,7 @@ final class AnonymousMounts {
 
     AnonymousMounts(TaskRunnerContext context, TaskAssignment assigned) throws RuntimeFailure {
         var spec = assigned.spec();
-        var imagePaths = AnonymousVolumes.uncovered(
+        var imagePaths = AnonymousVolumes.unmountedImagePaths(
                 spec,
                 context.runtime()
                         .image(spec.container().image())
@@ -43,7 +43,7 @@ final class AnonymousMounts {
                 assigned.addresses(),
                 assigned.files());
         this.paths = new TreeSet<>(imagePaths);
-        paths.addAll(AnonymousVolumes.declared(spec));
+        paths.addAll(AnonymousVolumes.declaredPaths(spec));
         paths.addAll(AnonymousVolumes.paths(spec));
     }
 
@@ -68,7 +68,7 @@ final class AnonymousMounts {
         if (generation == AnonymousVolumes.FIRST_GENERATION && engine.isPresent()) {
             for (var mount : container.mounts()) {
                 if (mount instanceof MountSpec.Volume volume
-                        && paths.contains(AnonymousVolumes.clean(volume.target()))) {
+                        && paths.contains(AnonymousVolumes.normalizePath(volume.target()))) {
                     adopt(engine.get(), volume);
                 }
             }
@@ -82,10 +82,10 @@ final class AnonymousMounts {
      */
     private void adopt(EngineVolumes engine, MountSpec.Volume mount) throws RuntimeFailure {
         var name = mount.name().orElseThrow();
-        if (!mount.onNodeDisk() || !engine.users(name).isEmpty()) {
+        if (!mount.onNodeDisk() || !engine.mountingContainers(name).isEmpty()) {
             return;
         }
-        var path = AnonymousVolumes.clean(mount.target());
+        var path = AnonymousVolumes.normalizePath(mount.target());
         var previous = predecessors().stream()
                 .flatMap(container ->
                         Optional.ofNullable(container.anonymousVolumes().get(path)).stream())
@@ -142,7 +142,7 @@ final class AnonymousMounts {
     }
 
     private static boolean hasTarget(MountSpec mount, String path) {
-        return AnonymousVolumes.clean(mount.target()).equals(path);
+        return AnonymousVolumes.normalizePath(mount.target()).equals(path);
     }
 
     /** The slot's other containers that have run: a running one first, then the newest. */

@@ -18,10 +18,10 @@ final class ContainerStop {
     private static final Logger LOG = LoggerFactory.getLogger(ContainerStop.class);
 
     private final TaskRunnerContext context;
-    private Optional<Stuck> stuck = Optional.empty();
+    private Optional<StuckContainer> stuck = Optional.empty();
 
     /** {@code graceEnd} is on the boot clock. {@code cause} is the first error, so that retries change no status. */
-    private record Stuck(ContainerState container, Duration graceEnd, String cause) {}
+    private record StuckContainer(ContainerState container, Duration graceEnd, String cause) {}
 
     ContainerStop(TaskRunnerContext context) {
         this.context = context;
@@ -30,7 +30,7 @@ final class ContainerStop {
     /** Fails with {@link Kind#UNSTOPPABLE} if the engine responds and the container still runs. */
     void run(ContainerState container, Duration grace) throws RuntimeFailure {
         var now = context.leases().now();
-        var graceEnd = stuck.map(Stuck::graceEnd).orElse(now.plus(grace));
+        var graceEnd = stuck.map(StuckContainer::graceEnd).orElse(now.plus(grace));
         try {
             context.runtime()
                     .stop(container.container(), graceEnd.compareTo(now) > 0 ? graceEnd.minus(now) : Duration.ZERO);
@@ -43,8 +43,8 @@ final class ContainerStop {
                     .filter(state -> state.condition() == Condition.RUNNING);
             if (running.isPresent()) {
                 var cause =
-                        stuck.map(Stuck::cause).orElse(failure.isTimeout() ? "it survives SIGKILL" : failure.text());
-                stuck = Optional.of(new Stuck(running.get(), graceEnd, cause));
+                        stuck.map(StuckContainer::cause).orElse(failure.isTimeout() ? "it survives SIGKILL" : failure.text());
+                stuck = Optional.of(new StuckContainer(running.get(), graceEnd, cause));
                 throw new RuntimeFailure(Kind.UNSTOPPABLE, cause);
             }
         }

@@ -28,11 +28,11 @@ final class EngineOutage {
     private boolean mayHaveStarted;
 
     /** The container runs but its process was not found, so not finding it later proves nothing. */
-    private boolean untraceable;
+    private boolean processNotVisible;
 
-    /** {@code fresh} means that the task has never been on this node. */
-    EngineOutage(Processes processes, BootClock clock, boolean fresh) {
-        this.mayHaveStarted = !fresh;
+    /** {@code newOnNode} means that the task has never been on this node. */
+    EngineOutage(Processes processes, BootClock clock, boolean newOnNode) {
+        this.mayHaveStarted = !newOnNode;
         this.processes = processes;
         this.clock = clock;
     }
@@ -42,7 +42,7 @@ final class EngineOutage {
         var running = container.filter(state -> state.condition() == Condition.RUNNING);
         mayHaveStarted = running.isPresent();
         process = running.flatMap(processes::mainProcess);
-        untraceable = running.isPresent() && process.isEmpty();
+        processNotVisible = running.isPresent() && process.isEmpty();
     }
 
     /** Records that the engine is being asked to start the container. */
@@ -74,7 +74,7 @@ final class EngineOutage {
 
     /** Returns true only if the task is known to have no process. */
     private boolean hasNoProcess(Status status) {
-        if (untraceable) {
+        if (processNotVisible) {
             return false;
         }
         return !mayHaveStarted

@@ -60,8 +60,8 @@ final class ExecHooks {
             }
             int code = abandoned ? 0 : command.exitCode();
             return code == 0 ? Optional.empty() : Optional.of(output.failure(title, code));
-        } catch (RuntimeFailure invalid) {
-            return Optional.of("cannot run " + title + ": " + invalid.text());
+        } catch (RuntimeFailure runtimeFailure) {
+            return Optional.of("cannot run " + title + ": " + runtimeFailure.text());
         } catch (InterruptedException _) {
             return Optional.of(title + " was interrupted");
         }

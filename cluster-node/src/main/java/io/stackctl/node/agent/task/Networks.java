@@ -34,14 +34,14 @@ public final class Networks {
     private final AtomicInteger reportedRemovals = new AtomicInteger();
 
     /** Counts creations and removals, to tell a busy engine from one that hangs. */
-    private final AtomicInteger completed = new AtomicInteger();
+    private final AtomicInteger completedOperations = new AtomicInteger();
 
     /**
      * The result of {@link #ensureAll}.
      *
      * @param postponed whether networks were left for the next call
      */
-    public record Setup(Set<NetworkId> existing, boolean postponed, Optional<RuntimeFailure> failure) {}
+    public record SetupResult(Set<NetworkId> existing, boolean postponed, Optional<RuntimeFailure> failure) {}
 
     public Networks(ContainerRuntime runtime, NetworkJoiner joiner) {
         this.runtime = runtime;
@@ -106,7 +106,7 @@ public final class Networks {
                         "cannot connect network " + network.spec().name() + " to other nodes: " + failure.getMessage());
             }
             created.put(network.id(), network);
-            completed.incrementAndGet();
+            completedOperations.incrementAndGet();
         }
     }
 
@@ -144,13 +144,13 @@ public final class Networks {
      * Creates the wanted networks. Once {@code overdue} is true, it postpones the rest, but only if the engine has made
      * progress: a node whose engine hangs must fall out of sync.
      */
-    public Setup ensureAll(BooleanSupplier overdue) throws InterruptedException {
-        int before = completed.get();
-        return ensureEach(desired.values(), () -> completed.get() != before && overdue.getAsBoolean());
+    public SetupResult ensureAll(BooleanSupplier overdue) throws InterruptedException {
+        int before = completedOperations.get();
+        return ensureEach(desired.values(), () -> completedOperations.get() != before && overdue.getAsBoolean());
     }
 
     /** A failure does not prevent creating the remaining networks, unless the engine is unreachable. */
-    private Setup ensureEach(Collection<NetworkAssignment> networks, BooleanSupplier postpone)
+    private SetupResult ensureEach(Collection<NetworkAssignment> networks, BooleanSupplier postpone)
             throws InterruptedException {
         var existing = new TreeSet<NetworkId>();
         boolean postponed = false;
@@ -164,12 +164,12 @@ public final class Networks {
                 }
             } catch (RuntimeFailure failure) {
                 if (failure.unreachable()) {
-                    return new Setup(existing, false, Optional.of(failure));
+                    return new SetupResult(existing, false, Optional.of(failure));
                 }
                 problem = problem.or(() -> Optional.of(failure));
             }
         }
-        return new Setup(existing, postponed, problem);
+        return new SetupResult(existing, postponed, problem);
     }
 
     /**
@@ -223,7 +223,7 @@ public final class Networks {
                 // created.
                 if (!desired.containsKey(id)) {
                     runtime.removeNetwork(name);
-                    completed.incrementAndGet();
+                    completedOperations.incrementAndGet();
                 }
             } catch (RuntimeFailure failure) {
                 if (failure.kind() != RuntimeFailure.Kind.CONFLICT && failure.kind() != RuntimeFailure.Kind.REFUSED) {

@@ -113,7 +113,7 @@ final class PreStartHooks {
             }
             new ScopeCheck(context, task).recordAccess(image);
         }
-        if (context.images().present(image)) {
+        if (context.images().isPresent(image)) {
             new ScopeCheck(context, task).checkImage(image);
             return true;
         }

@@ -7,7 +7,7 @@ import io.stackctl.node.docker.ContainerRuntime.Created;
 import io.stackctl.node.docker.FileOwners;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.docker.RuntimeFailure.Kind;
-import io.stackctl.node.docker.mount.SecretFiles.Placed;
+import io.stackctl.node.docker.mount.SecretFiles.PlacementResult;
 import io.stackctl.node.image.engine.Images;
 import io.stackctl.spec.ContainerSpec.PullPolicy;
 import io.stackctl.spec.NetworkAttachment;
@@ -93,8 +93,8 @@ final class Preparation {
                         contents::content,
                         context.contents().layers());
         return switch (placed) {
-            case Placed.Missing(var file) -> new Progress.Waiting("waiting for the content of " + describe(file));
-            case Placed.Ready(var binds) -> {
+            case PlacementResult.Missing(var file) -> new Progress.Waiting("waiting for the content of " + describe(file));
+            case PlacementResult.Ready(var binds) -> {
                 var permit = queue.await(task);
                 if (permit.isEmpty()) {
                     yield new Progress.Waiting(StartQueue.WAITING);
@@ -163,7 +163,7 @@ final class Preparation {
         if (pull.isPresent()) {
             var started = pull.get();
             pull = Optional.empty();
-            if (started.rateLimited() && image.contains("@") && context.images().present(image)) {
+            if (started.rateLimited() && image.contains("@") && context.images().isPresent(image)) {
                 // With a digest, even the policy "always" could only pull what the node already has.
                 context.images().release(task.key());
             } else if (!started.done()) {
@@ -175,7 +175,7 @@ final class Preparation {
             pulled = true;
         }
         boolean mustPull = policy == PullPolicy.ALWAYS && !pulled;
-        if (!mustPull && context.images().present(image)) {
+        if (!mustPull && context.images().isPresent(image)) {
             return pulled || policy != PullPolicy.MISSING || !startRefresh(task, image);
         }
         if (policy == PullPolicy.NEVER) {

@@ -111,7 +111,7 @@ final class ProjectVolumes {
     void taskEnded(TaskRunnerContext context, TaskKey key) throws RuntimeFailure {
         var assigned = desired.map(nodeState -> nodeState.tasks().get(key));
         if (assigned.isPresent()) {
-            context.files().releaseLarge(assigned.get());
+            context.files().releaseLargeFiles(assigned.get());
         }
         var task = running.get(key);
         if (task == null) {
@@ -240,7 +240,7 @@ final class ProjectVolumes {
         try (var root = PinnedFile.of(VolumeDirectory.of(found).path())) {
             var volume = new VolumeWriter(root);
             change.apply(volume);
-            var saved = volume.saved();
+            var saved = volume.savedPaths();
             return saved.isEmpty()
                     ? List.of()
                     : List.of("files in volume " + name(mount)

@@ -53,7 +53,7 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
                 .image(task.spec().container().image())
                 .map(LocalImage::volumes)
                 .orElse(List.of());
-        var spec = AnonymousVolumes.withImagePaths(task.spec(), AnonymousVolumes.uncovered(task.spec(), imagePaths));
+        var spec = AnonymousVolumes.withImagePaths(task.spec(), AnonymousVolumes.unmountedImagePaths(task.spec(), imagePaths));
         var complete = new TaskAssignment(
                 task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), task.files());
         var template = new TaskTemplate(complete, context.owner().node(), context.runtime()::describe);

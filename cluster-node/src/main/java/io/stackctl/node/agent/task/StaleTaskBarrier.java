@@ -41,7 +41,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
     /** The storage that each stale task writes, by task ID. It stays reserved after the timeout. */
     private final Map<String, Set<String>> writtenByTasks = new TreeMap<>();
 
-    private Map<String, Set<String>> writtenByUnknown = Map.of();
+    private Map<String, Set<String>> writtenByUnknownContainers = Map.of();
 
     private boolean sweepPending;
     private Duration maxWait = Duration.ZERO;
@@ -64,7 +64,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
      * Starts waiting for the tasks that became stale while the node was disconnected.
      *
      * @param staleTasks the tasks that must stop
-     * @param mayHaveUnknown whether containers unknown to the managers may exist; {@link #swept} reports that none are left
+     * @param mayHaveUnknown whether containers unknown to the managers may exist; {@link #sweepFinished} reports that none are left
      */
     public synchronized void begin(Map<TaskKey, TaskAssignment> staleTasks, boolean mayHaveUnknown) {
         if (staleTasks.isEmpty() && !mayHaveUnknown) {
@@ -104,23 +104,23 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     /** Records the containers that are unknown to the managers and not yet removed. */
-    void sweeping(List<ContainerSummary> containers) {
+    void recordUnknownContainers(List<ContainerSummary> containers) {
         var written = new TreeMap<String, Set<String>>();
         containers.stream()
                 .filter(ContainerSummary::running)
                 .forEach(container -> written.put(container.task(), container.writableMounts()));
         synchronized (this) {
-            if (written.equals(writtenByUnknown)) {
+            if (written.equals(writtenByUnknownContainers)) {
                 return;
             }
-            writtenByUnknown = written;
+            writtenByUnknownContainers = written;
         }
         callback().run();
     }
 
     /** Records that no container unknown to the managers is left. */
-    void swept() {
-        sweeping(List.of());
+    void sweepFinished() {
+        recordUnknownContainers(List.of());
         synchronized (this) {
             sweepPending = false;
             notifyAll();
@@ -130,7 +130,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
     /** Returns why this task may not start yet, if there is a reason. */
     synchronized Optional<String> obstacle(TaskAssignment task) {
         return obstacle()
-                .or(() -> Stream.concat(writtenByTasks.entrySet().stream(), writtenByUnknown.entrySet().stream())
+                .or(() -> Stream.concat(writtenByTasks.entrySet().stream(), writtenByUnknownContainers.entrySet().stream())
                         .flatMap(stale -> WrittenStorage.of(task.spec(), task.slot()).stream()
                                 .filter(storage -> stale.getValue().contains(storage.name()))
                                 .map(storage -> "waiting for exclusive use of " + storage.description()

@@ -112,7 +112,7 @@ public final class Sweeper implements AutoCloseable {
         var orphans = containers.stream()
                 .filter(container -> !tasks.contains(container.task()))
                 .toList();
-        context.staleTasks().sweeping(orphans);
+        context.staleTasks().recordUnknownContainers(orphans);
         var failure = Optional.<RuntimeFailure>empty();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var removals = new ArrayList<Future<?>>();
@@ -122,7 +122,7 @@ public final class Sweeper implements AutoCloseable {
             for (var removal : removals) {
                 await(removal);
             }
-            context.staleTasks().swept();
+            context.staleTasks().sweepFinished();
         } catch (RuntimeFailure removalFailure) {
             // A container that cannot be stopped must not keep the files and networks of others on the node.
             failure = Optional.of(removalFailure);

@@ -41,7 +41,7 @@ public final class TaskRunner implements Runnable {
     private final StartQueue queue;
     private final TaskHooks hooks;
     private final TaskVolumes volumes;
-    private final boolean fresh;
+    private final boolean newOnNode;
     private boolean adopted;
     /** How long to wait for a signal before checking again anyway. */
     private Optional<Duration> recheckDelay = Optional.empty();
@@ -49,7 +49,7 @@ public final class TaskRunner implements Runnable {
     /** The number of engine failures in the current phase. */
     private int failures;
 
-    private volatile boolean waitsForState;
+    private volatile boolean wakeOnNewDesiredState;
 
     /** What to wait for after a step. */
     private enum Next {
@@ -62,23 +62,23 @@ public final class TaskRunner implements Runnable {
      * Creates the runner for one task.
      *
      * @param recorded the task's last saved status
-     * @param fresh whether the task has never been on this node
+     * @param newOnNode whether the task has never been on this node
      * @param onRemoved called after the task's container is removed
      */
     public TaskRunner(
             TaskRunnerContext context,
             Instructions instructions,
             Optional<Status> recorded,
-            boolean fresh,
+            boolean newOnNode,
             Runnable onRemoved) {
         this.key = instructions.assignment().key();
         this.context = context;
         this.onRemoved = onRemoved;
-        this.fresh = fresh;
+        this.newOnNode = newOnNode;
         this.inbox = new Inbox(instructions);
         this.preparation = new Preparation(context, inbox::signal);
         this.backoff = context.retry().backoff();
-        this.outage = new EngineOutage(context.processes(), context.leases().clock(), fresh);
+        this.outage = new EngineOutage(context.processes(), context.leases().clock(), newOnNode);
         this.portCheck = new ListeningPortCheck(context);
         this.staleImageCheck = new StaleImageCheck(context);
         this.taskContainer = new TaskContainer(context, recorded.flatMap(Status::container));
@@ -92,7 +92,7 @@ public final class TaskRunner implements Runnable {
     /** Passes new instructions from the managers. May be called from any thread. */
     public void instruct(Instructions instructions) {
         inbox.put(instructions);
-        if (waitsForState) {
+        if (wakeOnNewDesiredState) {
             inbox.signal();
         }
     }
@@ -117,14 +117,14 @@ public final class TaskRunner implements Runnable {
                 var instructions = inbox.await(recheckDelay);
                 recheckDelay = Optional.empty();
                 try {
-                    waitsForState = false;
+                    wakeOnNewDesiredState = false;
                     var before = tracker.phase();
                     var next = step(instructions);
                     if (tracker.phase().terminal()) {
                         context.staleTasks().ended(key);
                         context.contents().volumes().taskEnded(context, key);
                     }
-                    recovered(before);
+                    resetFailureState(before);
                     if (next == Next.END) {
                         onRemoved.run();
                         return;
@@ -173,7 +173,7 @@ public final class TaskRunner implements Runnable {
 
     /** Adopts the container that an earlier run of the daemon created, and resumes the task from its current state. */
     private void adopt(Instructions instructions) throws RuntimeFailure {
-        var found = fresh ? Optional.<ContainerState>empty() : inspect(instructions);
+        var found = newOnNode ? Optional.<ContainerState>empty() : inspect(instructions);
         adopted = true;
         var recorded = tracker.status();
         if (found.isPresent()) {
@@ -202,12 +202,12 @@ public final class TaskRunner implements Runnable {
         if (!instructions.confirmed() || waitsForVolume(instructions.assignment())) {
             return Next.SIGNAL;
         }
-        waitsForState = true;
+        wakeOnNewDesiredState = true;
         var scope = new ScopeCheck(context, instructions.assignment());
         scope.run();
         return switch (preparation.step(instructions.assignment(), queue)) {
             case Preparation.Progress.Waiting(var message)
-            when message.equals(NamespaceOwners.WAIT_MESSAGE) -> awaitOwners(instructions);
+            when message.equals(NamespaceOwners.WAIT_MESSAGE) -> awaitNamespaceOwners(instructions);
             case Preparation.Progress.Waiting(var message) -> {
                 tracker.setMessage(message);
                 yield Next.SIGNAL;
@@ -234,7 +234,7 @@ public final class TaskRunner implements Runnable {
      * A task that joins other tasks' namespaces becomes ready without a container, because its container can be created
      * only once those tasks run.
      */
-    private Next awaitOwners(Instructions instructions) {
+    private Next awaitNamespaceOwners(Instructions instructions) {
         if (instructions.assignment().desired() == Desired.READY) {
             return tracker.phase() == Phase.PREPARING ? advance(Phase.READY, "prepared") : Next.SIGNAL;
         }
@@ -320,7 +320,7 @@ public final class TaskRunner implements Runnable {
     /** Writes the project's files to the task's volumes, or returns the reason to wait. */
     private Optional<String> fillVolumes(TaskAssignment task) throws RuntimeFailure {
         if (!ProjectVolumes.hasContents(context, task)) {
-            waitsForState = true;
+            wakeOnNewDesiredState = true;
             return Optional.of("waiting for the project's files");
         }
         context.contents().volumes().beforeStart(context, task).forEach(warning -> tracker.setWarning(warning, true));
@@ -404,9 +404,9 @@ public final class TaskRunner implements Runnable {
             // apply.
         }
         if (tracker.phase() == Phase.STARTING || tracker.status().error().isPresent()) {
-            waitsForState = true; // An update may correct the service's ports.
+            wakeOnNewDesiredState = true; // An update may correct the service's ports.
             var result = portCheck.check(task, container);
-            waitsForState = result.problem().isPresent();
+            wakeOnNewDesiredState = result.problem().isPresent();
             if (result.ready()) {
                 markRunning(container);
             }
@@ -496,7 +496,7 @@ public final class TaskRunner implements Runnable {
         }
     }
 
-    private void recovered(Phase before) {
+    private void resetFailureState(Phase before) {
         backoff.reset();
         outage.engineResponded();
         taskContainer.stopper().reset();

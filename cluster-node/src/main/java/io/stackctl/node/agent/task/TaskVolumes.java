@@ -11,7 +11,7 @@ import java.util.Optional;
 record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
     /** Returns whether the task has to wait, and shows the reason in its status for as long as it does. */
     boolean mustWait(TaskAssignment task) throws RuntimeFailure {
-        for (var name : VolumeNames.guarded(task.spec(), task.slot())) {
+        for (var name : VolumeNames.nonDisposable(task.spec(), task.slot())) {
             var condition = context.volumes().condition(name);
             if (condition != VolumeCondition.INTACT) {
                 var hostname = context.runtime().describe().hostname();
@@ -30,6 +30,6 @@ record TaskVolumes(TaskRunnerContext context, TaskStatusTracker tracker) {
 
     /** Called when the task's container starts, and when a restarted daemon finds that it has already started. */
     void recordUse(TaskAssignment task) {
-        VolumeNames.guarded(task.spec(), task.slot()).forEach(context.volumes()::remember);
+        VolumeNames.nonDisposable(task.spec(), task.slot()).forEach(context.volumes()::remember);
     }
 }

@@ -27,7 +27,7 @@ record ConsistentCopy(
         Map<String, Mirror> mirrors,
         Duration maxPause) {
     /** File times lag behind the clock by up to one tick of the kernel. */
-    private static final Duration TICK = Duration.ofMillis(15);
+    private static final Duration KERNEL_TICK = Duration.ofMillis(15);
 
     record Result(Instant time, Duration pause) {}
 
@@ -96,7 +96,7 @@ record ConsistentCopy(
      */
     private Optional<Instant> complete(List<String> paused) throws IOException, RuntimeFailure, InterruptedException {
         var instant = Instant.now();
-        TimeUnit.NANOSECONDS.sleep(TICK.toNanos());
+        TimeUnit.NANOSECONDS.sleep(KERNEL_TICK.toNanos());
         try {
             for (var mirror : mirrors.values()) {
                 mirror.complete();
@@ -130,8 +130,8 @@ record ConsistentCopy(
     private List<String> activeWriters() throws RuntimeFailure {
         var writers = new TreeSet<String>();
         for (var volume : mirrors.keySet()) {
-            for (var user : engine.users(volume)) {
-                if (user.writes()
+            for (var user : engine.mountingContainers(volume)) {
+                if (user.readWrite()
                         && !user.ended()
                         && runtime.inspect(user.id())
                                 .filter(state -> state.pid() > 0 && !state.paused())

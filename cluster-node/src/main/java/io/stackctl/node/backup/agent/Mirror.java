@@ -26,7 +26,7 @@ import java.util.Set;
 /** A local copy of a directory that is in use, which can be brought up to date quickly once its writers are paused. */
 final class Mirror {
     /** The magic numbers of ext4, XFS and btrfs, on which ctime is known to reflect writes through mmap. */
-    private static final Set<String> TRACKING_MMAP = Set.of("ef53", "58465342", "9123683e");
+    private static final Set<String> MMAP_TRACKING_FILE_SYSTEMS = Set.of("ef53", "58465342", "9123683e");
 
     /** Covers coarse timestamps, and a write that has set the ctime but not yet stored its data. */
     private static final Duration MARGIN = Duration.ofSeconds(2);
@@ -48,7 +48,7 @@ final class Mirror {
         this.copy = Files.createDirectory(copy);
         this.margin = margin;
         try (var stat = Program.start(List.of("stat", "--file-system", "--format=%t", this.source.toString()))) {
-            this.incremental = TRACKING_MMAP.contains(stat.await().messages().strip());
+            this.incremental = MMAP_TRACKING_FILE_SYSTEMS.contains(stat.await().messages().strip());
         }
     }
 

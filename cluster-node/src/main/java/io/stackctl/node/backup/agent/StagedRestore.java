@@ -58,10 +58,10 @@ record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scra
         var existing = engine.find(name);
         var options = existing.map(EngineVolumes.Volume::options)
                 .orElseGet(() -> Pairs.fromMessages(command.getOptionsList()));
-        boolean separate = options.containsKey("size") || options.containsKey("device");
+        boolean onSeparateStorage = options.containsKey("size") || options.containsKey("device");
         if (existing.isPresent()) {
             var volume = VolumeDirectory.of(existing.get());
-            separate |= Files.isSymbolicLink(volume.path()) || !scratch.sharesFileSystem(volume.path());
+            onSeparateStorage |= Files.isSymbolicLink(volume.path()) || !scratch.sharesFileSystem(volume.path());
             if (!volume.isEmpty()
                     && engine.list().stream()
                                     .filter(other -> other.name().startsWith(replacedPrefix()))
@@ -71,7 +71,7 @@ record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scra
                         + replacedPrefix() + "*; remove some with `stackctl volume rm`");
             }
         }
-        if (separate) {
+        if (onSeparateStorage) {
             throw new IOException(
                     "volume " + name
                             + " is a symbolic link or has its own file system or quota, so its data cannot be replaced atomically; use `restic restore`");
@@ -81,9 +81,9 @@ record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scra
     /** Returns the volume that holds the replaced data, if there was any. */
     Optional<String> activate() throws IOException, RuntimeFailure {
         var name = command.getName();
-        for (var user : engine.users(name)) {
+        for (var user : engine.mountingContainers(name)) {
             if (user.running()) {
-                throw new IOException("volume " + name + " is in use by " + (user.task() ? "task " : "container ")
+                throw new IOException("volume " + name + " is in use by " + (user.isTask() ? "task " : "container ")
                         + user.name() + "; stop it first");
             }
         }

@@ -21,7 +21,7 @@ record BackupAccess(Principal caller, ClusterState state) {
     /** A stack of another cluster may have the same name and another owner. */
     boolean canSee(BackupSnapshot snapshot) {
         return caller.grant().isAdmin()
-                || (snapshot.kind() != Kind.CLUSTER && snapshot.isFrom(state) && covers(snapshot.stacks()));
+                || (snapshot.kind() != Kind.CLUSTER && snapshot.isFromCluster(state) && covers(snapshot.stacks()));
     }
 
     boolean canSee(BackupSource source) {

@@ -13,7 +13,7 @@ import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.RequestId;
-import io.stackctl.node.backup.manager.Reservations.Needs;
+import io.stackctl.node.backup.manager.Reservations.LockSet;
 import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.trust.Principal;
@@ -84,7 +84,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 .forEach(jobs::add);
         var id = BackupRunner.newId();
         run(jobs, id);
-        operation.committed(id);
+        operation.reportCommitted(id);
     }
 
     private void warnAboutOtherStorage(String target) throws StatusException, InterruptedException {
@@ -116,18 +116,18 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                     "the cluster deletes nothing from an append-only or read-only repository; run `restic forget` with other credentials");
         }
         run(jobs, "");
-        operation.committed("Deleted the expired backups");
+        operation.reportCommitted("Deleted the expired backups");
     }
 
     /** One failure does not keep the other jobs from running. */
     private void run(List<BackupJob> jobs, String id) throws StatusException, InterruptedException {
         var failures = new ArrayList<String>();
         for (var planned : jobs) {
-            try (var _ = reservations.reserve(Needs.of(planned), operation)) {
+            try (var _ = reservations.reserve(LockSet.of(planned), operation)) {
                 // The volume may have moved while earlier jobs ran.
                 var job = BackupJob.all(operation.state()).stream()
                         .filter(current -> current.key().equals(planned.key())
-                                && Needs.of(current).equals(Needs.of(planned))
+                                && LockSet.of(current).equals(LockSet.of(planned))
                                 && access().canSee(current.source()))
                         .findFirst()
                         .orElseThrow(
@@ -149,30 +149,30 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         if (selector.getTarget().isEmpty() && selector.getId().isEmpty()) {
             access().requireAdmin("checking a whole repository");
             for (var name : OpenRepository.names(operation.state(), selector.getRepository())) {
-                try (var _ = reservations.reserve(Needs.repository(name), operation)) {
+                try (var _ = reservations.reserve(LockSet.repository(name), operation)) {
                     operation.step("Reading all data of repository " + name);
                     OpenRepository.of(operation.state(), name).use(operation, Restic::check);
-                    operation.committed("Repository " + name + " is intact");
+                    operation.reportCommitted("Repository " + name + " is intact");
                 }
             }
             return;
         }
         var newest = new TreeMap<String, BackupSnapshot>();
         SnapshotSelection.read(selector, access(), operation)
-                .unambiguous()
+                .requireUnambiguous()
                 .ofTarget()
                 .forEach(snapshot -> snapshot.subjects()
                         .forEach(subject -> newest.put(BackupStatus.key(snapshot.repository(), subject), snapshot)));
         for (var snapshot : new LinkedHashSet<>(newest.values())) {
-            try (var _ = reservations.reserve(Needs.repository(snapshot.repository()), operation)) {
+            try (var _ = reservations.reserve(LockSet.repository(snapshot.repository()), operation)) {
                 var contents =
                         snapshot.subjects().stream().map(BackupSnapshot::path).collect(Collectors.joining(", "))
-                                + " in backup " + snapshot.backup();
+                                + " in backup " + snapshot.backupId();
                 operation.step("Reading " + contents);
                 // Restic checks the hash of everything that it reads.
                 OpenRepository.of(operation.state(), snapshot.repository())
                         .use(operation, restic -> restic.dump(snapshot.id(), "/", OutputStream.nullOutputStream()));
-                operation.committed(
+                operation.reportCommitted(
                         "Verified " + contents + " of " + snapshot.time().truncatedTo(ChronoUnit.SECONDS));
             }
         }
@@ -189,7 +189,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 node(request.getNode()),
                 !selector.getId().isEmpty() || !selector.getNode().isEmpty());
         var snapshots = SnapshotSelection.read(selector, access(), operation)
-                .unambiguous()
+                .requireUnambiguous()
                 .snapshots();
         var state = operation.state();
         RestorePlanner.Plan plan;
@@ -213,7 +213,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             return;
         }
         var restore = new RestoreRunner(runner.nodes(), reservations, operation, plan.restores());
-        try (var _ = reservations.reserve(Needs.of(plan.restores()), operation)) {
+        try (var _ = reservations.reserve(LockSet.of(plan.restores()), operation)) {
             restore.start(state, snapshots);
         }
         if (!request.getDetach()) {
@@ -250,7 +250,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                         ? new Outcome.Accepted(RestoreOperations.cancel(state, restores))
                         : new Outcome.Refused(target + " has no unfinished restore; see `stackctl backup status`"));
         try (var _ = reservations
-                .tryReserve(Needs.toSwap(restores))
+                .tryReserve(LockSet.forSwap(restores))
                 .orElseThrow(() ->
                         Refusals.refused("the data is being swapped in, so the restore cannot be canceled now"))) {
             var _ = change.apply(operation.loop());

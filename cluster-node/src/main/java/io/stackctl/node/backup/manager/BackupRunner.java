@@ -37,23 +37,23 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         } catch (StatusException failure) {
             // A client disconnect or a leader change is not recorded as a failure of the backup.
             operation.check();
-            var error = BackupSchedule.summary(Operation.reason(failure));
+            var error = BackupSchedule.errorSummary(Operation.reason(failure));
             LOG.warn("{} failed: {}", description, error);
             operation.store(
                     "record " + description,
-                    state -> BackupSchedule.finished(state, job, startedAt, Instant.now(), Optional.of(error)));
+                    state -> BackupSchedule.recordResult(state, job, startedAt, Instant.now(), Optional.of(error)));
             throw Refusals.refused(description + " failed: " + Operation.reason(failure));
         }
         LOG.info("completed {} in repository {}", description, job.repository());
         operation.store(
                 "record " + description,
-                state -> BackupSchedule.finished(state, job, startedAt, Instant.now(), Optional.empty()));
+                state -> BackupSchedule.recordResult(state, job, startedAt, Instant.now(), Optional.empty()));
     }
 
     private void attempt(BackupJob job, String id, Operation operation) throws StatusException, InterruptedException {
         var state = operation.state();
         var source = job.source();
-        var obstacle = job.missingRepository(state).or(source::obstacle);
+        var obstacle = job.repositoryProblem(state).or(source::obstacle);
         if (obstacle.isPresent()) {
             throw Refusals.refused(obstacle.get());
         }

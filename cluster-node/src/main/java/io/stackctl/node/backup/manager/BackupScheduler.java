@@ -6,7 +6,7 @@ import io.stackctl.backup.BackupSchedule;
 import io.stackctl.backup.PlannedRestore;
 import io.stackctl.backup.RestorePlacement;
 import io.stackctl.cluster.BackupRepository;
-import io.stackctl.node.backup.manager.Reservations.Needs;
+import io.stackctl.node.backup.manager.Reservations.LockSet;
 import io.stackctl.node.control.containment.Bug;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.loop.Publisher;
@@ -30,7 +30,7 @@ final class BackupScheduler implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(BackupScheduler.class);
 
     /** In a large cluster, the poll interval grows to this multiple of the time taken to find the jobs. */
-    private static final int PAUSE_PER_WORK = 50;
+    private static final int POLL_INTERVAL_FACTOR = 50;
 
     private static final Backoff RESTORE_BACKOFF =
             new Backoff(BackupLimits.MIN_RESTORE_RETRY_DELAY, BackupLimits.MAX_RESTORE_RETRY_DELAY);
@@ -58,11 +58,11 @@ final class BackupScheduler implements Runnable {
         long poll = BackupLimits.SCHEDULE_INTERVAL.toNanos();
         try {
             while (true) {
-                TimeUnit.NANOSECONDS.sleep(Math.clamp(workNanos * PAUSE_PER_WORK, poll, 10 * poll));
+                TimeUnit.NANOSECONDS.sleep(Math.clamp(workNanos * POLL_INTERVAL_FACTOR, poll, 10 * poll));
                 if (loop.isLeader() && publisher.state().settings().format() >= BackupRepository.FORMAT) {
                     var operation = Operation.begin(publisher, loop, Optional.empty());
-                    contain(() -> resumeRestores(operation, threads));
-                    contain(() -> startBackups(operation, threads));
+                    runCatchingFailures(() -> resumeRestores(operation, threads));
+                    runCatchingFailures(() -> startBackups(operation, threads));
                 }
             }
         } catch (InterruptedException _) {
@@ -91,7 +91,7 @@ final class BackupScheduler implements Runnable {
             if (System.nanoTime() - attempts.nextNanos() >= 0
                     && start(
                             group.getFirst().restore().repository(),
-                            Needs.of(group),
+                            LockSet.of(group),
                             threads,
                             new RestoreRunner(runner.nodes(), reservations, operation, group)::resume)) {
                 restoreAttempts.put(
@@ -129,7 +129,7 @@ final class BackupScheduler implements Runnable {
             operation.store("schedule backups", latest -> BackupSchedule.updates(latest, BackupJob.all(latest), now));
         }
         for (var job : BackupSchedule.due(operation.state(), jobs, now)) {
-            var _ = start(job.repository(), Needs.of(job), threads, () -> {
+            var _ = start(job.repository(), LockSet.of(job), threads, () -> {
                 // The job may have completed after the state was read and before the reservation was acquired.
                 if (!BackupSchedule.due(operation.state(), List.of(job), now).isEmpty()) {
                     runner.run(job, BackupRunner.newId(), operation);
@@ -138,19 +138,19 @@ final class BackupScheduler implements Runnable {
         }
     }
 
-    private boolean start(String repository, Needs needs, Executor threads, StreamingCalls.Work work) {
+    private boolean start(String repository, LockSet needs, Executor threads, StreamingCalls.Work work) {
         var reservation = reservations.users(repository) < BackupLimits.MAX_JOBS
                 ? reservations.tryReserve(needs)
                 : Optional.<Reservations.Reservation>empty();
         reservation.ifPresent(held -> threads.execute(() -> {
             try (held) {
-                contain(work);
+                runCatchingFailures(work);
             }
         }));
         return reservation.isPresent();
     }
 
-    private void contain(StreamingCalls.Work work) {
+    private void runCatchingFailures(StreamingCalls.Work work) {
         Bug.catching(() -> {
                     try {
                         work.run();

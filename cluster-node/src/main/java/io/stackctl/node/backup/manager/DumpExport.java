@@ -26,7 +26,7 @@ final class DumpExport extends OutputStream {
 
     static void run(BackupSelector selector, BackupAccess access, Guard guard, Outbox<VolumeArchivePart> client)
             throws StatusException, InterruptedException {
-        var dumps = SnapshotSelection.read(selector, access, guard).unambiguous().ofTarget().stream()
+        var dumps = SnapshotSelection.read(selector, access, guard).requireUnambiguous().ofTarget().stream()
                 .filter(snapshot -> snapshot.kind() == Kind.DUMP)
                 .toList();
         var services = dumps.stream()
@@ -44,7 +44,7 @@ final class DumpExport extends OutputStream {
         OpenRepository.of(access.state(), dump.repository()).use(guard, restic -> {
             var export = new DumpExport(client);
             export.send(VolumeArchivePart.newBuilder()
-                    .setStep("Exporting backup " + dump.backup() + " of "
+                    .setStep("Exporting backup " + dump.backupId() + " of "
                             + dump.time().truncatedTo(ChronoUnit.SECONDS)));
             export.send(VolumeArchivePart.newBuilder().setExpected(dump.size()));
             try (var parts = new BufferedOutputStream(export, ArchiveChecksum.PART_BYTES)) {
@@ -52,7 +52,7 @@ final class DumpExport extends OutputStream {
             }
             if (export.checksum.bytes() != dump.size()) {
                 throw new IOException(
-                        "the dump in backup " + dump.backup() + " is incomplete; select another one with --at");
+                        "the dump in backup " + dump.backupId() + " is incomplete; select another one with --at");
             }
             export.send(VolumeArchivePart.newBuilder().setDigest(export.checksum.digest("")));
         });

@@ -56,7 +56,7 @@ final class OpenRepository {
             return new OpenRepository(
                     name,
                     BackupRepositorySecrets.parseFrom(
-                            vault(state).open(purpose(name), stored(state, name).sealedAccess())));
+                            vault(state).open(encryptionContext(name), stored(state, name).sealedAccess())));
         } catch (InvalidProtocolBufferException impossible) {
             throw new IllegalStateException("cannot decode the secrets of backup repository " + name, impossible);
         }
@@ -67,7 +67,7 @@ final class OpenRepository {
                 name,
                 id,
                 Restic.display(access().getLocation()),
-                vault(state).seal(purpose(name), secrets.toByteArray()),
+                vault(state).seal(encryptionContext(name), secrets.toByteArray()),
                 mode,
                 defaultPolicy);
     }
@@ -77,7 +77,7 @@ final class OpenRepository {
     }
 
     /** The encryption context. It contains a space, so it cannot collide with the name of a secret. */
-    private static String purpose(String name) {
+    private static String encryptionContext(String name) {
         return "backup repository " + name;
     }
 

@@ -67,11 +67,11 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         if (client.isPresent()) {
             client.get().warn(text);
         } else {
-            LOG.warn("{}", BackupSchedule.summary(text));
+            LOG.warn("{}", BackupSchedule.errorSummary(text));
         }
     }
 
-    void committed(String text) throws StatusException, InterruptedException {
+    void reportCommitted(String text) throws StatusException, InterruptedException {
         if (client.isPresent()) {
             client.get().committed(text);
         }

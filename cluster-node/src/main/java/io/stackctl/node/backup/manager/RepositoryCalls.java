@@ -66,7 +66,7 @@ final class RepositoryCalls {
             operation.warn("every node must mount the same storage at " + added.location()
                     + ", and that storage must outlive the nodes");
         }
-        operation.committed((prepared.created() ? "Created repository " : "Added the existing repository as ") + name
+        operation.reportCommitted((prepared.created() ? "Created repository " : "Added the existing repository as ") + name
                 + ". Keep its passphrase outside the cluster: a recovery needs it");
     }
 

@@ -71,7 +71,7 @@ public final class RepositoryRecovery implements AutoCloseable {
                 BackupSnapshot.tag("subject", Subject.of(Kind.CLUSTER).key()));
         var newest = new SnapshotSelection(
                         selector.build(), SnapshotSelection.filter(selector.build(), states), List.of())
-                .unambiguous()
+                .requireUnambiguous()
                 .snapshots()
                 .getLast();
         DurableFiles.remove(staging);
@@ -91,7 +91,7 @@ public final class RepositoryRecovery implements AutoCloseable {
                 RepositoryRecovery::requireClient);
         var plan = RecoveryPlan.of(
                 state,
-                id -> state.nodes().get(id).filter(this::keeps).isEmpty(),
+                id -> state.nodes().get(id).filter(this::keepsNode).isEmpty(),
                 volumes.snapshots(),
                 options.getNodes());
         volumes.failures().forEach(failure -> warnings.add(failure + "; newer backups in it are not restored"));
@@ -135,7 +135,7 @@ public final class RepositoryRecovery implements AutoCloseable {
     }
 
     /** Whether the node stays in the cluster, with its volumes. */
-    public boolean keeps(Node node) {
+    public boolean keepsNode(Node node) {
         return options.getKeepWorkers() && node.role() == Node.Role.WORKER;
     }
 

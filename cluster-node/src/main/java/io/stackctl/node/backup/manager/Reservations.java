@@ -15,13 +15,13 @@ final class Reservations {
     private final List<Reservation> held = new ArrayList<>();
 
     /** The names of the resources that an operation locks exclusively, and of those that it can share with others. */
-    record Needs(List<String> exclusive, List<String> shared) {
+    record LockSet(List<String> exclusive, List<String> shared) {
         /** A node takes one backup at a time, which limits the space for mirrors. Restic prunes only an unused repository. */
-        static Needs of(BackupJob job) {
+        static LockSet of(BackupJob job) {
             var repository = List.of("repository " + job.repository());
             return job.source().kind() == Kind.PRUNE
-                    ? new Needs(repository, List.of())
-                    : new Needs(
+                    ? new LockSet(repository, List.of())
+                    : new LockSet(
                             Stream.concat(
                                             job.source().names().stream()
                                                     .map(name -> job.source().kind() + " " + name),
@@ -30,8 +30,8 @@ final class Reservations {
                             repository);
         }
 
-        static Needs of(List<PlannedRestore> restores) {
-            return new Needs(
+        static LockSet of(List<PlannedRestore> restores) {
+            return new LockSet(
                     restores.stream()
                             .map(planned -> Kind.VOLUME + " " + planned.volume())
                             .toList(),
@@ -40,20 +40,20 @@ final class Reservations {
                             .toList());
         }
 
-        static Needs repository(String name) {
-            return new Needs(List.of(), List.of("repository " + name));
+        static LockSet repository(String name) {
+            return new LockSet(List.of(), List.of("repository " + name));
         }
 
         /**
          * Keeps a swap and a cancellation from overlapping: the cancellation would let a task start on a directory that
          * is about to be swapped out.
          */
-        static Needs toSwap(List<PlannedRestore> restores) {
-            return new Needs(
+        static LockSet forSwap(List<PlannedRestore> restores) {
+            return new LockSet(
                     restores.stream().map(planned -> "swap " + planned.volume()).toList(), List.of());
         }
 
-        private boolean conflictsWith(Needs other) {
+        private boolean conflictsWith(LockSet other) {
             return !Collections.disjoint(exclusive, other.exclusive)
                     || !Collections.disjoint(exclusive, other.shared)
                     || !Collections.disjoint(shared, other.exclusive);
@@ -61,9 +61,9 @@ final class Reservations {
     }
 
     final class Reservation implements AutoCloseable {
-        private final Needs needs;
+        private final LockSet needs;
 
-        private Reservation(Needs needs) {
+        private Reservation(LockSet needs) {
             this.needs = needs;
         }
 
@@ -75,7 +75,7 @@ final class Reservations {
         }
     }
 
-    synchronized Optional<Reservation> tryReserve(Needs needs) {
+    synchronized Optional<Reservation> tryReserve(LockSet needs) {
         if (held.stream().anyMatch(other -> other.needs.conflictsWith(needs))) {
             return Optional.empty();
         }
@@ -89,7 +89,7 @@ final class Reservations {
                 .count();
     }
 
-    Reservation reserve(Needs needs, Operation operation) throws StatusException, InterruptedException {
+    Reservation reserve(LockSet needs, Operation operation) throws StatusException, InterruptedException {
         var reservation = tryReserve(needs);
         if (reservation.isEmpty()) {
             operation.step("Waiting for another backup operation");

@@ -43,8 +43,8 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRunner.class);
 
     /** Until the downloads are complete, a failure changes nothing. After that, the leader resumes the restore. */
-    void start(ClusterState planned, List<BackupSnapshot> snapshots) throws StatusException, InterruptedException {
-        if (RestoreOperations.begin(operation.state(), planned, restores) instanceof Outcome.Refused(var reason)) {
+    void start(ClusterState stateAtPlanning, List<BackupSnapshot> snapshots) throws StatusException, InterruptedException {
+        if (RestoreOperations.begin(operation.state(), stateAtPlanning, restores) instanceof Outcome.Refused(var reason)) {
             throw Refusals.refused(reason);
         }
         var calls = new ArrayList<NodeCall>();
@@ -53,7 +53,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             stage(snapshots, () -> Objects.requireNonNull(currentGuard.get()).check(), calls);
             operation.step("Stopping the services and replacing their data");
             operation.apply(
-                    "begin the restore of " + names(), state -> RestoreOperations.begin(state, planned, restores));
+                    "begin the restore of " + names(), state -> RestoreOperations.begin(state, stateAtPlanning, restores));
             currentGuard.set(operation.withoutClient());
             List<String> results;
             try {
@@ -65,7 +65,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                                 + "; the services stay stopped while the leader retries the restore, see `stackctl backup status`");
             }
             for (var result : results) {
-                operation.committed(result);
+                operation.reportCommitted(result);
             }
         } finally {
             calls.forEach(NodeCall::close);
@@ -86,10 +86,10 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             stage(snapshots, this::requireNotCanceled, calls);
             var _ = swap(calls);
         } catch (StatusException failure) {
-            LOG.warn("cannot restore {}: {}", names(), BackupSchedule.summary(Operation.reason(failure)));
+            LOG.warn("cannot restore {}: {}", names(), BackupSchedule.errorSummary(Operation.reason(failure)));
             operation.store(
                     "record the restore of " + names(),
-                    state -> RestoreOperations.failed(state, restores, Operation.reason(failure)));
+                    state -> RestoreOperations.recordFailure(state, restores, Operation.reason(failure)));
             throw failure;
         } finally {
             calls.forEach(NodeCall::close);
@@ -113,7 +113,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
 
     static String describe(ClusterState state, PlannedRestore planned, BackupSnapshot snapshot) {
         return planned.volume() + " on " + VolumeReasons.name(state, planned.node()) + " from backup "
-                + snapshot.backup()
+                + snapshot.backupId()
                 + " of " + snapshot.time().truncatedTo(ChronoUnit.SECONDS)
                 + (snapshot.live() ? ", which was taken without a pause and may be inconsistent" : "");
     }
@@ -166,11 +166,11 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
     private List<String> swap(List<NodeCall> calls) throws StatusException, InterruptedException {
         var detached = operation.withoutClient();
         long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
-        while (!RestoreOperations.stopping(operation.state(), restores).isEmpty()) {
+        while (!RestoreOperations.tasksYetToStop(operation.state(), restores).isEmpty()) {
             requireNotCanceled();
             detached.pause(deadline, "the tasks of " + names() + " did not stop in time");
         }
-        try (var _ = reservations.reserve(Reservations.Needs.toSwap(restores), detached)) {
+        try (var _ = reservations.reserve(Reservations.LockSet.forSwap(restores), detached)) {
             return activate(calls, detached);
         }
     }

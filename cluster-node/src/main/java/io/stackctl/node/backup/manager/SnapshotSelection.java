@@ -57,12 +57,12 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
                                                     : ChronoUnit.NANOS)
                                     .isAfter(at)
                             && (selector.getId().isEmpty()
-                                    || snapshot.backup().equals(selector.getId())
+                                    || snapshot.backupId().equals(selector.getId())
                                     || (selector.getId().length()
                                                     >= snapshot.shortId().length()
                                             && snapshot.id().startsWith(selector.getId())))
-                            && snapshot.cluster().startsWith(selector.getCluster())
-                            && List.of("", snapshot.node(), snapshot.nodeId()).contains(selector.getNode()))
+                            && snapshot.clusterId().startsWith(selector.getCluster())
+                            && List.of("", snapshot.hostname(), snapshot.nodeId()).contains(selector.getNode()))
                     .sorted(BackupSnapshot.OLDEST_FIRST)
                     .toList();
         } catch (DecodeException invalid) {
@@ -80,7 +80,7 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
      * Fails unless all repositories were read and the target's backups come from one cluster. Otherwise the newest
      * backup could be a new cluster's backup of an empty volume with the same name.
      */
-    SnapshotSelection unambiguous() throws StatusException {
+    SnapshotSelection requireUnambiguous() throws StatusException {
         if (!failures.isEmpty()) {
             throw Refusals.refused(failures.getFirst()
                     + "; it may have a newer backup. To use another repository, name it with --repository");
@@ -88,7 +88,7 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
         var newest = new TreeMap<String, Instant>();
         ofTarget()
                 .forEach(snapshot ->
-                        newest.put(snapshot.cluster(), snapshot.time().truncatedTo(ChronoUnit.SECONDS)));
+                        newest.put(snapshot.clusterId(), snapshot.time().truncatedTo(ChronoUnit.SECONDS)));
         if (newest.isEmpty()) {
             throw Replies.notFound("no matching backup"
                     + (selector.getTarget().isEmpty()
@@ -105,7 +105,7 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
         return new SnapshotSelection(
                 selector,
                 snapshots.stream()
-                        .filter(snapshot -> newest.containsKey(snapshot.cluster()))
+                        .filter(snapshot -> newest.containsKey(snapshot.clusterId()))
                         .toList(),
                 failures);
     }

@@ -21,7 +21,7 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
     private static final Pattern ID = Pattern.compile("\"id\": *\"([0-9a-f]{64})\"");
     private static final Pattern CURRENT_KEY = Pattern.compile("(?m)^ *\\*([0-9a-f]{8,64}) ");
 
-    Restic.Prepared run(boolean readOnly) throws IOException, InterruptedException {
+    Restic.PreparedRepository run(boolean readOnly) throws IOException, InterruptedException {
         boolean created = false;
         String id;
         try {
@@ -57,7 +57,7 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
                 () -> new IOException(
                         "repository " + AccessRules.display(ownerAccess.getLocation())
                                 + " has no key for stackctl's nodes; use the passphrase with which a cluster added it, or add it once with write access"));
-        return new Restic.Prepared(id, nodeAccess.toBuilder().setKeyId(hint).build(), created);
+        return new Restic.PreparedRepository(id, nodeAccess.toBuilder().setKeyId(hint).build(), created);
     }
 
     private String id() throws IOException, InterruptedException {

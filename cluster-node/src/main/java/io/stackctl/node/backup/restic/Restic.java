@@ -22,14 +22,14 @@ import org.slf4j.LoggerFactory;
 /** A repository, accessed with restic 0.14 or later. Reads take no lock. Call it on a platform thread; an interrupt ends restic. */
 public final class Restic {
     private static final Logger LOG = LoggerFactory.getLogger(Restic.class);
-    private static final Pattern SAVED = Pattern.compile("(?m)^snapshot ([0-9a-f]{8,64}) saved");
+    private static final Pattern SAVED_SNAPSHOT_ID = Pattern.compile("(?m)^snapshot ([0-9a-f]{8,64}) saved");
     private static final Pattern VERSION = Pattern.compile("restic ([0-9]{1,4}\\.[0-9]{1,4}\\.[0-9]{1,4})");
     private static final Duration VERSION_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration LOCK_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final int EXIT_INCOMPLETE = 3;
 
     /** The tag of a snapshot whose other tag is the ID of an incomplete snapshot that could not be removed. */
-    private static final String REVOCATION = "stackctl-incomplete";
+    private static final String INCOMPLETE_MARKER_TAG = "stackctl-incomplete";
 
     /** Mounts pairs of source and target. Without nosymfollow, a container could redirect restic to the host's files. */
     private static final String MOUNT =
@@ -47,7 +47,7 @@ public final class Restic {
     }
 
     /** An opened repository. {@code forNodes} has a password from which the passphrase cannot be derived. */
-    public record Prepared(String id, ResticAccess forNodes, boolean created) {
+    public record PreparedRepository(String id, ResticAccess forNodes, boolean created) {
         @Override
         public String toString() {
             return "repository " + id;
@@ -72,7 +72,7 @@ public final class Restic {
     }
 
     /** Validates the settings and opens the repository. Unless {@code readOnly}, it creates a missing repository or node key. */
-    public static Prepared prepare(ResticAccess withPassphrase, boolean readOnly)
+    public static PreparedRepository prepare(ResticAccess withPassphrase, boolean readOnly)
             throws IOException, InterruptedException {
         return new RepositorySetup(withPassphrase, ResticLimits.DEFAULT).run(readOnly);
     }
@@ -101,10 +101,10 @@ public final class Restic {
         var all = list(
                 requiredTags.isEmpty()
                         ? List.of()
-                        : List.of("--tag=" + String.join(",", requiredTags), "--tag=" + REVOCATION));
+                        : List.of("--tag=" + String.join(",", requiredTags), "--tag=" + INCOMPLETE_MARKER_TAG));
         var hidden = new HashSet<String>();
         for (var snapshot : all) {
-            if (snapshot.tags().contains(REVOCATION)) {
+            if (snapshot.tags().contains(INCOMPLETE_MARKER_TAG)) {
                 hidden.add(snapshot.id());
                 hidden.addAll(snapshot.tags());
             }
@@ -176,13 +176,13 @@ public final class Restic {
         arguments.add("--");
         var exit = runWithLock(process, join(arguments, names));
         boolean incomplete = exit.result().code() == EXIT_INCOMPLETE;
-        var saved = find(SAVED, incomplete ? exit.output() : process.requireSuccess(exit));
+        var saved = find(SAVED_SNAPSHOT_ID, incomplete ? exit.output() : process.requireSuccess(exit));
         var id = list(List.of(saved)).stream()
                 .findFirst()
                 .orElseThrow(Restic::unexpectedOutput)
                 .id();
-        if (incomplete && !(source == Source.LIVE && onlyVanished(exit.result().messages()))) {
-            revoke(id);
+        if (incomplete && !(source == Source.LIVE && onlyDeletedFileErrors(exit.result().messages()))) {
+            discardIncomplete(id);
             throw new IOException("the backup was discarded because restic could not read all files: "
                     + AccessRules.redact(access, exit.result().summary()));
         }
@@ -193,7 +193,7 @@ public final class Restic {
      * Whether the only errors are for files that were deleted during the backup. Restic's final warning proves that the
      * messages were not truncated.
      */
-    private static boolean onlyVanished(String messages) {
+    private static boolean onlyDeletedFileErrors(String messages) {
         var others = messages.lines()
                 .filter(line -> !line.isBlank() && !line.endsWith("no such file or directory"))
                 .toList();
@@ -204,14 +204,14 @@ public final class Restic {
      * Removes an incomplete snapshot, or marks it as incomplete if removal fails, as it does in an append-only
      * repository and while another backup runs.
      */
-    private void revoke(String id) throws IOException, InterruptedException {
+    private void discardIncomplete(String id) throws IOException, InterruptedException {
         try {
             transfer.run("forget", id);
         } catch (ResticFailure failure) {
             LOG.info("marking snapshot {} as incomplete: {}", id, failure.getMessage());
             var process = new ResticProcess(access, limits.transfer(), Path.of("/"), List.of(), id);
             process.requireSuccess(
-                    runWithLock(process, List.of("backup", "--stdin", "--tag=" + REVOCATION, "--tag=" + id)));
+                    runWithLock(process, List.of("backup", "--stdin", "--tag=" + INCOMPLETE_MARKER_TAG, "--tag=" + id)));
         }
     }
 

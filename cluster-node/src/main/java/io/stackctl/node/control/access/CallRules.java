@@ -4,9 +4,9 @@ import static io.stackctl.node.control.access.CallRule.admin;
 import static io.stackctl.node.control.access.CallRule.deploy;
 import static io.stackctl.node.control.access.CallRule.view;
 import static io.stackctl.node.control.access.NamedStacks.configs;
-import static io.stackctl.node.control.access.NamedStacks.labeled;
+import static io.stackctl.node.control.access.NamedStacks.stackFromLabels;
 import static io.stackctl.node.control.access.NamedStacks.networks;
-import static io.stackctl.node.control.access.NamedStacks.optional;
+import static io.stackctl.node.control.access.NamedStacks.optionalStack;
 import static io.stackctl.node.control.access.NamedStacks.secrets;
 import static io.stackctl.node.control.access.NamedStacks.service;
 import static io.stackctl.node.control.access.NamedStacks.services;
@@ -69,9 +69,9 @@ final class CallRules {
                 view(ControlGrpc.getListConfigsMethod()),
                 view(VolumesGrpc.getListVolumesMethod()),
                 view(EventsGrpc.getWatchMethod()),
-                view(ControlGrpc.getListServicesMethod(), (request, _) -> optional(request.getStack())),
-                view(ControlGrpc.getListTasksMethod(), (request, _) -> optional(request.getStack())),
-                view(ControlGrpc.getLogsMethod(), (request, _) -> optional(request.getStack())),
+                view(ControlGrpc.getListServicesMethod(), (request, _) -> optionalStack(request.getStack())),
+                view(ControlGrpc.getListTasksMethod(), (request, _) -> optionalStack(request.getStack())),
+                view(ControlGrpc.getLogsMethod(), (request, _) -> optionalStack(request.getStack())),
                 view(ControlGrpc.getDescribeStackMethod(), (request, _) -> Stream.of(request.getName())),
                 view(ControlGrpc.getDescribeRevisionMethod(), (request, _) -> Stream.of(request.getName())),
                 view(
@@ -126,29 +126,29 @@ final class CallRules {
                 deploy(
                         ControlGrpc.getCreateServiceMethod(),
                         (request, _) -> Stream.concat(
-                                labeled(request.getSpec().getLabelsList()), optional(request.getPartOfStack()))),
+                                stackFromLabels(request.getSpec().getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getUpdateServiceMethod(),
                         (request, state) -> Stream.concat(
-                                services(state, List.of(request.getServiceId())), optional(request.getPartOfStack()))),
+                                services(state, List.of(request.getServiceId())), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getRollbackServiceMethod(),
                         (request, state) -> services(state, List.of(request.getNameOrId()))),
                 deploy(
                         ControlGrpc.getRemoveServicesMethod(),
                         (request, state) -> Stream.concat(
-                                services(state, request.getNamesOrIdsList()), optional(request.getPartOfStack()))),
+                                services(state, request.getNamesOrIdsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getCreateNetworkMethod(),
                         (request, _) -> Stream.concat(
-                                labeled(request.getSpec().getLabelsList()), optional(request.getPartOfStack()))),
+                                stackFromLabels(request.getSpec().getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getRemoveNetworksMethod(),
                         (request, state) -> networks(state, request.getNamesOrIdsList())),
                 deploy(
                         ControlGrpc.getCreateSecretMethod(),
                         (request, _) ->
-                                Stream.concat(labeled(request.getLabelsList()), optional(request.getPartOfStack()))),
+                                Stream.concat(stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getLabelSecretMethod(),
                         (request, state) -> secrets(state, List.of(request.getId()))),
@@ -158,7 +158,7 @@ final class CallRules {
                 deploy(
                         ControlGrpc.getCreateConfigMethod(),
                         (request, _) ->
-                                Stream.concat(labeled(request.getLabelsList()), optional(request.getPartOfStack()))),
+                                Stream.concat(stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getLabelConfigMethod(),
                         (request, state) -> configs(state, List.of(request.getId()))),

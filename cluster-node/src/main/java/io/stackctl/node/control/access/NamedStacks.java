@@ -19,12 +19,12 @@ final class NamedStacks {
     private NamedStacks() {}
 
     /** For a field that is empty if the request names no stack. */
-    static Stream<String> optional(String stack) {
+    static Stream<String> optionalStack(String stack) {
         return Stream.of(stack).filter(name -> !name.isEmpty());
     }
 
     /** The stack that an object with these labels will belong to. */
-    static Stream<String> labeled(List<PairMessage> labels) {
+    static Stream<String> stackFromLabels(List<PairMessage> labels) {
         return Stream.of(Pairs.fromMessages(labels).getOrDefault(Namespace.LABEL, ""));
     }
 

@@ -37,7 +37,7 @@ final class DataPathWarning {
                 .map(NetworkAttachment::network)
                 .distinct()
                 .sorted()
-                .filter(warning::mayBeSplit)
+                .filter(warning::maySpanNodes)
                 .findFirst()
                 .map(network -> text(network, isolatedNodes(state)));
     }
@@ -62,7 +62,7 @@ final class DataPathWarning {
                 + "node.hostname == NAME";
     }
 
-    private boolean mayBeSplit(String network) {
+    private boolean maySpanNodes(String network) {
         var members = state.services()
                 .values()
                 .filter(service -> !service.removing() && isAttached(service, network))

@@ -57,7 +57,7 @@ final class DeployCalls {
         var reply = DeployReplies.reply(deployed, stack.name(), decoded.unchecked(), publisher.state());
         return reply.toBuilder()
                 .clearDataLoss()
-                .addAllDataLoss(volumes.withData(reply.getDataLossList(), before))
+                .addAllDataLoss(volumes.withoutEmptyVolumes(reply.getDataLossList(), before))
                 .addAllWarnings(portWarnings)
                 .addAllWarnings(bindWarnings)
                 .addAllWarnings(notes)
@@ -71,7 +71,7 @@ final class DeployCalls {
         var planned = DeployReplies.preview(message, discovered.applyLocations(state), digests);
         var plan = planned.toBuilder()
                 .clearDataLoss()
-                .addAllDataLoss(volumes.withData(planned.getDataLossList(), state))
+                .addAllDataLoss(volumes.withoutEmptyVolumes(planned.getDataLossList(), state))
                 .build();
         // The result names a program on a node, so it is only for callers that may deploy.
         if (message.getCheckPorts()
@@ -85,7 +85,7 @@ final class DeployCalls {
         }
         return message.getTakesWarnings()
                 ? plan.toBuilder()
-                        .addAllWarnings(findings.partial())
+                        .addAllWarnings(findings.missingOnSomeNodes())
                         .addAllWarnings(discovered.notes(state))
                         .build()
                 : plan;
@@ -99,7 +99,7 @@ final class DeployCalls {
             DeployReplies.requireAccepted(plan.get());
             throw Replies.refused(findings.refusal().get());
         }
-        return findings.partial();
+        return findings.missingOnSomeNodes();
     }
 
     /** A retry of an applied request must get the original response. */

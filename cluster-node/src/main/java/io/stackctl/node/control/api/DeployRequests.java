@@ -9,7 +9,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.node.control.request.ContentVault;
 import io.stackctl.node.control.request.StackRequests;
 import io.stackctl.node.image.manager.ImageDigests;
-import io.stackctl.node.image.manager.RequestLogins;
+import io.stackctl.node.image.manager.RequestCredentials;
 import io.stackctl.node.image.manager.UncheckedImages;
 import io.stackctl.plan.Contents;
 import io.stackctl.plan.DeployOptions;
@@ -46,10 +46,10 @@ final class DeployRequests {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     private final ContentVault vault;
-    private final RequestLogins logins;
+    private final RequestCredentials logins;
     private final TreeMap<Contents.Key, Bytes> contents = new TreeMap<>();
 
-    private DeployRequests(ContentVault vault, RequestLogins logins) {
+    private DeployRequests(ContentVault vault, RequestCredentials logins) {
         this.vault = vault;
         this.logins = logins;
     }
@@ -63,14 +63,14 @@ final class DeployRequests {
 
     static Decoded read(DeployRequest message, ClusterState state, ImageDigests digests) throws DecodeException {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
-        var logins = RequestLogins.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
+        var logins = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
         RequestLimits.check(stack, state);
         if (message.getProjectFiles() && state.settings().format() < ArchiveConfigs.FORMAT) {
             throw new DecodeException("the cluster cannot store a project's files yet: upgrade every manager first");
         }
         if (state.settings().format() < ArchiveConfigs.SYNC_FORMAT
-                && stack.services().stream().anyMatch(service -> ArchiveConfigs.needsSync(service.container()))) {
+                && stack.services().stream().anyMatch(service -> ArchiveConfigs.needsSyncFormat(service.container()))) {
             throw new DecodeException(
                     "the cluster cannot keep a project's files in a volume yet: upgrade every manager first,"
                             + " or give the project's writable binds `x-bind: upload`");
@@ -150,7 +150,7 @@ final class DeployRequests {
                 new RequestId(message.getRequestId()),
                 stack.withContents(secrets, configs),
                 new Contents(contents),
-                logins.sealed(stack.services()),
+                logins.encryptedCredentials(stack.services()),
                 options(message),
                 message.getAuthor(),
                 message.getMessage(),

@@ -9,7 +9,7 @@ import io.stackctl.node.control.request.ContentRequests;
 import io.stackctl.node.control.request.Lookup;
 import io.stackctl.node.control.request.ServiceRequests;
 import io.stackctl.node.image.manager.ImageDigests;
-import io.stackctl.node.image.manager.RequestLogins;
+import io.stackctl.node.image.manager.RequestCredentials;
 import io.stackctl.node.image.manager.UncheckedImages;
 import io.stackctl.plan.ImageCatalog;
 import io.stackctl.spec.ServiceSpec;
@@ -42,20 +42,20 @@ final class ServiceMessages {
     static Decoded<ServiceRequests.Create> read(CreateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
         var logins =
-                RequestLogins.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
+                RequestCredentials.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
         var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, logins);
         var request = new ServiceRequests.Create(
                 new RequestId(message.getRequestId()),
                 resolved.spec(),
                 message.getOptions().getAllowPending(),
-                logins.sealed(List.of(resolved.spec())));
+                logins.encryptedCredentials(List.of(resolved.spec())));
         return new Decoded<>(request, resolved.unchecked());
     }
 
     static Decoded<ServiceRequests.Update> read(UpdateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
         var logins =
-                RequestLogins.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
+                RequestCredentials.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
         var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, logins);
         var request = new ServiceRequests.Update(
                 new RequestId(message.getRequestId()),
@@ -65,7 +65,7 @@ final class ServiceMessages {
                 message.getOptions().getStart(),
                 message.getOptions().getRecordUnchanged(),
                 message.getOptions().getAllowPending(),
-                logins.sealed(List.of(resolved.spec())));
+                logins.encryptedCredentials(List.of(resolved.spec())));
         return new Decoded<>(request, resolved.unchecked());
     }
 
@@ -78,7 +78,7 @@ final class ServiceMessages {
             ServiceOptionsMessage options,
             ClusterState state,
             ImageDigests digests,
-            RequestLogins logins)
+            RequestCredentials logins)
             throws DecodeException {
         var requested = SpecCodec.fromMessage(message);
         RequestLimits.check(List.of(requested), state);

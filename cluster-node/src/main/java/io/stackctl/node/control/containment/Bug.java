@@ -28,7 +28,7 @@ public final class Bug {
     }
 
     /** A bug that was detected without an exception. */
-    public static Bug described(String cause) {
+    public static Bug withoutException(String cause) {
         return new Bug(cause, new IllegalStateException(cause));
     }
 

@@ -35,7 +35,7 @@ public final class ContainedNodeStates {
     /** Workloads that are left out of the shared views. */
     private SortedMap<Workload, Bug> omitted = new TreeMap<>();
 
-    private Optional<Bug> generalBug = Optional.empty();
+    private Optional<Bug> unattributedBug = Optional.empty();
 
     public ContainedNodeStates(Quarantines quarantines) {
         this.quarantines = quarantines;
@@ -43,7 +43,7 @@ public final class ContainedNodeStates {
 
     /** Computes the desired node states from scratch. Returns empty after a bug that belongs to no workload. */
     public Optional<Pictures> compute(ClusterState state) {
-        generalBug = Optional.empty();
+        unattributedBug = Optional.empty();
         var nodeStates = Bug.attempt(
                 () -> {
                     var complete = guarded(guard -> Pictures.of(state, guard));
@@ -73,8 +73,8 @@ public final class ContainedNodeStates {
     }
 
     /** Why the last result was empty. */
-    public Optional<Bug> generalBug() {
-        return generalBug;
+    public Optional<Bug> unattributedBug() {
+        return unattributedBug;
     }
 
     /**
@@ -101,7 +101,7 @@ public final class ContainedNodeStates {
                 },
                 _ -> {
                     quarantines.record(Activity.PUBLISH, "all nodes", bug);
-                    generalBug = Optional.of(bug);
+                    unattributedBug = Optional.of(bug);
                     return Optional.empty();
                 });
     }

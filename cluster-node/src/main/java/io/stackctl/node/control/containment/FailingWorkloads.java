@@ -40,9 +40,9 @@ public final class FailingWorkloads<E extends Exception> {
     public static <E extends Exception> SortedMap<Workload, Bug> find(
             List<Workload> all, SortedSet<Workload> knownFailing, Activity activity, Trial<E> trial) throws E {
         var search = new FailingWorkloads<>(trial, all);
-        var generalBug = trial.without(search.skipped);
-        if (generalBug.isPresent()) {
-            throw generalBug.get().fatal(activity);
+        var unattributedBug = trial.without(search.skipped);
+        if (unattributedBug.isPresent()) {
+            throw unattributedBug.get().fatal(activity);
         }
         search.bisect(all.stream()
                 .filter(workload -> !knownFailing.contains(workload))

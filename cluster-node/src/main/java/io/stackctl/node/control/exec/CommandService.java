@@ -214,7 +214,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
         var session = awaitSession(state, node).orElseThrow(() -> notConnected(state, node));
         boolean isExec = start.getUseCase() == ExecStart.UseCase.USE_NOT_SET;
         int format = start.hasPort() ? ExecLimits.PORT_FORWARD_FORMAT : ExecLimits.CONTAINER_OPERATIONS_FORMAT;
-        if (!session.acceptsCommands() || (!isExec && session.formats() < format)) {
+        if (!session.acceptsCommands() || (!isExec && session.maxLogFormat() < format)) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("the daemon on node " + hostname(state, node)
                             + " is too old to support this operation remotely; upgrade it")

@@ -17,13 +17,13 @@ final class VisibleUsage {
         try {
             var usage = UsageMessage.parseFrom(output.getOutput());
             var tasks = visible.tasks().values().map(task -> task.id().value()).collect(Collectors.toSet());
-            var shown = usage.getTasksList().stream()
+            var visibleTasks = usage.getTasksList().stream()
                     .filter(task -> tasks.contains(task.getTaskId()))
                     .toList();
             return ExecOutput.newBuilder()
                     .setOutput(usage.toBuilder()
                             .clearTasks()
-                            .addAllTasks(shown)
+                            .addAllTasks(visibleTasks)
                             .build()
                             .toByteString())
                     .build();

@@ -109,7 +109,7 @@ public final class Forwarding implements ServerInterceptor {
             ReadRouter router, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
             return switch (router.route(call.getMethodDescriptor().getFullMethodName(), headers)) {
-                case ReadRouter.ReadRoute.ByLeader() -> serveOrForward(call, headers, next, null);
+                case ReadRouter.ReadRoute.OnLeader() -> serveOrForward(call, headers, next, null);
                 case ReadRouter.ReadRoute.Local(var added) -> {
                     // The caller was authorized against the state from before the quorum check, so check again.
                     var caller = callers.verify(Caller.current());

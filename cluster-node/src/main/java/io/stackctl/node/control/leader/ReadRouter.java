@@ -63,7 +63,7 @@ public final class ReadRouter {
         record Local(Metadata headers) implements ReadRoute {}
 
         /** On the leader. */
-        record ByLeader() implements ReadRoute {}
+        record OnLeader() implements ReadRoute {}
 
         record Refused(StatusException failure) implements ReadRoute {}
     }
@@ -78,7 +78,7 @@ public final class ReadRouter {
         if (!READ_METHODS.contains(method)) {
             return stale
                     ? refused(Status.INVALID_ARGUMENT, "--stale can only be used with read-only commands")
-                    : new ReadRoute.ByLeader();
+                    : new ReadRoute.OnLeader();
         }
         if (stale) {
             return state.get().settings().id().isEmpty()
@@ -88,11 +88,11 @@ public final class ReadRouter {
                     : new ReadRoute.Local(stalenessHeaders());
         }
         if (!freshness.isReplicated()) {
-            return new ReadRoute.ByLeader();
+            return new ReadRoute.OnLeader();
         }
         if (freshness.await(LeaderLimits.LEADER_TIMEOUT)) {
             return method.equals(LIST_NODES) || needsUnstoredQuarantines(method)
-                    ? new ReadRoute.ByLeader()
+                    ? new ReadRoute.OnLeader()
                     : new ReadRoute.Local(new Metadata());
         }
         return refused(

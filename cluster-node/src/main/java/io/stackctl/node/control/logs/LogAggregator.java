@@ -110,7 +110,7 @@ final class LogAggregator implements AutoCloseable {
         }
 
         @Override
-        public void broken() {
+        public void connectionLost() {
             if (options.getFollow()) {
                 ended(Optional.empty());
             } else {

@@ -56,7 +56,7 @@ public record ContentBudget(long bytes) {
      * Returns why a node cannot become a manager if it would run out of memory holding the existing secrets and
      * configs.
      */
-    public static Optional<String> tooSmall(ClusterState state, Node.Description description) {
+    public static Optional<String> heapTooSmallReason(ClusterState state, Node.Description description) {
         long used = ContentIndex.bytes(state);
         return description.heapBytes() <= 0 || used <= capacity(description.heapBytes())
                 ? Optional.empty()

@@ -314,9 +314,9 @@ public final class ControlLoop implements AutoCloseable {
             throws InterruptedException {
         Optional<Instant> wakeAt = Optional.of(leadership.now());
         while (!closed && !leadership.isLost()) {
-            if (leadership.hasRemainder()) {
+            if (leadership.hasPendingRetries()) {
                 long startedAt = System.nanoTime();
-                leadership.processRemainder();
+                leadership.processNextRetry();
                 iterationTimes.recordSince(startedAt);
                 wakeAt = Optional.of(leadership.now());
                 continue;

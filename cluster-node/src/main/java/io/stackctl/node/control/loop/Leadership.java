@@ -96,7 +96,7 @@ final class Leadership {
     }
 
     /**
-     * Processes the messages and reconciles once. Must not be called while {@link #hasRemainder} is true.
+     * Processes the messages and reconciles once. Must not be called while {@link #hasPendingRetries} is true.
      *
      * @return when to run the next turn if no message arrives; empty for never
      */
@@ -120,12 +120,12 @@ final class Leadership {
     }
 
     /** Whether part of a turn remains, which must be processed before anything else. */
-    boolean hasRemainder() {
+    boolean hasPendingRetries() {
         return ownChangesPending || !retries.isEmpty();
     }
 
     /** Processes one remaining part of a turn. */
-    void processRemainder() throws InterruptedException {
+    void processNextRetry() throws InterruptedException {
         if (!retries.isEmpty()) {
             var messages = retries.next();
             commit(newIteration(messages)).ifPresent(reason -> splitOrRefuse(messages, reason));
@@ -134,7 +134,7 @@ final class Leadership {
         ownChangesPending = false;
         var housekeeping = newIteration(List.of());
         runHousekeeping(housekeeping);
-        commitOwn(housekeeping);
+        commitLeaderChanges(housekeeping);
         if (!lost) {
             var reconciliation = newIteration(List.of());
             var _ = tick(reconciliation);
@@ -145,7 +145,7 @@ final class Leadership {
         if (!lost) {
             var quarantineUpdate = newIteration(List.of());
             updateQuarantines(quarantineUpdate);
-            commitOwn(quarantineUpdate);
+            commitLeaderChanges(quarantineUpdate);
         }
     }
 
@@ -172,7 +172,7 @@ final class Leadership {
         }
         var refused = commit(iteration);
         refused.ifPresent(reason -> LOG.warn("the Raft log rejected the reconciler's changes: {}", reason));
-        return refused.map(_ -> Bug.described("the Raft log rejected the reconciler's changes"));
+        return refused.map(_ -> Bug.withoutException("the Raft log rejected the reconciler's changes"));
     }
 
     /**
@@ -219,7 +219,7 @@ final class Leadership {
         iteration.add("liveness", liveness.changes(iteration.draft(), clock.now()));
         iteration.add(
                 "node sync status changed",
-                lag.changes(iteration.draft(), clock.now(), NodeLimits.MAX_CHANGED_PER_TURN));
+                lag.changes(iteration.draft(), clock.now(), NodeLimits.MAX_CHANGED_PER_ITERATION));
         iteration.add("root rotation completed", RootRotation.finish(iteration.draft()));
     }
 
@@ -248,9 +248,9 @@ final class Leadership {
     private void process(Message message, LoopIteration iteration) {
         switch (message) {
             case Message.Submission<?> submission -> plan(submission, iteration);
-            case Message.Reported(var node, var statuses, var onProcessed) -> {
+            case Message.StatusesReported(var node, var statuses, var onProcessed) -> {
                 if (Bug.catching(() -> report(iteration, node, statuses)).isPresent()) {
-                    statuses.forEach((task, status) -> reportAlone(iteration, node, task, status));
+                    statuses.forEach((task, status) -> reportSingleTask(iteration, node, task, status));
                 }
                 iteration.whenDone((revision, _) -> {
                     if (revision != null) {
@@ -264,20 +264,20 @@ final class Leadership {
                         "node joined",
                         NodeReports.sessionStarted(iteration.draft(), node, description, address, clock.now()));
             }
-            case Message.Described(var node, var description) ->
-                iteration.add("node changed", NodeReports.described(iteration.draft(), node, description, clock.now()));
+            case Message.DescriptionReported(var node, var description) ->
+                iteration.add("node changed", NodeReports.descriptionReported(iteration.draft(), node, description, clock.now()));
             case Message.ConditionsReported(var node, var report) ->
                 iteration.add(
                         "node conditions",
                         NodeReports.conditionsReported(iteration.draft(), node, report, clock.now()));
-            case Message.Certified(var node, var root) ->
-                iteration.add("certificate of " + node, RootRotation.certified(iteration.draft(), node, root));
+            case Message.CertificateReported(var node, var root) ->
+                iteration.add("certificate of " + node, RootRotation.certificateReported(iteration.draft(), node, root));
             case Message.SessionEnded(var node, var session, var expectedDowntime, var silence) ->
                 liveness.sessionEnded(
                                 node, session, expectedDowntime, clock.now().minus(silence))
                         .ifPresent(backBy -> iteration.add(
                                 "node " + node + " is stopping",
-                                NodeReports.stopped(iteration.draft(), node, backBy, clock.now())));
+                                NodeReports.daemonStopped(iteration.draft(), node, backBy, clock.now())));
             case Message.Fence(var reached) -> iteration.whenDone((_, _) -> reached.run());
             case Message.Probed(var node, var result) -> liveness.probed(node, result, clock.now());
             case Message.RevisionApplied(var node, var latest) -> liveness.revisionApplied(node, latest.get());
@@ -291,7 +291,7 @@ final class Leadership {
         iteration.add("reports of " + node, StatusReports.changes(iteration.draft(), node, statuses, clock.now()));
     }
 
-    private void reportAlone(LoopIteration iteration, NodeId node, TaskKey task, Status status) {
+    private void reportSingleTask(LoopIteration iteration, NodeId node, TaskKey task, Status status) {
         Bug.catching(() -> report(iteration, node, new TreeMap<>(Map.of(task, status))))
                 .ifPresent(bug -> Workload.of(iteration.draft(), task.service())
                         .ifPresent(
@@ -317,7 +317,7 @@ final class Leadership {
         requests.plan(submission, iteration, new Request.Context(clock.now(), ids));
     }
 
-    private void commitOwn(LoopIteration iteration) throws InterruptedException {
+    private void commitLeaderChanges(LoopIteration iteration) throws InterruptedException {
         var refused = commit(iteration);
         if (refused.isPresent()) {
             throw new IllegalStateException("the Raft log rejected the leader's own transaction: " + refused.get());
@@ -373,7 +373,7 @@ final class Leadership {
         if (message instanceof Message.OfNode report) {
             LOG.warn("dropping a report from node {} because the Raft log rejected it: {}", report.node(), reason);
         }
-        if (message instanceof Message.Reported reported) {
+        if (message instanceof Message.StatusesReported reported) {
             reported.onProcessed().run();
         }
     }

@@ -29,7 +29,7 @@ public final class LogFormatSelector {
     }
 
     /** Returns why a node is too old to become a manager, or empty if it is not. */
-    public static Optional<String> tooOld(ClusterState state, Node node) {
+    public static Optional<String> tooOldReason(ClusterState state, Node node) {
         int clusterFormat = state.settings().format();
         int nodeFormat = node.description().formats();
         return nodeFormat >= clusterFormat

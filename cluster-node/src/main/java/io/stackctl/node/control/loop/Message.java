@@ -26,8 +26,8 @@ public sealed interface Message {
             implements Message {}
 
     /** The latest statuses of a node's tasks. {@code onProcessed} runs once they have been committed or discarded. */
-    record Reported(NodeId node, SortedMap<TaskKey, Status> statuses, Runnable onProcessed) implements OfNode {
-        public Reported {
+    record StatusesReported(NodeId node, SortedMap<TaskKey, Status> statuses, Runnable onProcessed) implements OfNode {
+        public StatusesReported {
             statuses = io.stackctl.spec.Immutable.sorted((Map<TaskKey, Status>) statuses);
         }
     }
@@ -39,13 +39,13 @@ public sealed interface Message {
      */
     record SessionStarted(NodeId node, long session, Node.Description description, String address) implements OfNode {}
 
-    record Described(NodeId node, Node.Description description) implements OfNode {}
+    record DescriptionReported(NodeId node, Node.Description description) implements OfNode {}
 
     /** The results of a node's checks of its host. */
     record ConditionsReported(NodeId node, ConditionReport report) implements OfNode {}
 
     /** A node's certificate chains to the root certificate with this digest, and the node trusts that root. */
-    record Certified(NodeId node, String root) implements OfNode {}
+    record CertificateReported(NodeId node, String root) implements OfNode {}
 
     /**
      * A node's session has ended. The node may already have opened another.

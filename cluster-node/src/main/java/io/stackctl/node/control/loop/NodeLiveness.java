@@ -150,7 +150,7 @@ final class NodeLiveness {
     List<Change> changes(ClusterState state, Instant now) {
         var changes = new ArrayList<Change>();
         for (var node : state.nodes()) {
-            if (changes.size() == NodeLimits.MAX_CHANGED_PER_TURN) {
+            if (changes.size() == NodeLimits.MAX_CHANGED_PER_ITERATION) {
                 break;
             }
             var liveness = recordOf(node);
@@ -251,7 +251,7 @@ final class NodeLiveness {
 
     /** A node that has not connected to this leader yet may still be searching for it. */
     private static Duration downTimeout(ClusterState state, boolean hadSession) {
-        var configured = NodeLimits.downAfter(
+        var configured = NodeLimits.nodeDownTimeout(
                 state.settings().nodeDownAfter(), state.nodes().size());
         var searchTime = NodeLimits.findLeaderTimeout(state.nodes().size());
         return hadSession || configured.compareTo(searchTime) > 0 ? configured : searchTime;

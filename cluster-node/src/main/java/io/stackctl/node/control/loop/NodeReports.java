@@ -55,7 +55,7 @@ final class NodeReports {
      * Stores the announced shutdown in the cluster state, so that the next leader also waits for the node. The stopping
      * daemon may be the current leader.
      */
-    static List<Change> stopped(ClusterState state, NodeId id, Instant backBy, Instant now) {
+    static List<Change> daemonStopped(ClusterState state, NodeId id, Instant backBy, Instant now) {
         return state.nodes().get(id).stream()
                 .<Change>map(node -> new Change.PutNode(node.with(
                         new Node.NodeStatus(
@@ -67,7 +67,7 @@ final class NodeReports {
                 .toList();
     }
 
-    static List<Change> described(ClusterState state, NodeId id, Node.Description description, Instant now) {
+    static List<Change> descriptionReported(ClusterState state, NodeId id, Node.Description description, Instant now) {
         return state.nodes().get(id).stream()
                 .filter(node -> !node.description().equals(description))
                 .<Change>map(node -> new Change.PutNode(node.with(description, now)))

@@ -235,7 +235,7 @@ public final class Publisher implements Store.Listener {
         } else {
             hasNodeStates = false;
             nodeStates = PartialPictures.withoutViews(state);
-            containedStates.generalBug().filter(_ -> leading).ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
+            containedStates.unattributedBug().filter(_ -> leading).ifPresent(bug -> loop.fail(bug.fatal(Activity.PUBLISH)));
         }
         wake();
     }

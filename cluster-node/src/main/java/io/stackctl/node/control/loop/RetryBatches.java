@@ -47,7 +47,7 @@ final class RetryBatches {
             batches.addFirst(messages.subList(0, half));
             return Optional.empty();
         }
-        if (messages.getFirst() instanceof Message.Reported reported
+        if (messages.getFirst() instanceof Message.StatusesReported reported
                 && reported.statuses().size() > 1) {
             split(reported);
             return Optional.empty();
@@ -56,13 +56,13 @@ final class RetryBatches {
     }
 
     /** Splits a status report. The node is acknowledged when the second half is committed. */
-    private void split(Message.Reported reported) {
+    private void split(Message.StatusesReported reported) {
         var first = new TreeMap<TaskKey, Status>();
         var second = new TreeMap<TaskKey, Status>();
         SortedMap<TaskKey, Status> statuses = reported.statuses();
         statuses.forEach((key, status) -> (first.size() < statuses.size() / 2 ? first : second).put(key, status));
-        batches.addFirst(List.of(new Message.Reported(reported.node(), second, reported.onProcessed())));
-        batches.addFirst(List.of(new Message.Reported(reported.node(), first, () -> {})));
+        batches.addFirst(List.of(new Message.StatusesReported(reported.node(), second, reported.onProcessed())));
+        batches.addFirst(List.of(new Message.StatusesReported(reported.node(), first, () -> {})));
     }
 
     /** Removes and returns all remaining messages, at the end of a term. */

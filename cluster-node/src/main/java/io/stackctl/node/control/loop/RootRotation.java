@@ -23,7 +23,7 @@ public final class RootRotation {
      *
      * @param root the digest of the root certificate that the node's certificate chains to and that the node trusts
      */
-    static List<Change> certified(ClusterState state, NodeId node, String root) {
+    static List<Change> certificateReported(ClusterState state, NodeId node, String root) {
         var trust = state.trust();
         if (trust.isEmpty()
                 || trust.get().rotation().isEmpty()

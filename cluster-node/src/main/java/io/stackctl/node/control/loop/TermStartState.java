@@ -26,41 +26,41 @@ public final class TermStartState {
     private static final int REMEMBERED_REVISIONS = 16_384;
 
     /** Identifies this build in resume points, because another build may derive different desired states. */
-    private static final String ORIGIN = Build.CURRENT.toString();
+    private static final String BUILD_ID = Build.CURRENT.toString();
 
     /**
      * The times of the latest revisions, indexed by revision. A restore or a recovery from loss of quorum reuses
      * revisions, so only the timestamp shows that a resume point belongs to this history.
      */
-    private final long[] times = new long[REMEMBERED_REVISIONS];
+    private final long[] revisionTimes = new long[REMEMBERED_REVISIONS];
 
     private volatile Optional<Start> start = Optional.empty();
 
     private static final class Start {
         final Pictures nodeStates;
         final LastChanges changes;
-        final long[] times;
+        final long[] revisionTimes;
         final long nanoTime = System.nanoTime();
 
-        Start(Pictures nodeStates, LastChanges changes, long[] times) {
+        Start(Pictures nodeStates, LastChanges changes, long[] revisionTimes) {
             this.nodeStates = nodeStates;
             this.changes = changes;
-            this.times = times.clone();
+            this.revisionTimes = revisionTimes.clone();
         }
 
-        boolean follows(ResumePoint point) {
+        boolean hasInHistory(ResumePoint point) {
             long age = nodeStates.state().revision().value() - point.getRevision();
-            return point.getOrigin().equals(ORIGIN)
+            return point.getOrigin().equals(BUILD_ID)
                     && point.getRevision() > 0
                     && age >= 0
                     && age < REMEMBERED_REVISIONS
-                    && times[index(point.getRevision())] == point.getAt();
+                    && revisionTimes[index(point.getRevision())] == point.getAt();
         }
     }
 
     public static ResumePoint pointOf(ClusterState state) {
         return ResumePoint.newBuilder()
-                .setOrigin(ORIGIN)
+                .setOrigin(BUILD_ID)
                 .setRevision(state.revision().value())
                 .setAt(Nanos.of(state.at()))
                 .build();
@@ -71,7 +71,7 @@ public final class TermStartState {
      * certainty.
      */
     public Optional<NodePicture> find(NodeId node, ResumePoint point) {
-        return start.filter(known -> known.follows(point))
+        return start.filter(known -> known.hasInHistory(point))
                 .flatMap(known -> Optional.of(known.nodeStates.picture(node))
                         .filter(nodeState ->
                                 !known.changes.concern(atRevision(nodeState, new Revision(point.getRevision())))));
@@ -92,7 +92,7 @@ public final class TermStartState {
     }
 
     void termStarted(Pictures nodeStates, LastChanges changes) {
-        start = Optional.of(new Start(nodeStates, changes, times));
+        start = Optional.of(new Start(nodeStates, changes, revisionTimes));
     }
 
     void termEnded() {
@@ -100,13 +100,13 @@ public final class TermStartState {
     }
 
     void applied(ClusterState after) {
-        times[index(after.revision().value())] = Nanos.of(after.at());
+        revisionTimes[index(after.revision().value())] = Nanos.of(after.at());
         start = start.filter(known -> System.nanoTime() - known.nanoTime < RETENTION.toNanos());
     }
 
     void restored(ClusterState state) {
         start = Optional.empty();
-        Arrays.fill(times, 0);
+        Arrays.fill(revisionTimes, 0);
         applied(state);
     }
 }

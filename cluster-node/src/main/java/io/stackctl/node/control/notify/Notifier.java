@@ -32,7 +32,7 @@ public final class Notifier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Notifier.class);
 
     /** In a large cluster, the poll interval grows to this multiple of the time taken to find the problems. */
-    private static final int PAUSE_PER_WORK = 50;
+    private static final int POLL_INTERVAL_FACTOR = 50;
 
     private final Supplier<ClusterState> state;
     private final ControlLoop loop;
@@ -84,7 +84,7 @@ public final class Notifier implements AutoCloseable {
         long startedAt = System.nanoTime();
         var problems = Problems.of(current, now.get());
         long pause = Math.min(
-                (System.nanoTime() - startedAt) * PAUSE_PER_WORK,
+                (System.nanoTime() - startedAt) * POLL_INTERVAL_FACTOR,
                 limits.pollInterval().toNanos() * 10);
         var at = Instant.now();
         for (var webhook : current.webhooks()) {
@@ -129,7 +129,7 @@ public final class Notifier implements AutoCloseable {
         }
         var failure = sender.send(before, webhook.get(), notification);
         var at = Instant.now();
-        var after = NotificationQueue.attempted(webhook.get(), notification.id(), failure, at);
+        var after = NotificationQueue.recordAttempt(webhook.get(), notification.id(), failure, at);
         int failures = after.deliveries().failures();
         failure.ifPresent(failed -> LOG.warn(
                 "cannot post to webhook {}: {}; {}",
@@ -142,7 +142,7 @@ public final class Notifier implements AutoCloseable {
         var id = newId();
         while (isFirst(name, notification)
                 && !commit(
-                        id, name, (stored, _) -> NotificationQueue.attempted(stored, notification.id(), failure, at))) {
+                        id, name, (stored, _) -> NotificationQueue.recordAttempt(stored, notification.id(), failure, at))) {
             if (!sleep(limits.pollInterval())) {
                 return false;
             }

@@ -23,13 +23,13 @@ final class WebhookSender {
     }
 
     static Bytes seal(ClusterState state, String name, String url) {
-        return vault(state).seal(label(name), url.getBytes(StandardCharsets.UTF_8));
+        return vault(state).seal(encryptionContext(name), url.getBytes(StandardCharsets.UTF_8));
     }
 
     /** Makes one attempt. Returns empty if the receiver accepted the notification. */
     Optional<NotificationQueue.Failure> send(ClusterState state, Webhook webhook, Webhook.Notification notification)
             throws InterruptedException {
-        var url = new String(vault(state).open(label(webhook.name()), webhook.sealedUrl()), StandardCharsets.UTF_8);
+        var url = new String(vault(state).open(encryptionContext(webhook.name()), webhook.sealedUrl()), StandardCharsets.UTF_8);
         var cluster = state.settings().id().map(ClusterId::value).orElse("");
         return web.post(URI.create(url), NotificationBodies.of(webhook, cluster, notification))
                 .map(failed -> new NotificationQueue.Failure(failed.reason(), failed.temporary()));
@@ -42,7 +42,7 @@ final class WebhookSender {
     }
 
     /** The encryption context, which cannot collide with a secret name. */
-    private static String label(String name) {
+    private static String encryptionContext(String name) {
         return "webhook/" + name;
     }
 }

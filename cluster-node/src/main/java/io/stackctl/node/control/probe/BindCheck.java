@@ -39,17 +39,17 @@ public final class BindCheck {
     /**
      * The result of a check.
      *
-     * @param impossible a line for each service that can start on no node
-     * @param partial a line for each service that can start on only some of its nodes
+     * @param missingOnAllNodes a line for each service that can start on no node
+     * @param missingOnSomeNodes a line for each service that can start on only some of its nodes
      */
-    public record Findings(List<String> impossible, List<String> partial) {
+    public record Findings(List<String> missingOnAllNodes, List<String> missingOnSomeNodes) {
         public static final Findings NONE = new Findings(List.of(), List.of());
 
         public Optional<RequestError> refusal() {
-            return impossible.isEmpty()
+            return missingOnAllNodes.isEmpty()
                     ? Optional.empty()
                     : Optional.of(RequestError.of(
-                            RequestError.Kind.CANNOT_BE_PLACED, String.join("\n", impossible) + "\n" + REMEDY));
+                            RequestError.Kind.CANNOT_BE_PLACED, String.join("\n", missingOnAllNodes) + "\n" + REMEDY));
         }
     }
 
@@ -87,7 +87,7 @@ public final class BindCheck {
      */
     private static Optional<RequiredBinds> requiredBinds(ServiceSpec service, ClusterState state) {
         var sources = sources(service);
-        if (sources.isEmpty() || service.mode().equals(new Mode.Replicated(0)) || isProven(service, sources, state)) {
+        if (sources.isEmpty() || service.mode().equals(new Mode.Replicated(0)) || hasRunningTaskWithSources(service, sources, state)) {
             return Optional.empty();
         }
         var nodes = state.nodes()
@@ -113,7 +113,7 @@ public final class BindCheck {
     }
 
     /** A running task with the same sources and constraints makes the query, and its delay, unnecessary. */
-    private static boolean isProven(ServiceSpec service, List<String> sources, ClusterState state) {
+    private static boolean hasRunningTaskWithSources(ServiceSpec service, List<String> sources, ClusterState state) {
         return Lookup.serviceByName(state, service.name()).stream()
                 .flatMap(live -> state.tasks().of(live.id()).values())
                 .filter(task -> task.alive() && task.phase() == Phase.RUNNING)

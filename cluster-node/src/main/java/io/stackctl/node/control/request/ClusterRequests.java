@@ -99,8 +99,8 @@ public final class ClusterRequests {
                     .map(failover -> !failover)
                     .map(settings::waitingForVolumes)
                     .orElse(settings);
-            settings = logRotation.map(settings::rotatingLogs).orElse(settings);
-            settings = imageCleanup.map(settings::cleaningImages).orElse(settings);
+            settings = logRotation.map(settings::withLogRotation).orElse(settings);
+            settings = imageCleanup.map(settings::withImageCleanup).orElse(settings);
             if (!settings.equals(state.settings())) {
                 changes.add(new Change.PutSettings(settings));
             }

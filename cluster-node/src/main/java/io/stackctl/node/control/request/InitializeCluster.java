@@ -113,8 +113,8 @@ public record InitializeCluster(
                 .withDataPathPort(dataPathPort)
                 .withDataPathRange(dataPathRange)
                 .withWireguardPort(wireguardPort)
-                .rotatingLogs(true)
-                .cleaningImages(true);
+                .withLogRotation(true)
+                .withImageCleanup(true);
         var description = new Node.Description(
                 hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), LogFormat.HIGHEST, Optional.empty());
         var first = new Node(

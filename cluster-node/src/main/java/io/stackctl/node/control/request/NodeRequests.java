@@ -84,8 +84,8 @@ public final class NodeRequests {
                 return refused(RequestError.Kind.CONFLICT, "attempting to demote the last manager of the swarm");
             }
             if (role.equals(Optional.of(Node.Role.MANAGER)) && before.role() != Node.Role.MANAGER) {
-                var problem = LogFormatSelector.tooOld(state, before)
-                        .or(() -> ContentBudget.tooSmall(state, before.description()));
+                var problem = LogFormatSelector.tooOldReason(state, before)
+                        .or(() -> ContentBudget.heapTooSmallReason(state, before.description()));
                 if (problem.isPresent()) {
                     return refused(RequestError.Kind.CONFLICT, problem.get());
                 }

@@ -198,7 +198,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     requireSession().applied(new Revision(message.getApplied().getRevision()));
                 case DESCRIBED -> handleDescription(requireSession().node(), message.getDescribed());
                 case CERTIFIED ->
-                    loop.post(new Message.Certified(
+                    loop.post(new Message.CertificateReported(
                             requireSession().node(), message.getCertified().getRoot()));
                 case PROBED ->
                     connectivityCheck.accept(
@@ -243,7 +243,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             if (stored.isEmpty()) {
                 throw Removal.refusal(node, publisher.state());
             }
-            var holder = session(node).flatMap(AgentSession::holder);
+            var holder = session(node).flatMap(AgentSession::openSession);
             if (holder.isPresent()) {
                 duplicates.admit(node, Caller.host(caller), holder.get());
             }
@@ -302,7 +302,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         private void handleDescription(NodeId node, Described reported)
                 throws StatusException, DecodeException, InterruptedException {
-            loop.post(new Message.Described(node, description(reported.getDescription())));
+            loop.post(new Message.DescriptionReported(node, description(reported.getDescription())));
             if (reported.hasConditions()) {
                 loop.post(new Message.ConditionsReported(node, ConditionReport.fromMessage(reported.getConditions())));
             }
@@ -335,7 +335,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 statuses.put(key, StatusCodec.fromMessage(report.getStatus()));
             }
             long number = reports.getSequence();
-            loop.post(new Message.Reported(
+            loop.post(new Message.StatusesReported(
                     current.node(), statuses, () -> Thread.startVirtualThread(() -> acknowledgeReports(number))));
         }
 

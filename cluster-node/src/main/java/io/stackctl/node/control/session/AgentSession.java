@@ -59,11 +59,11 @@ public final class AgentSession {
     private final String source;
     private final boolean acceptsCommands;
     private final boolean acceptsHostQueries;
-    private final int formats;
+    private final int maxLogFormat;
     private final OptionalLong term;
-    private Revision examined = Revision.ZERO;
+    private Revision lastCheckedRevision = Revision.ZERO;
     /** The last desired state that was computed, if the node has been sent all of it. */
-    private Optional<NodePicture> computed = Optional.empty();
+    private Optional<NodePicture> lastSentState = Optional.empty();
 
     /** The resume point that the agent sent. Cleared when the first update is computed. */
     private Optional<ResumePoint> resumePoint = Optional.empty();
@@ -89,7 +89,7 @@ public final class AgentSession {
      * @param acceptsChunks whether it accepts secrets and configs in chunks
      * @param acceptsCommands whether it can run commands in containers
      * @param acceptsHostQueries whether it responds to host queries
-     * @param formats the highest log format whose fields it knows; it rejects messages with newer fields
+     * @param maxLogFormat the highest log format whose fields it knows; it rejects messages with newer fields
      */
     public record Peer(
             NodeId node,
@@ -98,7 +98,7 @@ public final class AgentSession {
             boolean acceptsChunks,
             boolean acceptsCommands,
             boolean acceptsHostQueries,
-            int formats) {}
+            int maxLogFormat) {}
 
     /**
      * Creates a session.
@@ -118,10 +118,10 @@ public final class AgentSession {
         this.source = peer.source();
         this.acceptsCommands = peer.acceptsCommands();
         this.acceptsHostQueries = peer.acceptsHostQueries();
-        this.formats = peer.formats();
+        this.maxLogFormat = peer.maxLogFormat();
         this.node = peer.node();
         this.assignments = new AssignmentFeed(
-                peer.acceptsChunks(), peer.formats(), publisher.comparisons(), publisher.quarantines());
+                peer.acceptsChunks(), peer.maxLogFormat(), publisher.comparisons(), publisher.quarantines());
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
@@ -149,8 +149,8 @@ public final class AgentSession {
     }
 
     /** The highest log format whose fields the node knows. */
-    public int formats() {
-        return formats;
+    public int maxLogFormat() {
+        return maxLogFormat;
     }
 
     long number() {
@@ -197,9 +197,9 @@ public final class AgentSession {
     }
 
     /** Describes this session while it is open, for the check against a second host with the node's identity. */
-    Optional<DuplicateNodes.Holder> holder() {
+    Optional<DuplicateNodes.OpenSession> openSession() {
         return isOpen()
-                ? Optional.of(new DuplicateNodes.Holder(number, source, freshMessages.get()))
+                ? Optional.of(new DuplicateNodes.OpenSession(number, source, freshMessages.get()))
                 : Optional.empty();
     }
 
@@ -219,7 +219,7 @@ public final class AgentSession {
      * leases.
      */
     private Duration desiredHeartbeat(Pictures nodeStates) {
-        return formats >= SLOW_HEARTBEAT_FORMAT && publisher.hasNodeStates()
+        return maxLogFormat >= SLOW_HEARTBEAT_FORMAT && publisher.hasNodeStates()
                 ? HeartbeatInterval.scaled(nodeStates, node)
                 : HeartbeatInterval.standard(nodeStates.state());
     }
@@ -304,9 +304,9 @@ public final class AgentSession {
             if (!assignments.hasChunks()) {
                 pause.awaitEnd();
             }
-            var nodeStates = publisher.awaitAfter(examined, assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
-            boolean newRevision = !examined.equals(Revision.ZERO)
-                    && !nodeStates.state().revision().equals(examined);
+            var nodeStates = publisher.awaitAfter(lastCheckedRevision, assignments.hasChunks() ? Duration.ZERO : untilNextCheck());
+            boolean newRevision = !lastCheckedRevision.equals(Revision.ZERO)
+                    && !nodeStates.state().revision().equals(lastCheckedRevision);
             if (newRevision && publisher.shouldDelay(node)) {
                 nodeStates = publisher.awaitAfter(nodeStates.state().revision(), PollIntervals.HEAD_START);
             }
@@ -315,7 +315,7 @@ public final class AgentSession {
             }
             // Send heartbeats even when the state changes constantly but nothing concerns this node.
             sendHeartbeatIfDue();
-            if (!nodeStates.state().revision().equals(examined) && !sendRevision(nodeStates)) {
+            if (!nodeStates.state().revision().equals(lastCheckedRevision) && !sendRevision(nodeStates)) {
                 return;
             }
         }
@@ -332,7 +332,7 @@ public final class AgentSession {
     /** Never blocks. If the stream is full, the data that is still on its way shows the node that the manager is alive. */
     private void sendHeartbeatIfDue() throws InterruptedException {
         if (!untilHeartbeat().isPositive()) {
-            var heartbeat = Heartbeat.newBuilder().setNow(formats < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
+            var heartbeat = Heartbeat.newBuilder().setNow(maxLogFormat < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
             outbox.send(ManagerMessage.newBuilder().setHeartbeat(heartbeat).build(), Duration.ZERO);
             lastHeartbeatAt = System.nanoTime();
         }
@@ -360,7 +360,7 @@ public final class AgentSession {
         }
         heartbeatInterval.announce(heartbeat);
         return send(ManagerMessage.newBuilder()
-                .setMembership(FieldFormats.without(update.get(), formats))
+                .setMembership(FieldFormats.without(update.get(), maxLogFormat))
                 .build());
     }
 
@@ -374,22 +374,22 @@ public final class AgentSession {
     /** Returns false if the session has ended. */
     private boolean sendRevision(Pictures seen) throws InterruptedException {
         if (!publisher.hasNodeStates() || leasedTasksMayBeReplaced(seen)) {
-            examined = seen.state().revision();
+            lastCheckedRevision = seen.state().revision();
             return true;
         }
-        if (computed.isPresent() && !publisher.changedSince(computed.get())) {
+        if (lastSentState.isPresent() && !publisher.changedSince(lastSentState.get())) {
             skip(seen.state());
             return true;
         }
         Pictures latest;
         Optional<Assignments> update;
         try (var ticket = permits.request()) {
-            if (!awaitSlot(ticket)) {
+            if (!awaitPermit(ticket)) {
                 return false;
             }
             // The longer the queue, the more revisions one update covers.
             latest = publisher.nodeStates();
-            examined = latest.state().revision();
+            lastCheckedRevision = latest.state().revision();
             if (!publisher.hasNodeStates()) {
                 return true;
             }
@@ -400,14 +400,14 @@ public final class AgentSession {
             record(Bug.of(thrown));
             return true;
         }
-        if (!examined.equals(seen.state().revision()) && !sendMembership(latest)) {
+        if (!lastCheckedRevision.equals(seen.state().revision()) && !sendMembership(latest)) {
             return false;
         }
         if (update.isEmpty()) {
             skip(latest.state());
             return true;
         }
-        acknowledgements.sending(examined);
+        acknowledgements.sending(lastCheckedRevision);
         startPause(latest.state(), PollIntervals.UPDATE_DELAY_PER_NODE, Duration.ZERO);
         return send(ManagerMessage.newBuilder().setAssignments(update.get()).build());
     }
@@ -430,7 +430,7 @@ public final class AgentSession {
      * Returns false if the session has ended. A long wait is reported to the control loop, which would otherwise mark
      * the node as out of sync.
      */
-    private boolean awaitSlot(UpdatePermits.Ticket ticket) throws InterruptedException {
+    private boolean awaitPermit(UpdatePermits.Ticket ticket) throws InterruptedException {
         long since = System.nanoTime();
         while (!ticket.await(untilNextCheck())) {
             if (!isOpen()) {
@@ -439,7 +439,7 @@ public final class AgentSession {
             sendHeartbeatIfDue();
             var waited = Duration.ofNanos(System.nanoTime() - since);
             // A node that has not applied its last update is not late because of this wait.
-            if (waited.compareTo(PollIntervals.REPORTED_DELAY) >= 0
+            if (waited.compareTo(PollIntervals.DELAY_REPORT_INTERVAL) >= 0
                     && acknowledgements.isUpToDate()
                     && loop.offer(new Message.UpdateDelayed(node, waited), Duration.ZERO)) {
                 since += waited.toNanos();
@@ -450,21 +450,21 @@ public final class AgentSession {
 
     /** Passes over a revision that changes nothing for the node. */
     private void skip(ClusterState state) throws InterruptedException {
-        examined = state.revision();
-        if (acknowledgements.skipped(examined).isPresent() && acknowledgements.offer(examined)) {
+        lastCheckedRevision = state.revision();
+        if (acknowledgements.skipped(lastCheckedRevision).isPresent() && acknowledgements.offer(lastCheckedRevision)) {
             postToLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
         startPause(state, PollIntervals.CHECK_DELAY_PER_NODE, PollIntervals.IDLE);
     }
 
     private Optional<Assignments> nextAssignments(Pictures nodeStates) {
-        computed = Optional.empty();
+        lastSentState = Optional.empty();
         var offered = resumePoint;
         resumePoint = Optional.empty();
         offered.ifPresent(point -> assignments.resumeFrom(publisher.termStart().find(node, point)));
         var nodeState = nodeStates.picture(node);
         var update = assignments.next(nodeState, nodeStates.state());
-        computed = Optional.of(nodeState).filter(_ -> assignments.isComplete());
+        lastSentState = Optional.of(nodeState).filter(_ -> assignments.isComplete());
         return update;
     }
 }

@@ -34,7 +34,7 @@ final class AssignmentFeed {
     /** Nodes with an older log format accept the nodes of the routing mesh only as a complete list. */
     private static final int PARTIAL_TRANSIT_FORMAT = 7;
 
-    private final int formats;
+    private final int maxLogFormat;
     private final Comparisons comparisons;
     private final ContentChunks contents;
     private Optional<NodePicture> lastSent = Optional.empty();
@@ -52,14 +52,14 @@ final class AssignmentFeed {
      * Creates the feed.
      *
      * @param acceptsChunks whether the node accepts secrets and configs in chunks
-     * @param formats the highest log format whose fields the node knows; it rejects messages with newer fields
+     * @param maxLogFormat the highest log format whose fields the node knows; it rejects messages with newer fields
      * @param comparisons the cache shared by all sessions
      */
-    AssignmentFeed(boolean acceptsChunks, int formats, Comparisons comparisons, Quarantines quarantines) {
+    AssignmentFeed(boolean acceptsChunks, int maxLogFormat, Comparisons comparisons, Quarantines quarantines) {
         this.guard = new AssignmentGuard(quarantines);
         this.quarantines = quarantines;
         this.comparisons = comparisons;
-        this.formats = formats;
+        this.maxLogFormat = maxLogFormat;
         this.contents = new ContentChunks(acceptsChunks);
     }
 
@@ -139,7 +139,7 @@ final class AssignmentFeed {
                 .setSequence(sequence + 1)
                 .setResumed(resumed)
                 .setRevision(nodeState.revision().value());
-        var built = formats < LogFormat.HIGHEST ? FieldFormats.without(message.build(), formats) : message.build();
+        var built = maxLogFormat < LogFormat.HIGHEST ? FieldFormats.without(message.build(), maxLogFormat) : message.build();
         sequence++;
         lastSent = Optional.of(nodeState);
         sentLogins = logins;
@@ -157,11 +157,11 @@ final class AssignmentFeed {
     }
 
     private Optional<Transit> knownTransit() {
-        return lastSent.filter(_ -> formats >= PARTIAL_TRANSIT_FORMAT).flatMap(NodePicture::transit);
+        return lastSent.filter(_ -> maxLogFormat >= PARTIAL_TRANSIT_FORMAT).flatMap(NodePicture::transit);
     }
 
     private PictureDelta delta(NodePicture before, NodePicture after) {
-        return formats < DETAILED_FORMAT
+        return maxLogFormat < DETAILED_FORMAT
                 ? PictureDelta.between(before, after)
                 : PictureDelta.inDetail(before, after, comparisons);
     }

@@ -87,7 +87,7 @@ final class AssignmentGuard {
 
     /** Returns the registry credentials that can be decrypted. */
     SortedMap<ServiceId, ServiceLogins> decryptable(SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
-        var passing = new TreeMap<ServiceId, ServiceLogins>();
+        var decryptableLogins = new TreeMap<ServiceId, ServiceLogins>();
         logins.forEach((service, serviceLogins) -> {
             var registries = new TreeMap<>(serviceLogins.registries());
             serviceLogins.registries().forEach((registry, login) -> {
@@ -100,10 +100,10 @@ final class AssignmentGuard {
                         });
             });
             if (!registries.isEmpty()) {
-                passing.put(service, new ServiceLogins(service, registries));
+                decryptableLogins.put(service, new ServiceLogins(service, registries));
             }
         });
-        return passing;
+        return decryptableLogins;
     }
 
     private static boolean pullsFrom(ClusterState state, ServiceId service, String registry) {

@@ -13,26 +13,26 @@ import java.util.concurrent.ConcurrentMap;
 
 /** Matches a node's callback stream for a command with the client that requested the command. */
 public final class CommandBroker {
-    private final ConcurrentMap<String, Expected> expected = new ConcurrentHashMap<>();
+    private final ConcurrentMap<String, PendingCommand> pendingCommands = new ConcurrentHashMap<>();
 
     /**
      * A command awaiting its callback.
      *
      * @param node the only node that may call back
      */
-    private record Expected(NodeId node, NodeCallback callback) {}
+    private record PendingCommand(NodeId node, NodeCallback callback) {}
 
     public void expect(String request, NodeId node, NodeCallback callback) {
-        expected.put(request, new Expected(node, callback));
+        pendingCommands.put(request, new PendingCommand(node, callback));
     }
 
     public void forget(String request) {
-        expected.remove(request);
+        pendingCommands.remove(request);
     }
 
     /** The number of commands in progress. */
     public int size() {
-        return expected.size();
+        return pendingCommands.size();
     }
 
     /** Accepts one node's stream for one command. */
@@ -60,9 +60,9 @@ public final class CommandBroker {
                 callback.get().output(output);
                 return;
             }
-            callback = Optional.ofNullable(expected.get(output.getRequestId()))
+            callback = Optional.ofNullable(pendingCommands.get(output.getRequestId()))
                     .filter(pending -> isCaller(pending.node()))
-                    .map(Expected::callback);
+                    .map(PendingCommand::callback);
             if (!callback.map(pending -> pending.attach(node)).orElse(false)) {
                 callback = Optional.empty();
                 node.onError(Status.NOT_FOUND

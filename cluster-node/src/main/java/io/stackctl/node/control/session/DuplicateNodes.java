@@ -32,7 +32,7 @@ final class DuplicateNodes {
      * @param messages the number of messages that it received after a pause, which therefore did not come from a
      *     backlog
      */
-    record Holder(long session, String source, long messages) {}
+    record OpenSession(long session, String source, long messages) {}
 
     private record Claim(NodeId node, long session, String source) {}
 
@@ -50,18 +50,18 @@ final class DuplicateNodes {
      *
      * @throws StatusException UNAVAILABLE while the node may have moved, and ALREADY_EXISTS for a duplicate
      */
-    synchronized void admit(NodeId node, String source, Holder holder) throws StatusException {
-        if (source.isEmpty() || source.equals(holder.source())) {
+    synchronized void admit(NodeId node, String source, OpenSession openSession) throws StatusException {
+        if (source.isEmpty() || source.equals(openSession.source())) {
             return;
         }
         long now = nanos.getAsLong();
         claims.values().removeIf(attempts -> now - attempts.lastAt() > FORGET_AFTER.toNanos());
-        var claim = new Claim(node, holder.session(), source);
-        var earlier = claims.getOrDefault(claim, new Attempts(holder.messages(), now, false));
-        boolean proven = holder.messages() - earlier.messagesBefore() >= DUPLICATE_THRESHOLD;
-        claims.put(claim, new Attempts(earlier.messagesBefore(), now, proven));
-        var other = holder.source().isEmpty() ? "the leader" : "the host at " + holder.source();
-        if (!proven) {
+        var claim = new Claim(node, openSession.session(), source);
+        var earlier = claims.getOrDefault(claim, new Attempts(openSession.messages(), now, false));
+        boolean isDuplicate = openSession.messages() - earlier.messagesBefore() >= DUPLICATE_THRESHOLD;
+        claims.put(claim, new Attempts(earlier.messagesBefore(), now, isDuplicate));
+        var other = openSession.source().isEmpty() ? "the leader" : "the host at " + openSession.source();
+        if (!isDuplicate) {
             throw Status.UNAVAILABLE
                     .withDescription("node " + node + " is still connected from " + other)
                     .asException();

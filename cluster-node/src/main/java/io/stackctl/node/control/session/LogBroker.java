@@ -24,7 +24,7 @@ public final class LogBroker {
         void ended(Optional<String> problem);
 
         /** The connection to the node was lost before it had sent everything. */
-        void broken();
+        void connectionLost();
     }
 
     private final ConcurrentMap<String, LogSubscriber> subscribers = new ConcurrentHashMap<>();
@@ -78,7 +78,7 @@ public final class LogBroker {
 
             @Override
             public void onError(Throwable cause) {
-                subscriber.ifPresent(LogBroker.LogSubscriber::broken);
+                subscriber.ifPresent(LogBroker.LogSubscriber::connectionLost);
             }
 
             @Override

@@ -58,7 +58,7 @@ final class NodeProber implements AutoCloseable {
                             .state()
                             .nodes()
                             .values()
-                            .filter(node -> !isUnneeded(node.id()))
+                            .filter(node -> !needsNoProbe(node.id()))
                             .forEach(this::probe);
                 }
             }
@@ -77,12 +77,12 @@ final class NodeProber implements AutoCloseable {
         var interval = NodeLimits.heartbeat(nodes);
         var timeout = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.maxReconnectTimeout(nodes)));
         PeerAddress.parse(node.status().address())
-                .map(address -> new NodeProbe(node.id(), address, interval, timeout, loop, () -> isUnneeded(node.id())))
+                .map(address -> new NodeProbe(node.id(), address, interval, timeout, loop, () -> needsNoProbe(node.id())))
                 .ifPresent(
                         probe -> Thread.ofVirtual().name("probe-" + node.id()).start(probe));
     }
 
-    private boolean isUnneeded(NodeId node) {
+    private boolean needsNoProbe(NodeId node) {
         return hasSession.test(node)
                 || publisher.closed()
                 || !loop.isLeader()

@@ -72,7 +72,7 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
         }
 
         /** Returns a container that uses the host's resolvers for external names. */
-        public static Client on(List<String> networks) {
+        public static Client onNetworks(List<String> networks) {
             return new Client(networks, Optional.empty(), new ExternalDns.HostResolvers());
         }
 

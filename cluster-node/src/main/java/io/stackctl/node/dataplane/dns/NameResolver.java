@@ -54,7 +54,7 @@ final class NameResolver {
     }
 
     Result find(InetAddress source, Question question) {
-        var client = client(source).orElseGet(() -> Client.on(List.of()));
+        var client = client(source).orElseGet(() -> Client.onNetworks(List.of()));
         var networks = client.networks();
         if (networks.isEmpty() || !question.isInternet()) {
             return new Result.Unknown();

@@ -14,12 +14,12 @@ final class OpenConnections {
     /** One open connection; compared by identity. */
     final class Entry {
         private final String backend;
-        private final boolean counted;
+        private final boolean blocksDrain;
         private final Runnable close;
 
-        private Entry(String backend, boolean counted, Runnable close) {
+        private Entry(String backend, boolean blocksDrain, Runnable close) {
             this.backend = backend;
-            this.counted = counted;
+            this.blocksDrain = blocksDrain;
             this.close = close;
         }
 
@@ -53,7 +53,7 @@ final class OpenConnections {
 
     int count(String backend) {
         return (int) byBackend.getOrDefault(backend, Set.of()).stream()
-                .filter(entry -> entry.counted)
+                .filter(entry -> entry.blocksDrain)
                 .count();
     }
 

@@ -9,10 +9,10 @@ import java.util.Set;
  *
  * @param localAddress this node's transit address; empty if nothing is forwarded
  * @param nodes the addresses that may forward connections; other sources are rejected
- * @param guarded whether the node's firewall keeps out all other sources, so that a connection may carry its client's
+ * @param firewalled whether the node's firewall keeps out all other sources, so that a connection may carry its client's
  *     own address
  */
-public record Transit(Optional<InetAddress> localAddress, Set<InetAddress> nodes, boolean guarded) {
+public record Transit(Optional<InetAddress> localAddress, Set<InetAddress> nodes, boolean firewalled) {
     public static final Transit NONE = new Transit(Optional.empty(), Set.of(), false);
 
     public Transit {
@@ -24,6 +24,6 @@ public record Transit(Optional<InetAddress> localAddress, Set<InetAddress> nodes
     }
 
     boolean allows(InetAddress client) {
-        return guarded || nodes.contains(client);
+        return firewalled || nodes.contains(client);
     }
 }

@@ -98,7 +98,7 @@ public final class HostRoutes {
     private static String route(HostProgram ip, Ipv6Address address) throws IOException {
         try {
             return ip.list("-6", "-oneline", "route", "get", address.toString());
-        } catch (HostProgram.Refusal _) {
+        } catch (HostProgram.CommandFailedException _) {
             return "";
         }
     }

@@ -31,7 +31,7 @@ final class EngineTable {
         try {
             // Lists the table by name, because listing all tables makes nft read their full contents.
             return Optional.of(parse(nft.run("", "--terse", "--stateless", "list", "table", "ip", NAME)));
-        } catch (HostProgram.Refusal missing) {
+        } catch (HostProgram.CommandFailedException missing) {
             return Optional.empty();
         }
     }

@@ -9,14 +9,14 @@ import java.util.SortedSet;
  * The desired contents of the node's IPv6 table.
  *
  * @param bridges the cluster's networks on this node that have IPv6 addresses; if empty, there is no table
- * @param guests the interfaces of all engine networks on this node, whether or not stackctl manages them
+ * @param engineBridges the interfaces of all engine networks on this node, whether or not stackctl manages them
  * @param tasks the addresses of local tasks
  * @param boundPorts the published ports that the daemon has bound, such as {@code tcp . 80}; containers on internal networks
  *     cannot reach them
  */
 public record Ipv6Rules(
         List<Ipv6Bridge> bridges,
-        SortedSet<String> guests,
+        SortedSet<String> engineBridges,
         List<Ipv6Port> ports,
         SortedSet<Ipv6Address> tasks,
         SortedSet<String> boundPorts) {
@@ -29,7 +29,7 @@ public record Ipv6Rules(
 
     public Ipv6Rules {
         bridges = List.copyOf(bridges);
-        guests = Immutable.sorted(guests);
+        engineBridges = Immutable.sorted(engineBridges);
         ports = List.copyOf(ports);
         tasks = Immutable.sorted(tasks);
         boundPorts = Immutable.sorted(boundPorts);
@@ -37,6 +37,6 @@ public record Ipv6Rules(
 
     /** Returns a copy that leaves published ports to the proxy. */
     Ipv6Rules withoutPorts() {
-        return new Ipv6Rules(bridges, guests, List.of(), tasks, boundPorts);
+        return new Ipv6Rules(bridges, engineBridges, List.of(), tasks, boundPorts);
     }
 }

@@ -124,7 +124,7 @@ final class Ipv6Table {
     static void remove(HostProgram nft, String table) throws IOException {
         try {
             var _ = nft.run(Ruleset.removeScript(Ipv6Text.FAMILY, table), "-f", "-");
-        } catch (HostProgram.Refusal unsupported) {
+        } catch (HostProgram.CommandFailedException unsupported) {
             LOG.debug("IPv6 tables are not available: {}", unsupported.getMessage());
         }
     }

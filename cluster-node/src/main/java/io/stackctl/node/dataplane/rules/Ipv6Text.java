@@ -112,7 +112,7 @@ final class Ipv6Text {
                 put("internal", name, "");
             }
         }
-        putAll("containers", rules.guests().stream().map(Ipv6Text::quoted).toList());
+        putAll("containers", rules.engineBridges().stream().map(Ipv6Text::quoted).toList());
         putAll("held", rules.boundPorts());
         putAll("selves", rules.tasks().stream().map(task -> task + " . " + task).toList());
     }

@@ -54,7 +54,7 @@ final class KernelTable {
         var target = List.of(new Target(new Ipv4Address(1), 1));
         var rules = new NodeRules(
                 Optional.of(new OverlayPaths(1, new Ipv4Address(1), nodes)),
-                Immutable.sorted(List.<GuestNetwork>of()),
+                Immutable.sorted(List.<EngineSubnet>of()),
                 List.of(),
                 1,
                 List.of(new PortRules("tcp", Optional.empty(), 1, true, target, 1, target)),

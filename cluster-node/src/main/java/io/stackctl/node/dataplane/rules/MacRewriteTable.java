@@ -53,7 +53,7 @@ final class MacRewriteTable {
                                                 .collect(Collectors.joining(", "))));
         try {
             var _ = nft.run(text, "-f", "-");
-        } catch (HostProgram.Refusal refusal) {
+        } catch (HostProgram.CommandFailedException refusal) {
             // A kernel without bridge tables has nothing to remove.
             if (!rewrites.isEmpty()) {
                 throw refusal;

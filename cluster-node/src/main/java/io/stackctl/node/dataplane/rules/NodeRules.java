@@ -10,7 +10,7 @@ import java.util.SortedSet;
  * The desired contents of the node's table.
  *
  * @param paths empty if no other node forwards traffic to this node
- * @param guests all engine networks on this node, whether or not stackctl manages them
+ * @param engineSubnets all engine networks on this node, whether or not stackctl manages them
  * @param bridges the cluster's networks on this node
  * @param resolverPort the resolver's port, to which port 53 of each gateway is redirected; 0 if the resolver listens on
  *     port 53 itself
@@ -19,14 +19,14 @@ import java.util.SortedSet;
  */
 public record NodeRules(
         Optional<OverlayPaths> paths,
-        SortedSet<GuestNetwork> guests,
+        SortedSet<EngineSubnet> engineSubnets,
         List<BridgeRules> bridges,
         int resolverPort,
         List<PortRules> ports,
         SortedSet<Ipv4Address> tasks,
         boolean markRequired) {
     public NodeRules {
-        guests = Immutable.sorted(guests);
+        engineSubnets = Immutable.sorted(engineSubnets);
         bridges = List.copyOf(bridges);
         ports = List.copyOf(ports);
         tasks = Immutable.sorted(tasks);
@@ -35,11 +35,11 @@ public record NodeRules(
     /** Creates rules for an engine whose firewall has our accept rule. */
     public NodeRules(
             Optional<OverlayPaths> paths,
-            SortedSet<GuestNetwork> guests,
+            SortedSet<EngineSubnet> engineSubnets,
             List<BridgeRules> bridges,
             int resolverPort,
             List<PortRules> ports,
             SortedSet<Ipv4Address> tasks) {
-        this(paths, guests, bridges, resolverPort, ports, tasks, false);
+        this(paths, engineSubnets, bridges, resolverPort, ports, tasks, false);
     }
 }

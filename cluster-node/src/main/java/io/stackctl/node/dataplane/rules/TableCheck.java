@@ -31,7 +31,7 @@ final class TableCheck {
         try {
             var _ = nft.run("", "--terse", "list", "set", family, table, TableText.BRIDGES);
             return true;
-        } catch (HostProgram.Refusal missing) {
+        } catch (HostProgram.CommandFailedException missing) {
             return false;
         }
     }
@@ -55,7 +55,7 @@ final class TableCheck {
             checkedAt = System.nanoTime();
             pause = pauseAfter(Duration.ofNanos(checkedAt - startedAt));
             return hasRules;
-        } catch (HostProgram.Refusal gone) {
+        } catch (HostProgram.CommandFailedException gone) {
             return false;
         }
     }

@@ -20,7 +20,7 @@ import java.util.TreeMap;
 record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
     private static final NodeRules EMPTY = new NodeRules(
             Optional.empty(),
-            Immutable.sorted(List.<GuestNetwork>of()),
+            Immutable.sorted(List.<EngineSubnet>of()),
             List.of(),
             0,
             List.of(),
@@ -160,12 +160,12 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
         }
 
         private SortedMap<String, RoundRobinRule> portBalancers(List<PortRules> ports) {
-            var marked = rulePrefix + " ct mark set " + ConnectionMark.text(ConnectionMark.OURS);
+            var markingPrefix = rulePrefix + " ct mark set " + ConnectionMark.text(ConnectionMark.OURS);
             var byChain = new TreeMap<String, RoundRobinRule>();
             for (var port : ports) {
                 var protocol = " meta l4proto " + port.protocol();
                 if (!port.destinations().isEmpty()) {
-                    byChain.put(portChain(port), new RoundRobinRule(marked + protocol, port.destinations()));
+                    byChain.put(portChain(port), new RoundRobinRule(markingPrefix + protocol, port.destinations()));
                 }
                 if (!port.transitTargets().isEmpty()) {
                     byChain.put(transitChain(port), new RoundRobinRule(rulePrefix + protocol, port.transitTargets()));
@@ -212,8 +212,8 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             }
             replace(
                     "containers",
-                    after.guests().stream().map(guest -> quoted(guest.device())).toList());
-            replace("guests", after.guests().stream().map(GuestNetwork::subnet).toList());
+                    after.engineSubnets().stream().map(guest -> quoted(guest.device())).toList());
+            replace("guests", after.engineSubnets().stream().map(EngineSubnet::subnet).toList());
             var bridges = after.bridges();
             replace(
                     "bridges",

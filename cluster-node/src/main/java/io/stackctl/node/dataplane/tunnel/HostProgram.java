@@ -131,10 +131,10 @@ public final class HostProgram {
     }
 
     /** The program ran to completion and reported a failure. */
-    public static final class Refusal extends IOException {
+    public static final class CommandFailedException extends IOException {
         private static final long serialVersionUID = 1;
 
-        Refusal(String message) {
+        CommandFailedException(String message) {
             super(message);
         }
     }
@@ -163,9 +163,9 @@ public final class HostProgram {
         return result;
     }
 
-    private Refusal refusal(String text, String command) {
+    private CommandFailedException refusal(String text, String command) {
         var output = text.strip();
-        return new Refusal(name() + " " + command + " failed: "
+        return new CommandFailedException(name() + " " + command + " failed: "
                 + output.substring(0, Math.min(output.length(), MAX_OUTPUT_LENGTH)));
     }
 

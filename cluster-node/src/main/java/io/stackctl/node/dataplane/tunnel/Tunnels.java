@@ -45,7 +45,7 @@ public final class Tunnels implements NetworkJoiner {
     /** The last known data path, used while the interface has no address. */
     private Optional<DataPath> path = Optional.empty();
 
-    private final Map<NetworkId, ForwardingEntries> joined = new HashMap<>();
+    private final Map<NetworkId, ForwardingEntries> forwardingByNetwork = new HashMap<>();
     private final Map<NetworkId, RemoteAddresses> remoteAddresses = new HashMap<>();
     private Optional<NodePicture> latest = Optional.empty();
     /** True until a manager has confirmed that {@link #latest} is still current. */
@@ -101,12 +101,12 @@ public final class Tunnels implements NetworkJoiner {
     /** Called after the engine has created, or may have recreated, the network's bridge. */
     @Override
     public synchronized void join(NetworkAssignment network) throws IOException {
-        if (isEncrypted(network) && awaitsAddress()) {
+        if (isEncrypted(network) && awaitsAddressConfirmation()) {
             // The network's tasks still start as assigned.
             return;
         }
         ensureTunnel(network);
-        if (isEncrypted(network) && joined.containsKey(network.id())) {
+        if (isEncrypted(network) && forwardingByNetwork.containsKey(network.id())) {
             updateWireguardPeers();
         }
     }
@@ -124,10 +124,10 @@ public final class Tunnels implements NetworkJoiner {
             // This node's address is not known yet, or there are no other nodes.
             return;
         }
-        if (!device.isAttached() || !joined.containsKey(network.id())) {
+        if (!device.isAttached() || !forwardingByNetwork.containsKey(network.id())) {
             if (encrypted) {
                 var transit = transitNetwork().orElseThrow();
-                if (awaitsAddress()) {
+                if (awaitsAddressConfirmation()) {
                     throw new IOException("no interface has " + underlayAddress(transit)
                             + ", this node's last known address; encrypted networks are unavailable until that address "
                             + "returns or a manager is reachable");
@@ -138,7 +138,7 @@ public final class Tunnels implements NetworkJoiner {
             device.attach(
                     network.tunnel().get(),
                     encrypted ? transitNetwork().map(Tunnels::underlayAddress) : Optional.empty());
-            joined.put(network.id(), device.entries(encrypted, network.ipv6()));
+            forwardingByNetwork.put(network.id(), device.entries(encrypted, network.ipv6()));
         }
         if (network.ipv6().isPresent()) {
             device.setBridgeMac(network.gateway());
@@ -153,7 +153,7 @@ public final class Tunnels implements NetworkJoiner {
      * until a manager confirms that the address is still this node's, it may belong to another host, which would become
      * unreachable if this node claimed it.
      */
-    private boolean awaitsAddress() throws IOException {
+    private boolean awaitsAddressConfirmation() throws IOException {
         var savedAddress = transitNetwork()
                 .map(Tunnels::underlayAddress)
                 .filter(candidate -> unconfirmed && !candidate.equals(address));
@@ -208,7 +208,7 @@ public final class Tunnels implements NetworkJoiner {
                 .flatMap(nodeState -> nodeState.networks().values().stream())
                 .filter(Tunnels::isEncrypted)
                 .map(NetworkAssignment::id)
-                .filter(joined::containsKey)
+                .filter(forwardingByNetwork::containsKey)
                 .toList();
     }
 
@@ -254,7 +254,7 @@ public final class Tunnels implements NetworkJoiner {
         if (!TunnelDevice.settings(latest).equals(TunnelDevice.settings(Optional.of(nodeState)))) {
             // The port, and this node's address for encrypted networks, are fixed when a device is created, so
             // recreate all devices.
-            joined.clear();
+            forwardingByNetwork.clear();
         }
         latest = Optional.of(nodeState);
         stale = false;
@@ -263,7 +263,7 @@ public final class Tunnels implements NetworkJoiner {
             failures.collect(() -> ensureTunnel(network));
         }
         failures.collect(() -> applyTransit(nodeState));
-        for (var networkId : new HashSet<>(joined.keySet())) {
+        for (var networkId : new HashSet<>(forwardingByNetwork.keySet())) {
             var network = Optional.ofNullable(nodeState.networks().get(networkId));
             if (network.flatMap(NetworkAssignment::tunnel).isEmpty()) {
                 leave(networkId);
@@ -321,7 +321,7 @@ public final class Tunnels implements NetworkJoiner {
      * is missing.
      */
     public synchronized void restore() {
-        if (latest.isEmpty() || (joined.isEmpty() && transit.isEmpty())) {
+        if (latest.isEmpty() || (forwardingByNetwork.isEmpty() && transit.isEmpty())) {
             return;
         }
         try {
@@ -330,17 +330,17 @@ public final class Tunnels implements NetworkJoiner {
                     || latest.get().transit().isEmpty()
                     || transit.get().isIntact(latest.get().transit().get(), node.value(), kernel);
             if (!encryptedNetworks().isEmpty() && !wireguard.isIntact()) {
-                joined.keySet().removeAll(encryptedNetworks());
+                forwardingByNetwork.keySet().removeAll(encryptedNetworks());
                 intact = false;
             }
-            for (var network : Set.copyOf(joined.keySet())) {
+            for (var network : Set.copyOf(forwardingByNetwork.keySet())) {
                 var device = new TunnelDevice(ip.get(), fdb.get(), network, node);
-                var entries = Optional.ofNullable(joined.get(network));
+                var entries = Optional.ofNullable(forwardingByNetwork.get(network));
                 if (device.hasBridge()
                         && !(device.isAttached()
                                 && entries.map(applied -> applied.existIn(kernel))
                                         .orElse(false))) {
-                    joined.remove(network);
+                    forwardingByNetwork.remove(network);
                     intact = false;
                 }
             }
@@ -355,7 +355,7 @@ public final class Tunnels implements NetworkJoiner {
 
     /** Removes all of the node's tunnels from the host when the node leaves the cluster. */
     public synchronized void removeAll() {
-        joined.clear();
+        forwardingByNetwork.clear();
         removeAllExcept(List.of());
     }
 
@@ -366,7 +366,7 @@ public final class Tunnels implements NetworkJoiner {
                 .next(nodeState.endpoints().getOrDefault(network, Table.empty()), localNode);
         remoteAddresses.put(network, next);
         try {
-            Optional.ofNullable(joined.get(network))
+            Optional.ofNullable(forwardingByNetwork.get(network))
                     .orElseThrow()
                     .set(next.excluding(localAddresses(network, nodeState)));
         } catch (IOException refused) {
@@ -390,7 +390,7 @@ public final class Tunnels implements NetworkJoiner {
 
     private void leave(NetworkId network) {
         remoteAddresses.remove(network);
-        if (joined.remove(network) != null) {
+        if (forwardingByNetwork.remove(network) != null) {
             remove(TunnelDevice.name(network));
         }
     }

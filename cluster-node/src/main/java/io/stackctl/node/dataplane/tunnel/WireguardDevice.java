@@ -186,7 +186,7 @@ final class WireguardDevice {
     private static void start(HostProgram ip, int listenPort, int mtu) throws IOException {
         try {
             ip.runBatch(List.of("link set " + NAME + " mtu " + mtu + " up"));
-        } catch (HostProgram.Refusal refused) {
+        } catch (HostProgram.CommandFailedException refused) {
             throw String.valueOf(refused.getMessage()).contains(IN_USE) ? portInUse(listenPort) : refused;
         }
     }
@@ -201,7 +201,7 @@ final class WireguardDevice {
         try {
             var _ = wg.run(
                     key.privateKey(), "set", NAME, "listen-port", Integer.toString(listenPort), "private-key", STDIN);
-        } catch (HostProgram.Refusal refused) {
+        } catch (HostProgram.CommandFailedException refused) {
             // Discard the error message, which may contain the private key.
             throw portInUse(listenPort);
         }

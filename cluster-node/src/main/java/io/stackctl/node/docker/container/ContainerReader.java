@@ -68,7 +68,7 @@ public final class ContainerReader {
             if (AnonymousVolumes.isEngineName(name)
                     ? inherited || !named.contains(name)
                     : AnonymousVolumeName.parse(service, name).isPresent()) {
-                volumes.put(AnonymousVolumes.clean(mount.path("Destination").asString("")), name);
+                volumes.put(AnonymousVolumes.normalizePath(mount.path("Destination").asString("")), name);
             }
         }
         return volumes;

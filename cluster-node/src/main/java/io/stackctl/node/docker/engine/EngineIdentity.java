@@ -35,11 +35,11 @@ final class EngineIdentity {
 
     /** Returns the engine's {@code /version} response, or the last one if the engine does not respond. */
     JsonNode version() {
-        remember();
+        refreshVersion();
         return version.orElseGet(this::placeholder);
     }
 
-    void remember() {
+    void refreshVersion() {
         try {
             version = Optional.of(http.call(EngineCall.get("version").withTimeout(EngineLimits.DESCRIBE_TIMEOUT)));
         } catch (RuntimeFailure down) {
@@ -70,7 +70,7 @@ final class EngineIdentity {
             headers = current;
             if (current.containsKey(API_VERSION) && !apiVersion().equals(current.get(API_VERSION))) {
                 // The engine was upgraded.
-                remember();
+                refreshVersion();
             }
             return current;
         } catch (RuntimeFailure down) {

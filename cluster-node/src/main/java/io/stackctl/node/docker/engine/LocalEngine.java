@@ -49,7 +49,7 @@ public final class LocalEngine implements AutoCloseable {
 
     /** Reads the engine's version now, so that it is known if the engine stops before the first client connects. */
     public void rememberVersion() {
-        identity.remember();
+        identity.refreshVersion();
     }
 
     /** Returns the engine's newest API version, as last known. */

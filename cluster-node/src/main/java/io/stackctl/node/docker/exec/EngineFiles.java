@@ -64,7 +64,7 @@ record EngineFiles(EngineHttp http, String container) {
         var call = archive(EngineCall.put("containers", container, "archive"), directory)
                 .with("noOverwriteDirNonDir", true);
         try {
-            return new Unpacking(http, EngineStream.upload(http.address(), call.target(http.apiVersionFor(call))));
+            return new ArchiveUpload(http, EngineStream.upload(http.address(), call.target(http.apiVersionFor(call))));
         } catch (IOException failure) {
             throw http.connectionLost(failure);
         }
@@ -93,7 +93,7 @@ record EngineFiles(EngineHttp http, String container) {
     }
 
     /** {@link #next} waits for the engine's response, which arrives when extraction completes or fails. */
-    private record Unpacking(EngineHttp http, EngineStream stream) implements ContainerCommand {
+    private record ArchiveUpload(EngineHttp http, EngineStream stream) implements ContainerCommand {
         @Override
         public void write(byte[] input) {
             try {

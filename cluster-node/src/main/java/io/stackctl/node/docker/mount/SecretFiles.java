@@ -69,19 +69,19 @@ public final class SecretFiles {
     }
 
     /** The result of placing a task's files. */
-    public sealed interface Placed {
-        record Ready(List<FileBind> binds) implements Placed {
+    public sealed interface PlacementResult {
+        record Ready(List<FileBind> binds) implements PlacementResult {
             public Ready {
                 binds = List.copyOf(binds);
             }
         }
 
         /** This file's content has not arrived yet. */
-        record Missing(AssignedFile file) implements Placed {}
+        record Missing(AssignedFile file) implements PlacementResult {}
     }
 
     /** For a task without large project files. */
-    public Placed place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
+    public PlacementResult place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
             throws RuntimeFailure {
         return place(task, files, resolvConf, contents, StoredArchive.Layers.NONE);
     }
@@ -92,7 +92,7 @@ public final class SecretFiles {
      * @param resolvConf the resolv.conf of a container that uses the node's DNS server
      * @throws RuntimeFailure if a user or group ID is not numeric, or the file system is full
      */
-    public Placed place(
+    public PlacementResult place(
             String task,
             List<AssignedFile> files,
             Optional<String> resolvConf,
@@ -106,7 +106,7 @@ public final class SecretFiles {
         }
     }
 
-    private Placed writeFiles(
+    private PlacementResult writeFiles(
             String task,
             List<AssignedFile> files,
             Optional<String> resolvConf,
@@ -128,7 +128,7 @@ public final class SecretFiles {
             if (!Files.exists(path)) {
                 var content = contents.find(file);
                 if (content.isEmpty()) {
-                    return new Placed.Missing(file);
+                    return new PlacementResult.Missing(file);
                 }
                 write(location, file.reference(), content.get().toArray(), layers);
             }
@@ -146,7 +146,7 @@ public final class SecretFiles {
             }
             binds.add(new FileBind(path, "/etc/resolv.conf"));
         }
-        return new Placed.Ready(binds);
+        return new PlacementResult.Ready(binds);
     }
 
     public SubpathMounts subpaths(String task) {
@@ -241,7 +241,7 @@ public final class SecretFiles {
      * Frees the memory of an ended task's large files. A writable directory stays, because the data written to it may
      * be imported into a volume.
      */
-    public void releaseLarge(TaskAssignment task) throws RuntimeFailure {
+    public void releaseLargeFiles(TaskAssignment task) throws RuntimeFailure {
         for (int i = 0; i < task.files().size(); i++) {
             var file = task.files().get(i).reference();
             if (ArchiveConfigs.storedImage(file).isEmpty()) {

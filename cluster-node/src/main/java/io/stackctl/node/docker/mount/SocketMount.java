@@ -31,38 +31,38 @@ public final class SocketMount {
 
     /** Connects the containers of an earlier daemon process to this one's socket. */
     public synchronized void resume() throws IOException {
-        if (mounted()) {
+        if (isMounted()) {
             publish();
         }
     }
 
     /** Makes {@link #path} refer to the current socket. Idempotent. */
     public synchronized void publish() throws IOException {
-        if (!mounted()) {
+        if (!isMounted()) {
             // Removes files left by an interrupted attempt, or from before a reboot if the run directory is on a disk.
             remove();
             Files.createDirectories(directory);
             Files.createFile(path);
         } else if (Files.isSameFile(path, socket)) {
             return;
-        } else if (!Files.exists(companion(path, ".used"))) {
+        } else if (!Files.exists(companionFile(path, ".used"))) {
             // No container was started from the top mount. Dropping it keeps a crash loop from piling up mounts.
-            var unused = companion(path, ".sock");
+            var unused = companionFile(path, ".sock");
             unmount(path);
             Files.deleteIfExists(unused);
         }
-        push();
+        mountCurrentSocket();
     }
 
     /** Records that a container starts from the current mount, which must then stay for as long as the node runs. */
     public synchronized void retain() throws IOException {
         publish();
-        Files.write(companion(path, ".used"), new byte[0]);
+        Files.write(companionFile(path, ".used"), new byte[0]);
     }
 
-    private void push() throws IOException {
+    private void mountCurrentSocket() throws IOException {
         // The kernel cannot mount on top of a deleted file, and the daemon deletes its socket when it stops.
-        var link = companion(socket, ".sock");
+        var link = companionFile(socket, ".sock");
         if (!Files.exists(link)) {
             Files.createLink(link, socket);
         }
@@ -84,7 +84,7 @@ public final class SocketMount {
         if (!Files.exists(directory)) {
             return;
         }
-        while (mounted()) {
+        while (isMounted()) {
             unmount(path);
         }
         try (var files = Files.list(directory)) {
@@ -97,7 +97,7 @@ public final class SocketMount {
     }
 
     /** The mount point is an empty regular file, so anything else there is a mounted socket. */
-    private boolean mounted() {
+    private boolean isMounted() {
         return Files.exists(path) && !Files.isRegularFile(path);
     }
 
@@ -105,7 +105,7 @@ public final class SocketMount {
      * Returns the path of a file that belongs to a socket, named after the socket's inode number. The socket's hard
      * link keeps that number from being reused.
      */
-    private Path companion(Path socketFile, String suffix) throws IOException {
+    private Path companionFile(Path socketFile, String suffix) throws IOException {
         return directory.resolve(Files.getAttribute(socketFile, "unix:ino") + suffix);
     }
 

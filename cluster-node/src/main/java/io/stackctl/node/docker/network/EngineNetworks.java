@@ -107,13 +107,13 @@ public final class EngineNetworks {
     private boolean hasAcceptableName(JsonNode existing, NetworkAssignment network) throws RuntimeFailure {
         var wanted = GatewayRank.wantedName(network);
         return existing.path("Name").asString("").equals(wanted)
-                || filtered("name", wanted)
+                || listFiltered("name", wanted)
                         .valueStream()
                         .anyMatch(other -> other.path("Name").asString("").equals(wanted));
     }
 
     /** The name filter also matches substrings. */
-    private JsonNode filtered(String filter, String value) throws RuntimeFailure {
+    private JsonNode listFiltered(String filter, String value) throws RuntimeFailure {
         var filters = ContainerRequest.object();
         filters.putArray(filter).add(value);
         return http.call(EngineCall.get("networks").with("filters", filters.toString()));
@@ -164,7 +164,7 @@ public final class EngineNetworks {
 
     /** Returns the engine's description of the network, regardless of its name in the engine. */
     private Optional<JsonNode> find(String id) throws RuntimeFailure {
-        var found = filtered("label", Labels.NETWORK + "=" + id);
+        var found = listFiltered("label", Labels.NETWORK + "=" + id);
         if (found.isEmpty()) {
             // The engine also matches a prefix of its own IDs.
             return http.find(EngineCall.get("networks", id))

@@ -10,15 +10,15 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
 /** The engine's networks that are not visible as host interfaces, such as swarm mode networks. */
-public record HiddenNetworks(List<Hidden> networks) {
-    record Hidden(String name, Subnet subnet) {}
+public record HiddenNetworks(List<HiddenNetwork> networks) {
+    record HiddenNetwork(String name, Subnet subnet) {}
 
     public static HiddenNetworks of(EngineHttp http) throws RuntimeFailure {
         return new HiddenNetworks(http.call(EngineCall.get("networks"))
                 .valueStream()
                 .filter(network -> !network.path("Driver").asString("").equals("bridge"))
                 .flatMap(network -> subnetsOf(network)
-                        .map(subnet -> new Hidden(network.path("Name").asString(""), subnet)))
+                        .map(subnet -> new HiddenNetwork(network.path("Name").asString(""), subnet)))
                 .toList());
     }
 
@@ -31,14 +31,14 @@ public record HiddenNetworks(List<Hidden> networks) {
     }
 
     public List<Subnet> subnets() {
-        return networks.stream().map(Hidden::subnet).toList();
+        return networks.stream().map(HiddenNetwork::subnet).toList();
     }
 
     /** Returns the name of a network that overlaps this subnet. */
     Optional<String> userOf(Subnet subnet) {
         return networks.stream()
                 .filter(network -> network.subnet().overlaps(subnet))
-                .map(Hidden::name)
+                .map(HiddenNetwork::name)
                 .findFirst();
     }
 }

@@ -19,7 +19,7 @@ final class Ipv6Availability {
     private final Path disableSetting;
 
     /** The engine's error by network ID. IPv6 is not retried until the daemon restarts. */
-    private final Map<String, String> refused = new ConcurrentHashMap<>();
+    private final Map<String, String> rejections = new ConcurrentHashMap<>();
 
     /** Names, by ID, of networks that were created here without IPv6 and still have containers. */
     private final Map<String, String> createdWithoutIpv6 = new ConcurrentHashMap<>();
@@ -38,7 +38,7 @@ final class Ipv6Availability {
         // Without a tunnel there is no node firewall either, which is what isolates networks over IPv6.
         return network.ipv6().isPresent()
                         && (network.tunnel().isEmpty()
-                                || refused.containsKey(network.id().value())
+                                || rejections.containsKey(network.id().value())
                                 || hostProblem().isPresent())
                 ? network.withoutIpv6()
                 : network;
@@ -55,7 +55,7 @@ final class Ipv6Availability {
     }
 
     void recordRejection(NetworkAssignment network, String text) {
-        refused.put(network.id().value(), text);
+        rejections.put(network.id().value(), text);
     }
 
     /** {@code hasIpv6} is whether the existing network has the IPv6 subnet that it should have. */
@@ -68,13 +68,13 @@ final class Ipv6Availability {
     }
 
     void forget(String network) {
-        refused.remove(network);
+        rejections.remove(network);
         createdWithoutIpv6.remove(network);
     }
 
     /** Returns whether containers can get IPv6 addresses on this network, if it has an IPv6 subnet. */
     boolean isAvailableOn(String network) {
-        return !refused.containsKey(network)
+        return !rejections.containsKey(network)
                 && !createdWithoutIpv6.containsKey(network)
                 && hostProblem().isEmpty();
     }
@@ -82,7 +82,7 @@ final class Ipv6Availability {
     /** Returns the problem to fix first, if any. */
     Optional<String> firstProblem() {
         return hostProblem()
-                .or(() -> new TreeMap<>(refused)
+                .or(() -> new TreeMap<>(rejections)
                         .values().stream().findFirst().map(text -> "the Docker Engine rejects IPv6 networks: " + text))
                 .or(
                         () -> new TreeMap<>(createdWithoutIpv6)

@@ -30,7 +30,7 @@ final class Tunnel {
     private static void relay(Channel channel, RelayEnd end) {
         var pipeline = channel.pipeline();
         pipeline.removeLast();
-        pipeline.addLast(new Content(), end);
+        pipeline.addLast(new ContentUnwrapper(), end);
         if (pipeline.get(HttpServerCodec.class) != null) {
             pipeline.remove(HttpServerCodec.class);
         } else {
@@ -40,7 +40,7 @@ final class Tunnel {
     }
 
     /** Unwraps the bytes that the HTTP codec had already decoded. */
-    private static final class Content extends ChannelInboundHandlerAdapter {
+    private static final class ContentUnwrapper extends ChannelInboundHandlerAdapter {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             context.fireChannelRead(message instanceof HttpContent chunk ? chunk.content() : message);

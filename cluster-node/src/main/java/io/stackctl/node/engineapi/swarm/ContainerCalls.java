@@ -64,7 +64,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         }
         var backings = new TreeMap<String, BackingNetwork>();
         for (var reference : references(container)) {
-            attachable(reference).ifPresent(backing -> backings.put(reference, backing));
+            awaitAttachableBacking(reference).ifPresent(backing -> backings.put(reference, backing));
         }
         if (backings.isEmpty()) {
             return ApiResponse.Proxied.UNCHANGED;
@@ -117,7 +117,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         var path = request.path();
         var reference = path.segments().get(1);
         var action = path.segments().getLast();
-        var backing = action.equals("connect") ? attachable(reference) : existing(reference);
+        var backing = action.equals("connect") ? awaitAttachableBacking(reference) : existingBacking(reference);
         if (backing.isEmpty()) {
             return ApiResponse.Proxied.UNCHANGED;
         }
@@ -133,10 +133,10 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         var local = networks.findInEngine(reference)
                 .filter(network -> BackingNetwork.of(network).isEmpty()
                         && network.path("Name").asString("").equals(reference));
-        return local.isPresent() ? Optional.empty() : networks.find(reference).map(NetworkResolver.Found::network);
+        return local.isPresent() ? Optional.empty() : networks.find(reference).map(NetworkResolver.FoundNetwork::network);
     }
 
-    private Optional<BackingNetwork> existing(String reference) throws ApiException, InterruptedException {
+    private Optional<BackingNetwork> existingBacking(String reference) throws ApiException, InterruptedException {
         var network = clusterNetwork(reference);
         try {
             return network.isEmpty()
@@ -148,7 +148,7 @@ final class ContainerCalls implements SwarmEndpoints.Group {
     }
 
     /** Returns empty if the engine should handle the reference. Waits for a network that was only just created. */
-    private Optional<BackingNetwork> attachable(String reference) throws ApiException, InterruptedException {
+    private Optional<BackingNetwork> awaitAttachableBacking(String reference) throws ApiException, InterruptedException {
         var network = clusterNetwork(reference);
         if (network.isEmpty()) {
             return Optional.empty();

@@ -35,7 +35,7 @@ final class ContainerReads implements SwarmEndpoints.Group {
     private ApiResponse read(ApiPath path) {
         try {
             var networks = NetworkTranslation.of(cluster, engine);
-            if (networks.pairs().isEmpty()) {
+            if (networks.mappings().isEmpty()) {
                 return ApiResponse.Proxied.UNCHANGED;
             }
             var query = new TreeMap<String, String>();

@@ -26,7 +26,7 @@ final class EngineEventFeed implements AutoCloseable {
     private final Optional<Instant> until;
 
     /** Backing networks by engine ID. They are kept because a network no longer exists when its last event arrives. */
-    private final Map<String, NetworkTranslation.Pair> networks = new HashMap<>();
+    private final Map<String, NetworkTranslation.NetworkMapping> networks = new HashMap<>();
 
     private Instant since;
     private volatile Optional<LocalEvents> stream = Optional.empty();
@@ -93,22 +93,22 @@ final class EngineEventFeed implements AutoCloseable {
         if (!networks.containsKey(id)) {
             refreshNetworks();
         }
-        var pair = action.equals("destroy") ? networks.remove(id) : networks.get(id);
-        if (pair != null) {
-            actor.put("ID", pair.id());
+        var mapping = action.equals("destroy") ? networks.remove(id) : networks.get(id);
+        if (mapping != null) {
+            actor.put("ID", mapping.id());
             actor.withObjectProperty("Attributes")
-                    .put("name", pair.spec().name())
-                    .put("type", pair.spec().driver());
+                    .put("name", mapping.spec().name())
+                    .put("type", mapping.spec().driver());
         }
     }
 
     private void refreshNetworks() throws RuntimeFailure {
-        var current = NetworkTranslation.of(cluster, engine).pairs();
+        var current = NetworkTranslation.of(cluster, engine).mappings();
         // A filter may hide the destroy events that would otherwise remove the entries.
         if (networks.size() > current.size() + ApiLimits.MAX_REMOVED_NETWORKS) {
             networks.clear();
         }
-        current.forEach(pair -> networks.put(pair.backing().engineId(), pair));
+        current.forEach(mapping -> networks.put(mapping.backing().engineId(), mapping));
     }
 
     @Override

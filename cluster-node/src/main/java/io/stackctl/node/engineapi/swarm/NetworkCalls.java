@@ -52,14 +52,14 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         };
     }
 
-    private boolean active() throws InterruptedException {
+    private boolean isActive() throws InterruptedException {
         return cluster.self().state() == LocalNode.State.ACTIVE;
     }
 
     /** Still lists the cluster's networks if the engine is down, and the engine's if the managers have no quorum. */
     private ApiResponse list(ApiPath path) throws ApiException, InterruptedException {
         var filters = NetworkReads.filters(path);
-        boolean active = active();
+        boolean active = isActive();
         var all = new ArrayList<String>();
         try {
             for (var network : engine.networks(path.parameter("filters").orElse(""))) {
@@ -83,7 +83,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
     private ApiResponse inspect(ApiRequest request) throws ApiException, InterruptedException {
         var name = request.path().segments().getLast();
         var scope = request.path().parameter("scope").orElse("");
-        if (!active() || !(scope.isEmpty() || scope.equals(SWARM))) {
+        if (!isActive() || !(scope.isEmpty() || scope.equals(SWARM))) {
             return ApiResponse.Proxied.UNCHANGED;
         }
         var found = scope.isEmpty() ? networks.find(name) : networks.findInCluster(name);
@@ -97,7 +97,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
     }
 
     /** As in Docker, the containers are those of this node. */
-    private ApiResponse inspect(NetworkResolver.Found found, boolean verbose) {
+    private ApiResponse inspect(NetworkResolver.FoundNetwork found, boolean verbose) {
         var json = Bodies.JSON.readValue(
                 Json.compact(found.reads().inspect(found.network(), verbose).value()), ObjectNode.class);
         try {

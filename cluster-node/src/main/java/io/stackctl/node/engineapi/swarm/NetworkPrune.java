@@ -108,13 +108,13 @@ final class NetworkPrune implements SwarmEndpoints.Group {
     /** A stack's networks are removed with the stack, which may need them for a rollback. */
     private List<String> pruneCluster(Selection selection) throws InterruptedException {
         var reads = NetworkReads.of(cluster, Duration.ZERO);
-        var busy = networks.locallyUsed();
+        var locallyUsed = networks.locallyUsed();
         var deleted = new ArrayList<String>();
         for (var network : reads.all()) {
             if (network.stack().isEmpty()
                     && !network.name().equals(NetworkSpec.INGRESS)
                     && selection.includes(network.spec().labels(), network.createdAt())
-                    && !reads.isUsed(network, busy)) {
+                    && !reads.isUsed(network, locallyUsed)) {
                 try {
                     changes.removeNetwork(network.id().value(), Optional.empty());
                     deleted.add(network.name());

@@ -125,8 +125,8 @@ final class NetworkReads {
         return filters.has(DANGLING);
     }
 
-    /** {@code busy} holds the networks that containers on this node are attached to. */
-    List<Fields> list(Filters filters, Set<NetworkId> busy) throws ApiException {
+    /** {@code locallyUsed} holds the networks that containers on this node are attached to. */
+    List<Fields> list(Filters filters, Set<NetworkId> locallyUsed) throws ApiException {
         var found = new ArrayList<Fields>();
         for (var network : networks) {
             if (filters.matches("id", network.id().value())
@@ -137,7 +137,7 @@ final class NetworkReads {
                     && filters.matchesExactLabels(Filters.LABEL, network.spec().labels())
                     && filters.anyMatch(
                             DANGLING,
-                            wanted -> (wanted.equals("true") || wanted.equals("1")) != isUsed(network, busy))) {
+                            wanted -> (wanted.equals("true") || wanted.equals("1")) != isUsed(network, locallyUsed))) {
                 found.add(NetworkDetails.of(network, self));
             }
         }
@@ -145,8 +145,8 @@ final class NetworkReads {
     }
 
     /** Whether a service uses the network, or a container on any node. */
-    boolean isUsed(Network network, Set<NetworkId> busy) {
-        return busy.contains(network.id())
+    boolean isUsed(Network network, Set<NetworkId> locallyUsed) {
+        return locallyUsed.contains(network.id())
                 || state.filter(current -> isUsed(network, current)).isPresent();
     }
 

@@ -17,7 +17,7 @@ final class NetworkResolver {
     private final LocalEngine engine;
 
     /** A cluster network, with the view that it was found in. */
-    record Found(NetworkReads reads, Network network) {}
+    record FoundNetwork(NetworkReads reads, Network network) {}
 
     NetworkResolver(Cluster cluster, LocalEngine engine) {
         this.cluster = cluster;
@@ -25,7 +25,7 @@ final class NetworkResolver {
     }
 
     /** Returns empty if the engine should handle the reference. The engine's own networks never wait for a quorum. */
-    Optional<Found> find(String nameOrId) throws ApiException, InterruptedException {
+    Optional<FoundNetwork> find(String nameOrId) throws ApiException, InterruptedException {
         var known = NetworkReads.of(cluster, Duration.ZERO).findExact(nameOrId).isPresent();
         var inEngine = known ? Optional.<JsonNode>empty() : findInEngine(nameOrId);
         if (inEngine.filter(NetworkResolver::isLocal).isPresent()) {
@@ -37,9 +37,9 @@ final class NetworkResolver {
     }
 
     /** Ignores the engine's networks. */
-    Optional<Found> findInCluster(String nameOrId) throws ApiException, InterruptedException {
+    Optional<FoundNetwork> findInCluster(String nameOrId) throws ApiException, InterruptedException {
         var reads = NetworkReads.of(cluster, ApiLimits.QUORUM_WAIT);
-        return reads.find(nameOrId).map(network -> new Found(reads, network));
+        return reads.find(nameOrId).map(network -> new FoundNetwork(reads, network));
     }
 
     /** Returns the engine's description of a network; empty also while the engine is down. */

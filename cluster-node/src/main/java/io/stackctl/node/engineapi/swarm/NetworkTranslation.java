@@ -16,75 +16,75 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Replaces the engine's IDs and names of backing networks with the cluster's, so that clients see only one of each. */
 final class NetworkTranslation {
-    private final List<Pair> pairs;
+    private final List<NetworkMapping> mappings;
 
     /** A backing network with the spec of its cluster network. */
-    record Pair(BackingNetwork backing, NetworkSpec spec) {
+    record NetworkMapping(BackingNetwork backing, NetworkSpec spec) {
         String id() {
             return backing.network().value();
         }
     }
 
-    NetworkTranslation(List<Pair> pairs) {
-        this.pairs = List.copyOf(pairs);
+    NetworkTranslation(List<NetworkMapping> mappings) {
+        this.mappings = List.copyOf(mappings);
     }
 
     /** Reads the networks of this node. Needs neither a manager nor a quorum. */
     static NetworkTranslation of(Cluster cluster, LocalEngine engine) throws RuntimeFailure {
         var specs = new HashMap<NetworkId, NetworkSpec>();
         cluster.assignedNetworks().forEach(network -> specs.put(network.id(), network.spec()));
-        var pairs = new ArrayList<Pair>();
+        var mappings = new ArrayList<NetworkMapping>();
         for (var backing : specs.isEmpty() ? List.<BackingNetwork>of() : engine.backingNetworks()) {
-            Optional.ofNullable(specs.get(backing.network())).ifPresent(spec -> pairs.add(new Pair(backing, spec)));
+            Optional.ofNullable(specs.get(backing.network())).ifPresent(spec -> mappings.add(new NetworkMapping(backing, spec)));
         }
-        return new NetworkTranslation(pairs);
+        return new NetworkTranslation(mappings);
     }
 
-    List<Pair> pairs() {
-        return pairs;
+    List<NetworkMapping> mappings() {
+        return mappings;
     }
 
     /** Edits a container of a list or inspect response. */
     void edit(ObjectNode container) {
         if (container.path("HostConfig") instanceof ObjectNode host) {
             var mode = host.path("NetworkMode").asString("");
-            pairs.stream()
-                    .filter(pair -> pair.backing().engineId().equals(mode))
-                    .forEach(pair -> host.put("NetworkMode", pair.id()));
+            mappings.stream()
+                    .filter(mapping -> mapping.backing().engineId().equals(mode))
+                    .forEach(mapping -> host.put("NetworkMode", mapping.id()));
             findByEngineName(mode)
-                    .ifPresent(pair -> host.put("NetworkMode", pair.spec().name()));
+                    .ifPresent(mapping -> host.put("NetworkMode", mapping.spec().name()));
         }
         if (container.path("NetworkSettings").path("Networks") instanceof ObjectNode networks) {
             var renamed = new LinkedHashMap<String, JsonNode>();
             for (var entry : networks.properties()) {
-                var pair = findByEngineName(entry.getKey());
+                var mapping = findByEngineName(entry.getKey());
                 // A container that never started has no network IDs yet.
-                if (pair.isPresent()
+                if (mapping.isPresent()
                         && entry.getValue() instanceof ObjectNode endpoint
                         && !endpoint.path("NetworkID").asString("").isEmpty()) {
-                    endpoint.put("NetworkID", pair.get().id());
+                    endpoint.put("NetworkID", mapping.get().id());
                 }
                 // The container may also be on a local network with the cluster network's name.
-                var name = pair.map(found -> found.spec().name()).filter(wanted -> !networks.has(wanted));
+                var name = mapping.map(found -> found.spec().name()).filter(wanted -> !networks.has(wanted));
                 renamed.put(name.orElse(entry.getKey()), entry.getValue());
             }
             networks.removeAll().setAll(renamed);
         }
     }
 
-    private Optional<Pair> findByEngineName(String engineName) {
-        return pairs.stream()
-                .filter(pair -> pair.backing().engineName().equals(engineName))
+    private Optional<NetworkMapping> findByEngineName(String engineName) {
+        return mappings.stream()
+                .filter(mapping -> mapping.backing().engineName().equals(engineName))
                 .findFirst();
     }
 
     /** Translates the values of a container list's {@code network} filter, each a name or an ID prefix. */
     List<String> filterValues(List<String> values) {
-        var engineNames = pairs.stream()
-                .filter(pair -> values.stream()
+        var engineNames = mappings.stream()
+                .filter(mapping -> values.stream()
                         .anyMatch(value ->
-                                pair.spec().name().equals(value) || pair.id().startsWith(value)))
-                .map(pair -> pair.backing().engineName());
+                                mapping.spec().name().equals(value) || mapping.id().startsWith(value)))
+                .map(mapping -> mapping.backing().engineName());
         return Stream.concat(values.stream(), engineNames).distinct().toList();
     }
 }

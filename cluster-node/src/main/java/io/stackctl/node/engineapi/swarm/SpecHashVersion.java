@@ -11,7 +11,7 @@ import java.util.SortedMap;
  * changes only with the spec, so it detects updates that are based on an outdated spec.
  */
 final class SpecHashVersion {
-    private static final int POSITIVE = 0x7FFF_FFFF;
+    private static final int NON_NEGATIVE_MASK = 0x7FFF_FFFF;
 
     private SpecHashVersion() {}
 
@@ -36,6 +36,6 @@ final class SpecHashVersion {
 
     /** A zero value would be omitted from the JSON. */
     private static long number(int hash) {
-        return Math.max(1, hash & POSITIVE);
+        return Math.max(1, hash & NON_NEGATIVE_MASK);
     }
 }

@@ -33,7 +33,7 @@ public final class ImageCleanup implements AutoCloseable {
     private final EngineImages engine;
     private final PulledImages pulled;
     private final UsedImages used;
-    private final BooleanSupplier due;
+    private final BooleanSupplier cleanupNeeded;
     private final Thread thread = Thread.ofVirtual().name("image-cleanup").unstarted(this::run);
 
     /** Returns the references to these repositories in the cluster's retained specs, and those that are image IDs. */
@@ -50,14 +50,14 @@ public final class ImageCleanup implements AutoCloseable {
         }
     }
 
-    /** {@code due} tells whether the cluster allows the cleanup and the engine's disk is low on space. It may block. */
+    /** {@code cleanupNeeded} tells whether the cluster allows the cleanup and the engine's disk is low on space. It may block. */
     public ImageCleanup(
-            ContainerRuntime runtime, EngineImages engine, PulledImages pulled, UsedImages used, BooleanSupplier due) {
+            ContainerRuntime runtime, EngineImages engine, PulledImages pulled, UsedImages used, BooleanSupplier cleanupNeeded) {
         this.runtime = runtime;
         this.engine = engine;
         this.pulled = pulled;
         this.used = used;
-        this.due = due;
+        this.cleanupNeeded = cleanupNeeded;
     }
 
     public void start() {
@@ -82,7 +82,7 @@ public final class ImageCleanup implements AutoCloseable {
     /** Removes images until there is enough space. Without a response from a manager, it removes nothing. */
     public void collect() throws RuntimeFailure, StatusException {
         var entries = pulled.all();
-        if (entries.isEmpty() || !due.getAsBoolean()) {
+        if (entries.isEmpty() || !cleanupNeeded.getAsBoolean()) {
             return;
         }
         var repositories = entries.stream()
@@ -101,7 +101,7 @@ public final class ImageCleanup implements AutoCloseable {
                         LinkedHashMap::new,
                         Collectors.mapping(PulledImages.Entry::reference, Collectors.toList())));
         for (var image : references.entrySet()) {
-            if (remove(image.getKey(), image.getValue()) && !due.getAsBoolean()) {
+            if (remove(image.getKey(), image.getValue()) && !cleanupNeeded.getAsBoolean()) {
                 return;
             }
         }

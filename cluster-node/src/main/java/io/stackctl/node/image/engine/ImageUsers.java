@@ -30,7 +30,7 @@ public final class ImageUsers {
     private Optional<Path> file = Optional.empty();
 
     /** Reads the entries of an earlier run of the daemon, and saves new ones to the same file. */
-    public synchronized void storeIn(Path path) {
+    public synchronized void persistTo(Path path) {
         file = Optional.of(path);
         try {
             if (Files.exists(path)) {
@@ -44,7 +44,7 @@ public final class ImageUsers {
     public synchronized void add(String image, String stack, boolean withCredentials) {
         boolean changed = add(image, stack);
         changed |= withCredentials && add(image, WITH_CREDENTIALS);
-        while (entries.size() > RegistryLimits.MAX_IMAGE_USERS) {
+        while (entries.size() > RegistryLimits.MAX_IMAGE_PERMISSIONS) {
             entries.removeFirst();
         }
         if (changed) {

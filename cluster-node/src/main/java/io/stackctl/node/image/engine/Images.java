@@ -67,12 +67,12 @@ public final class Images {
     }
 
     /** Sets the source of stored images, which needs the agent's connection. */
-    public void loadWith(Loader stored) {
+    public void setImageLoader(Loader stored) {
         loader = stored;
     }
 
     /** Sets the source of large project files, which are stored as images. */
-    public void loadFilesWith(Loader stored) {
+    public void setFileLoader(Loader stored) {
         fileLoader = stored;
     }
 
@@ -151,7 +151,7 @@ public final class Images {
     }
 
     /** Returns whether the image exists locally. The tasks of a new service share one lookup. */
-    public boolean present(String reference) throws RuntimeFailure {
+    public boolean isPresent(String reference) throws RuntimeFailure {
         var own = new CompletableFuture<Boolean>();
         var other = lookups.putIfAbsent(reference, own);
         if (other != null) {
@@ -221,7 +221,7 @@ public final class Images {
                 Thread.ofVirtual().name("pull-" + key.reference()).start(() -> fetch(key, stack, started));
                 pull = started;
             }
-            return new Pull(pull, key.reference(), retryPeriod(task));
+            return new Pull(pull, key.reference(), rateLimitTimeout(task));
         }
     }
 
@@ -229,10 +229,10 @@ public final class Images {
      * Returns how long the task waits for a rate limit before it is rejected. A rejection uses up a restart attempt, so
      * a task whose restarts are limited waits longer.
      */
-    private Duration retryPeriod(TaskAssignment task) {
+    private Duration rateLimitTimeout(TaskAssignment task) {
         var restart = task.spec().restart();
-        boolean replaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
-        return replaced ? limits.rateLimitTimeout() : limits.lastAttemptTimeout();
+        boolean alwaysReplaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
+        return alwaysReplaced ? limits.rateLimitTimeout() : limits.lastAttemptTimeout();
     }
 
     private void fetch(PullKey key, String stack, SharedPull pull) {
@@ -241,7 +241,7 @@ public final class Images {
             var stored = StoredReference.parse(key.reference());
             if (stored.isPresent()) {
                 runner.load(
-                        pull, stack, stored.get(), ArchiveConfigs.holdsFiles(key.reference()) ? fileLoader : loader);
+                        pull, stack, stored.get(), ArchiveConfigs.isArchiveImage(key.reference()) ? fileLoader : loader);
             } else if (key.hasLocalImage()) {
                 runner.refresh(pull, stack, key.reference(), key.credentials());
             } else {
@@ -266,7 +266,7 @@ public final class Images {
     }
 
     private static String describeFailure(PullKey key, RuntimeFailure cause) {
-        if (ArchiveConfigs.holdsFiles(key.reference())) {
+        if (ArchiveConfigs.isArchiveImage(key.reference())) {
             return "cannot download the upload of a bound path: " + cause.text();
         }
         var text = "cannot pull image " + key.reference() + ": " + cause.text();

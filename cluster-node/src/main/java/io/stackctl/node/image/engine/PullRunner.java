@@ -167,7 +167,7 @@ final class PullRunner {
             if (!pull.detail().equals(queued)) {
                 pull.report(queued);
             }
-            return pull.needed(limits.linger());
+            return pull.checkNeeded(limits.linger());
         });
         return permit.orElseThrow(PullRunner::cancelled);
     }
@@ -211,7 +211,7 @@ final class PullRunner {
     }
 
     private void requireNeeded(SharedPull pull) throws RuntimeFailure {
-        if (!pull.needed(limits.linger())) {
+        if (!pull.checkNeeded(limits.linger())) {
             throw cancelled();
         }
     }

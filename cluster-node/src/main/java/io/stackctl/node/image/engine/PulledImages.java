@@ -26,7 +26,7 @@ public final class PulledImages {
     public record Entry(String id, String reference) {}
 
     /** Reads the entries of an earlier run of the daemon, and saves new ones to the same file. */
-    public synchronized void storeIn(Path path) {
+    public synchronized void persistTo(Path path) {
         file = Optional.of(path);
         try {
             if (Files.exists(path)) {

@@ -35,7 +35,7 @@ final class SharedPull {
     }
 
     /** Cancels the pull if no task has waited for it during {@code linger}. Returns false if it is cancelled. */
-    synchronized boolean needed(Duration linger) {
+    synchronized boolean checkNeeded(Duration linger) {
         cancelled |= tasks.isEmpty() && System.nanoTime() - lastLeaveAt >= linger.toNanos();
         return !cancelled;
     }

@@ -38,14 +38,14 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
      * @param bytes includes unfinished blobs
      * @param refusal why it cannot store more; empty if it can
      */
-    record Disk(NodeId manager, Map<String, Long> sizes, long bytes, String refusal) {
-        static Disk of(NodeId manager, SurveyBlobsReply reply) {
+    record Inventory(NodeId manager, Map<String, Long> sizes, long bytes, String refusal) {
+        static Inventory of(NodeId manager, SurveyBlobsReply reply) {
             var sizes = new HashMap<String, Long>();
             reply.getPresentList().forEach(blob -> sizes.put(blob.getDigest(), blob.getSize()));
             long complete = reply.getPresentList().stream()
                     .mapToLong(BlobMessage::getSize)
                     .sum();
-            return new Disk(manager, sizes, complete + reply.getPartialBytes(), reply.getRefusal());
+            return new Inventory(manager, sizes, complete + reply.getPartialBytes(), reply.getRefusal());
         }
 
         boolean has(Collection<String> digests) {
@@ -54,22 +54,22 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
     }
 
     /** Returns this manager's disk first, followed by those of the managers that responded. */
-    List<Disk> query(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
+    List<Inventory> query(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
         var request = request(digests, purpose);
         var pending = send(request);
-        var disks = new ArrayList<>(List.of(Disk.of(managers.self(), localReplica.survey(request))));
+        var inventories = new ArrayList<>(List.of(Inventory.of(managers.self(), localReplica.survey(request))));
         for (var reply : pending.entrySet()) {
             try {
-                disks.add(Disk.of(reply.getKey(), reply.getValue().get()));
+                inventories.add(Inventory.of(reply.getKey(), reply.getValue().get()));
             } catch (ExecutionException _) {
                 // A manager that does not respond counts as having nothing.
             }
         }
-        return disks;
+        return inventories;
     }
 
     /** Starts the replication of a blob without waiting for it. */
-    void announce(String digest) {
+    void startReplication(String digest) {
         Context.ROOT.run(() -> send(request(List.of(digest), Purpose.REPLICATE)));
     }
 
@@ -85,9 +85,9 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
     }
 
     /** Returns the digests that none of the disks has. */
-    static List<String> missing(List<Disk> disks, List<String> digests) {
+    static List<String> missing(List<Inventory> inventories, List<String> digests) {
         return digests.stream()
-                .filter(digest -> disks.stream().noneMatch(disk -> disk.sizes().containsKey(digest)))
+                .filter(digest -> inventories.stream().noneMatch(inventory -> inventory.sizes().containsKey(digest)))
                 .toList();
     }
 

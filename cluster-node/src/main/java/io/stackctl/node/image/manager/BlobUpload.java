@@ -58,7 +58,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
         attempt(() -> {
             requireWriter().finish();
             // Replicate now, so that the blob survives a failure of this leader before the push completes.
-            survey.announce(digest);
+            survey.startReplication(digest);
             client.onNext(UploadBlobReply.getDefaultInstance());
             client.onCompleted();
         });

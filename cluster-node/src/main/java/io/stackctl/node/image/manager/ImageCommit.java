@@ -6,7 +6,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.manager.BlobSurvey.Disk;
+import io.stackctl.node.image.manager.BlobSurvey.Inventory;
 import io.stackctl.node.image.store.BlobStore;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.wire.DecodeException;
@@ -38,50 +38,50 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 .distinct()
                 .toList();
         BlobErrors.requireDigests(digests);
-        var disks = survey.query(digests, BlobSurvey.Purpose.REPLICATE);
-        var missing = BlobSurvey.missing(disks, digests);
+        var inventories = survey.query(digests, BlobSurvey.Purpose.REPLICATE);
+        var missing = BlobSurvey.missing(inventories, digests);
         if (!missing.isEmpty()) {
             return CommitImageReply.newBuilder().addAllMissing(missing).build();
         }
         int majority = survey.managers().majority();
-        var refusals = disks.stream()
-                .map(Disk::refusal)
+        var refusals = inventories.stream()
+                .map(Inventory::refusal)
                 .filter(refusal -> !refusal.isEmpty())
                 .toList();
-        var localDisk = disks.getFirst();
-        if (localDisk.has(digests)
-                && disks.stream().filter(disk -> disk.has(digests)).count() >= majority) {
+        var localInventory = inventories.getFirst();
+        if (localInventory.has(digests)
+                && inventories.stream().filter(inventory -> inventory.has(digests)).count() >= majority) {
             return CommitImageReply.newBuilder()
-                    .setReference(record(request, localDisk))
+                    .setReference(record(request, localInventory))
                     .addAllWarnings(refusals)
                     .build();
         }
-        if (!localDisk.refusal().isEmpty() || (!refusals.isEmpty() && disks.size() - refusals.size() < majority)) {
+        if (!localInventory.refusal().isEmpty() || (!refusals.isEmpty() && inventories.size() - refusals.size() < majority)) {
             throw Status.RESOURCE_EXHAUSTED
                     .withDescription("the leader and a majority of managers must store the image, but "
                             + String.join("; ", refusals))
                     .asException();
         }
-        return progress(disks, majority);
+        return progress(inventories, majority);
     }
 
-    private static CommitImageReply progress(List<Disk> disks, int majority) {
-        var bytes = disks.stream()
-                .map(Disk::bytes)
+    private static CommitImageReply progress(List<Inventory> inventories, int majority) {
+        var bytes = inventories.stream()
+                .map(Inventory::bytes)
                 .sorted(Comparator.reverseOrder())
                 .toList();
         long slowest = bytes.size() < majority ? 0 : bytes.get(majority - 1);
         return CommitImageReply.newBuilder()
-                .setCopied(Math.min(slowest, disks.getFirst().bytes()))
+                .setCopied(Math.min(slowest, inventories.getFirst().bytes()))
                 .setTotal(bytes.getFirst())
                 .build();
     }
 
-    private String record(CommitImageRequest request, Disk localDisk)
+    private String record(CommitImageRequest request, Inventory localInventory)
             throws StatusException, DecodeException, InterruptedException {
         var configs = new ArrayList<ImageConfig>();
         for (var variant : request.getVariantsList()) {
-            configs.add(config(variant, localDisk));
+            configs.add(config(variant, localInventory));
         }
         var reference = StoredReference.of(request.getName(), ImageConfig.imageId(configs))
                 .orElseThrow(() -> BlobErrors.invalid("invalid image name: " + request.getName()))
@@ -90,9 +90,9 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 .sorted(Comparator.comparing(ImageConfig::digest))
                 .map(config -> new StoredImage.Variant(
                         config.platform(),
-                        blob(config.digest(), localDisk),
+                        blob(config.digest(), localInventory),
                         config.layers().stream()
-                                .map(layer -> blob(layer, localDisk))
+                                .map(layer -> blob(layer, localInventory))
                                 .toList()))
                 .toList();
         var _ = Replies.await(loop.submit(new ImageRequests.Add(
@@ -105,9 +105,9 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
         return reference;
     }
 
-    private ImageConfig config(ImageDigestsMessage variant, Disk localDisk)
+    private ImageConfig config(ImageDigestsMessage variant, Inventory localInventory)
             throws StatusException, DecodeException, InterruptedException {
-        if (blob(variant.getConfig(), localDisk).size() > ImageConfig.MAX_BYTES) {
+        if (blob(variant.getConfig(), localInventory).size() > ImageConfig.MAX_BYTES) {
             throw BlobErrors.invalid("the image's config exceeds " + (ImageConfig.MAX_BYTES >> 20) + " MiB");
         }
         var json = new ByteArrayOutputStream();
@@ -127,8 +127,8 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
         return config;
     }
 
-    private static StoredImage.Blob blob(String digest, Disk localDisk) {
+    private static StoredImage.Blob blob(String digest, Inventory localInventory) {
         return new StoredImage.Blob(
-                digest, Objects.requireNonNull(localDisk.sizes().get(digest)));
+                digest, Objects.requireNonNull(localInventory.sizes().get(digest)));
     }
 }

@@ -50,7 +50,7 @@ public final class ImageDigests {
     }
 
     public Resolved<StackSpec> resolve(
-            StackSpec stack, ResolveImageMessage resolve, ClusterState state, RequestLogins credentials) {
+            StackSpec stack, ResolveImageMessage resolve, ClusterState state, RequestCredentials credentials) {
         var stored = new TreeMap<String, ServiceSpec>();
         for (var service : stack.services()) {
             ImageCatalog.resolve(state, stack.name(), service).ifPresent(pinned -> stored.put(service.name(), pinned));
@@ -78,7 +78,7 @@ public final class ImageDigests {
     }
 
     /** Returns the service with its image pinned to a digest, if the registry provides one. */
-    public Resolved<ServiceSpec> resolve(ServiceSpec service, ClusterState state, RequestLogins credentials) {
+    public Resolved<ServiceSpec> resolve(ServiceSpec service, ClusterState state, RequestCredentials credentials) {
         var requested = needsLookup(service, state) ? List.of(service) : List.<ServiceSpec>of();
         var lookups = RegistryLookups.of(registry, requested, credentials);
         return new Resolved<>(pinned(service, lookups, state), UncheckedImages.of(requested, lookups));

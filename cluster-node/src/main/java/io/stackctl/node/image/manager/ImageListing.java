@@ -46,8 +46,8 @@ final class ImageListing {
 
         var copies = new HashMap<String, Integer>();
         for (var batch : BlobSurvey.batches(state)) {
-            for (var disk : survey.query(batch, BlobSurvey.Purpose.LIST)) {
-                disk.sizes().keySet().forEach(digest -> copies.merge(digest, 1, Integer::sum));
+            for (var inventory : survey.query(batch, BlobSurvey.Purpose.LIST)) {
+                inventory.sizes().keySet().forEach(digest -> copies.merge(digest, 1, Integer::sum));
             }
         }
         return copies;

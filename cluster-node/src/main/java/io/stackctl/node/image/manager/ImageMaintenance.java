@@ -28,7 +28,7 @@ final class ImageMaintenance implements Runnable {
     private final BlobFetcher fetcher;
     private final ControlLoop loop;
     private final ImageStorage.FreshState freshState;
-    private Table<String, StoredImage> checked = Table.empty();
+    private Table<String, StoredImage> lastCheckedImages = Table.empty();
     private long nextCheck = System.nanoTime();
     private String lastWarning = "";
 
@@ -67,8 +67,8 @@ final class ImageMaintenance implements Runnable {
                 var _ = Replies.await(loop.submit(new ImageRequests.Collect(
                         new RequestId(UUID.randomUUID().toString()))));
             }
-            if (!state.images().equals(checked) || System.nanoTime() - nextCheck >= 0) {
-                checked = state.images();
+            if (!state.images().equals(lastCheckedImages) || System.nanoTime() - nextCheck >= 0) {
+                lastCheckedImages = state.images();
                 nextCheck = System.nanoTime() + ImageLimits.DISK_CHECK_INTERVAL.toNanos();
                 checkDisk(state);
             }

@@ -23,29 +23,29 @@ import java.util.concurrent.TimeoutException;
 /**
  * The results of registry lookups, by requested image name.
  *
- * @param refused for each failed lookup, the reason and the remedy
+ * @param failed for each failed lookup, the reason and the remedy
  */
-record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> refused) {
+record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String, String> failed) {
     /** Registry lookups have their own timeout; this one covers an engine that ignores it. */
     private static final long WAIT_NANOS =
             RegistryLimits.RESPONSE_TIMEOUT.plusSeconds(1).toNanos();
 
     RegistryLookups {
         found = Immutable.sorted((Map<String, RegistryImage>) found);
-        refused = Immutable.sorted((Map<String, String>) refused);
+        failed = Immutable.sorted((Map<String, String>) failed);
     }
 
     /**
      * Looks up all images in parallel. Services with the same image share one lookup, which uses the first credentials
      * found.
      */
-    static RegistryLookups of(Registry registry, Collection<ServiceSpec> services, RequestLogins logins) {
+    static RegistryLookups of(Registry registry, Collection<ServiceSpec> services, RequestCredentials logins) {
         var queries = new TreeMap<String, Optional<RegistryLogin>>();
         for (var service : services) {
             queries.merge(service.container().image(), logins.find(service), (first, next) -> first.or(() -> next));
         }
         var found = new TreeMap<String, RegistryImage>();
-        var refused = new TreeMap<String, String>();
+        var failed = new TreeMap<String, String>();
         try (var executor = Executors.newVirtualThreadPerTaskExecutor()) {
             var pending = new TreeMap<String, Future<Optional<RegistryImage>>>();
             queries.forEach((image, login) -> {
@@ -59,12 +59,12 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
                 } catch (RuntimeFailure failure) {
                     boolean credentialsSent =
                             queries.getOrDefault(image, Optional.empty()).isPresent();
-                    refused.put(image, reason(image, failure, credentialsSent));
+                    failed.put(image, reason(image, failure, credentialsSent));
                 }
             });
             executor.shutdownNow();
         }
-        return new RegistryLookups(found, refused);
+        return new RegistryLookups(found, failed);
     }
 
     private static String reason(String image, RuntimeFailure failure, boolean credentialsSent) {
@@ -85,8 +85,8 @@ record RegistryLookups(SortedMap<String, RegistryImage> found, SortedMap<String,
             Thread.currentThread().interrupt();
             throw new RuntimeFailure(RuntimeFailure.Kind.BROKEN, "the lookup was interrupted");
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeFailure refused) {
-                throw refused;
+            if (e.getCause() instanceof RuntimeFailure failed) {
+                throw failed;
             }
             throw new IllegalStateException("unexpected exception during a registry lookup", e);
         }

@@ -13,11 +13,11 @@ record SoleCopies(BlobSurvey survey) {
             return;
         }
         for (var batch : BlobSurvey.batches(survey.managers().state().get())) {
-            var disks = survey.query(batch, BlobSurvey.Purpose.LIST);
-            var others = disks.stream()
-                    .filter(disk -> !disk.manager().equals(demoted))
+            var inventories = survey.query(batch, BlobSurvey.Purpose.LIST);
+            var others = inventories.stream()
+                    .filter(inventory -> !inventory.manager().equals(demoted))
                     .toList();
-            if (!BlobSurvey.missing(others, batch).equals(BlobSurvey.missing(disks, batch))) {
+            if (!BlobSurvey.missing(others, batch).equals(BlobSurvey.missing(inventories, batch))) {
                 throw Status.FAILED_PRECONDITION
                         .withDescription("manager " + survey.managers().name(demoted) + " has the only copy of an"
                                 + " image; wait until stackctl image ls shows more copies, or use --force")

@@ -97,9 +97,9 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
         if (refusal.isPresent()) {
             throw Status.FAILED_PRECONDITION.withDescription(refusal.get()).asException();
         }
-        var disks = survey.query(List.of(digest), BlobSurvey.Purpose.LIST);
-        if (!BlobSurvey.missing(disks, List.of(digest)).isEmpty()) {
-            if (disks.size() >= survey.managers().count()) {
+        var inventories = survey.query(List.of(digest), BlobSurvey.Purpose.LIST);
+        if (!BlobSurvey.missing(inventories, List.of(digest)).isEmpty()) {
+            if (inventories.size() >= survey.managers().count()) {
                 throw Replies.notFound("no manager has its layers, which `cluster backup` omits; upload it again"
                         + " with " + ImageCatalog.uploadCommand(reference));
             }
@@ -123,7 +123,7 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
                 .orElseThrow(() -> Replies.notFound("no task on this node uses the image"));
         var image = ImageCatalog.any(state, request.getReference())
                 .orElseThrow(() -> Replies.notFound("it is not stored in the cluster"));
-        if (ArchiveConfigs.holdsFiles(image.reference())) {
+        if (ArchiveConfigs.isArchiveImage(image.reference())) {
             return image.variants().getFirst();
         }
         var platform = node.description().platform();

@@ -24,7 +24,7 @@ public record UncheckedImages(List<String> services, List<String> warnings) {
     static UncheckedImages of(List<ServiceSpec> requested, RegistryLookups lookups) {
         var services = new ArrayList<String>();
         var warnings = new ArrayList<String>();
-        lookups.refused().forEach((image, reason) -> {
+        lookups.failed().forEach((image, reason) -> {
             var names = requested.stream()
                     .filter(service -> service.container().image().equals(image) && ImageDigests.pinnable(service))
                     .map(ServiceSpec::name)

@@ -44,9 +44,9 @@ public final class ClusterJoin {
     }
 
     /** {@code warning} reports clock skew. */
-    public record Joined(NodeIdentity identity, Optional<String> warning) {}
+    public record JoinResult(NodeIdentity identity, Optional<String> warning) {}
 
-    public Joined run(JoinClusterRequest request) throws StatusException, StoreException {
+    public JoinResult run(JoinClusterRequest request) throws StatusException, StoreException {
         var token = JoinToken.parse(request.getToken()).orElseThrow(() -> invalid("invalid join token"));
         var managers = managers(request);
         var listen = listen(request);
@@ -64,7 +64,7 @@ public final class ClusterJoin {
             saveManagers(managers, joined.managers());
             // Write the identity last, so that a directory with an identity is always complete.
             identity.write(config.dataDirectory());
-            return new Joined(identity, joined.warning());
+            return new JoinResult(identity, joined.warning());
         } catch (TrustException refused) {
             throw refused(refused);
         } catch (IOException failure) {
@@ -133,7 +133,7 @@ public final class ClusterJoin {
 
     private static PeerAddress listen(JoinClusterRequest request) throws StatusException {
         try {
-            return HostAddresses.listening(request.getListenAddress());
+            return HostAddresses.resolveListenAddress(request.getListenAddress());
         } catch (HostAddresses.InvalidAddressException failure) {
             throw invalid(String.valueOf(failure.getMessage()));
         }
@@ -153,7 +153,7 @@ public final class ClusterJoin {
             return new PeerAddress("", listen.port());
         }
         try {
-            return HostAddresses.advertised(request.getAdvertiseAddress(), listen);
+            return HostAddresses.resolveAdvertiseAddress(request.getAdvertiseAddress(), listen);
         } catch (HostAddresses.InvalidAddressException failure) {
             throw invalid(String.valueOf(failure.getMessage()));
         }

@@ -24,9 +24,9 @@ import java.util.Optional;
  *
  * @param identity the node's new identity
  * @param manager the manager to contact; empty to use the known managers
- * @param ports how the node routes published ports; empty for no change
+ * @param routingMode how the node routes published ports; empty for no change
  */
-public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> ports) {
+public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> routingMode) {
     /** Validates the request before anything changes. */
     public static NodeMove of(MoveNodeRequest request, NodeIdentity before) throws StatusException {
         try {
@@ -37,7 +37,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
                             ? next
                             : next.withDataPath(HostAddresses.dataPath(request.getDataPathAddress(), next.address())),
                     manager(request),
-                    ports(request));
+                    routingMode(request));
         } catch (HostAddresses.InvalidAddressException failure) {
             throw ClusterInit.invalid(String.valueOf(failure.getMessage()));
         }
@@ -46,7 +46,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
     private static PeerAddress listen(MoveNodeRequest request, NodeIdentity before)
             throws HostAddresses.InvalidAddressException {
         if (!request.getListenAddress().isEmpty()) {
-            return HostAddresses.listening(request.getListenAddress());
+            return HostAddresses.resolveListenAddress(request.getListenAddress());
         }
         boolean listensOnAdvertised =
                 before.listen().host().equals(before.address().host());
@@ -54,14 +54,14 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             return before.listen();
         }
         // The node listened only on its old advertise address, which the host no longer has.
-        var next = HostAddresses.advertised(request.getAdvertiseAddress(), before.listen());
+        var next = HostAddresses.resolveAdvertiseAddress(request.getAdvertiseAddress(), before.listen());
         return before.listen().withHost(next.host());
     }
 
     private static PeerAddress address(MoveNodeRequest request, NodeIdentity before, PeerAddress listen)
             throws HostAddresses.InvalidAddressException {
         if (!request.getAdvertiseAddress().isEmpty()) {
-            return HostAddresses.advertised(request.getAdvertiseAddress(), listen);
+            return HostAddresses.resolveAdvertiseAddress(request.getAdvertiseAddress(), listen);
         }
         boolean samePort = before.address().port() == before.listen().port();
         return samePort ? new PeerAddress(before.address().host(), listen.port()) : before.address();
@@ -78,7 +78,7 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
         return Optional.of(manager);
     }
 
-    private static Optional<ClientPath> ports(MoveNodeRequest request) throws StatusException {
+    private static Optional<ClientPath> routingMode(MoveNodeRequest request) throws StatusException {
         if (request.getPublishedPorts().isEmpty()) {
             return Optional.empty();
         }
@@ -96,8 +96,8 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             // With this command, the operator confirms that this host is the real node and that its address is correct.
             Files.deleteIfExists(DataFiles.seenAddress(config.dataDirectory()));
             Files.deleteIfExists(DataFiles.suspension(config.dataDirectory()));
-            if (ports.isPresent()) {
-                new ClientPathFile(DataFiles.clientPath(config.dataDirectory())).set(ports.get());
+            if (routingMode.isPresent()) {
+                new ClientPathFile(DataFiles.routingMode(config.dataDirectory())).set(routingMode.get());
             }
         } catch (IOException failure) {
             throw new StoreException("cannot save the node's new settings: " + failure.getMessage(), failure);

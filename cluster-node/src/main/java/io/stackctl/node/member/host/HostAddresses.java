@@ -42,7 +42,7 @@ public final class HostAddresses {
      * @param listen the listen address, which supplies the default port, and the default host if it is a specific
      *     address
      */
-    public static PeerAddress advertised(String requested, PeerAddress listen) throws InvalidAddressException {
+    public static PeerAddress resolveAdvertiseAddress(String requested, PeerAddress listen) throws InvalidAddressException {
         if (requested.isEmpty()) {
             return new PeerAddress(isSpecificAddress(listen.host()) ? listen.host() : autodetect(), listen.port());
         }
@@ -69,7 +69,7 @@ public final class HostAddresses {
      * Resolves the listen address from an address or interface with an optional port. Empty means all addresses and
      * Docker's default port.
      */
-    public static PeerAddress listening(String requested) throws InvalidAddressException {
+    public static PeerAddress resolveListenAddress(String requested) throws InvalidAddressException {
         if (requested.isEmpty()) {
             return new PeerAddress("0.0.0.0", PeerAddress.DEFAULT_PORT);
         }
@@ -155,7 +155,7 @@ public final class HostAddresses {
     }
 
     /** Returns the host's addresses by which others may reach it. */
-    public static List<String> reachable() {
+    public static List<String> reachableAddresses() {
         return all().stream().map(DeviceAddress::address).toList();
     }
 

@@ -126,11 +126,11 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     /** Probes only the managers that have not just responded. */
     private List<PeerAddress> reachable(List<PeerAddress> candidates) {
-        var opened = ProbeResult.reachable(candidates.stream()
+        var accepting = ProbeResult.reachable(candidates.stream()
                 .filter(address -> !followers.containsKey(address))
                 .toList());
         return candidates.stream()
-                .filter(address -> followers.containsKey(address) || opened.contains(address))
+                .filter(address -> followers.containsKey(address) || accepting.contains(address))
                 .toList();
     }
 

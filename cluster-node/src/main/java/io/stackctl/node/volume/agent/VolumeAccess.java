@@ -59,8 +59,8 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             }
             if (query.getContents()) {
                 message.setEmpty(VolumeDirectory.of(volume).isEmpty());
-                engine.users(volume.name()).stream()
-                        .filter(user -> user.running() && !user.task())
+                engine.mountingContainers(volume.name()).stream()
+                        .filter(user -> user.running() && !user.isTask())
                         .forEach(user -> message.addContainers(user.name()));
             }
             if (query.getDiscover()) {
@@ -91,7 +91,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         var name = command.getName();
         var directory =
                 VolumeDirectory.of(engine.find(name).orElseThrow(() -> new IOException("no such volume: " + name)));
-        Predicate<EngineVolumes.User> writers = user -> user.writes() && !command.getLive();
+        Predicate<EngineVolumes.MountingContainer> writers = user -> user.readWrite() && !command.getLive();
         var remedy = command.getTree()
                 ? "stop it first"
                 : "stop it first, or use --live to accept an archive that may be inconsistent";
@@ -180,11 +180,11 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         }
     }
 
-    private void requireUnused(String volume, Predicate<EngineVolumes.User> conflicts, String remedy)
+    private void requireUnused(String volume, Predicate<EngineVolumes.MountingContainer> conflicts, String remedy)
             throws RuntimeFailure, IOException {
-        for (var user : engine.users(volume)) {
+        for (var user : engine.mountingContainers(volume)) {
             if (user.running() && conflicts.test(user)) {
-                throw new IOException("volume " + volume + " is in use by " + (user.task() ? "task " : "container ")
+                throw new IOException("volume " + volume + " is in use by " + (user.isTask() ? "task " : "container ")
                         + user.name() + "; " + remedy);
             }
         }

@@ -43,7 +43,7 @@ public final class VolumeCommands {
         this.used = used;
     }
 
-    public void transferWith(DirectTransfers transfers) {
+    public void setDirectTransfers(DirectTransfers transfers) {
         direct = transfers;
     }
 
@@ -123,10 +123,10 @@ public final class VolumeCommands {
     /** Prevents an empty volume that replaced a lost one from being moved or backed up as if it held the data. */
     private void requireIntact(List<String> names) throws RuntimeFailure, IOException {
         for (var name : names) {
-            var obstacle =
+            var blockingReason =
                     used.condition(name).blockingReason(name, runtime.describe().hostname());
-            if (obstacle.isPresent()) {
-                throw new IOException(obstacle.get());
+            if (blockingReason.isPresent()) {
+                throw new IOException(blockingReason.get());
             }
         }
     }

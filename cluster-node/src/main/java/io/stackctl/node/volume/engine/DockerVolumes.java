@@ -58,14 +58,14 @@ public final class DockerVolumes implements EngineVolumes {
     }
 
     @Override
-    public List<User> users(String name) throws RuntimeFailure {
+    public List<MountingContainer> mountingContainers(String name) throws RuntimeFailure {
         var filters = ContainerRequest.object();
         filters.putArray("volume").add(name);
-        var users = new ArrayList<User>();
+        var users = new ArrayList<MountingContainer>();
         for (var container :
                 http.call(EngineCall.get("containers", "json").with("all", true).with("filters", filters.toString()))) {
             var state = container.path("State").asString("");
-            users.add(new User(
+            users.add(new MountingContainer(
                     container.path("Id").asString(""),
                     container.path("Names").path(0).asString("").replaceFirst("^/", ""),
                     container.path("Labels").has(Labels.TASK),
@@ -82,9 +82,9 @@ public final class DockerVolumes implements EngineVolumes {
 
     @Override
     public void remove(String name) throws RuntimeFailure {
-        var users = users(name);
+        var users = mountingContainers(name);
         for (var user : users) {
-            if (!user.task() || user.running()) {
+            if (!user.isTask() || user.running()) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.CONFLICT,
                         "volume " + name + " is mounted by container " + user.name() + "; remove the container first");

@@ -112,10 +112,10 @@ public final class CopyImport {
                 return;
             }
             var original = uploaded.entryAt(entry.path()).filter(old -> !(old instanceof ArchiveEntry.Directory));
-            boolean free = !VolumeWriter.exists(directory, name)
+            boolean canUseOriginalName = !VolumeWriter.exists(directory, name)
                     || (original.isPresent() && directory.hasMatchingEntry(name, original.get()));
             VolumeWriter.put(
-                    directory, free ? name : volume.savedName(directory, path), source.owner(), source.mode(), content);
+                    directory, canUseOriginalName ? name : volume.savedName(directory, path), source.owner(), source.mode(), content);
         }
     }
 

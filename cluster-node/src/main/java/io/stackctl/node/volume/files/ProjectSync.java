@@ -125,10 +125,10 @@ public final class ProjectSync {
             }
             if (VolumeWriter.exists(directory, name)) {
                 // A rename replaces a file atomically, but cannot replace a directory or put one in a file's place.
-                boolean renames =
+                boolean replaceableByRename =
                         !(entry instanceof ArchiveEntry.Directory) && !VolumeWriter.isDirectory(directory, name);
-                if (!isFromProject(directory, entry.path()) || !(renames || tryDelete(directory, entry.path()))) {
-                    volume.save(directory, entry.path());
+                if (!isFromProject(directory, entry.path()) || !(replaceableByRename || tryDelete(directory, entry.path()))) {
+                    volume.renameAside(directory, entry.path());
                 }
             }
             VolumeWriter.put(directory, name, owner, mode(entry), path -> create(path, entry, content));

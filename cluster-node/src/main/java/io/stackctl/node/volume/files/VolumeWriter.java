@@ -20,7 +20,7 @@ public final class VolumeWriter {
     private static final int MAX_SAVED_VERSIONS = 1000;
 
     private final PinnedFile root;
-    private final List<String> saved = new ArrayList<>();
+    private final List<String> savedPaths = new ArrayList<>();
 
     /** Creates a file, directory or link at a path that does not exist, and fails if it does. */
     interface Content {
@@ -36,8 +36,8 @@ public final class VolumeWriter {
     }
 
     /** The paths of the tasks' files that were saved under another name because of a conflict. */
-    public List<String> saved() {
-        return List.copyOf(saved);
+    public List<String> savedPaths() {
+        return List.copyOf(savedPaths);
     }
 
     /** Pins a file or directory for a mount. A missing one becomes a directory, as it does for a bind mount. */
@@ -56,16 +56,16 @@ public final class VolumeWriter {
     /**
      * Pins a directory, and creates its missing parts with the owner of their parent.
      *
-     * @param displacing whether a conflicting file or link is saved under another name, instead of being an error
+     * @param renameConflicts whether a conflicting file or link is saved under another name, instead of being an error
      */
-    PinnedFile directory(String relative, boolean displacing) throws IOException {
+    PinnedFile directory(String relative, boolean renameConflicts) throws IOException {
         var current = root.descendant("").orElseThrow(() -> notDirectory(relative));
         var currentPath = ".";
         for (var name : PinnedFile.names(relative)) {
             currentPath += "/" + name;
             try (var parent = current) {
-                if (displacing && exists(parent, name) && !isDirectory(parent, name)) {
-                    save(parent, currentPath);
+                if (renameConflicts && exists(parent, name) && !isDirectory(parent, name)) {
+                    renameAside(parent, currentPath);
                 }
                 if (!exists(parent, name)) {
                     put(parent, name, parent.owner(), DIRECTORY_MODE, Files::createDirectory);
@@ -113,7 +113,7 @@ public final class VolumeWriter {
     }
 
     /** Renames the entry of {@code directory} whose path in the volume is {@code path}. */
-    void save(PinnedFile directory, String path) throws IOException {
+    void renameAside(PinnedFile directory, String path) throws IOException {
         var target = directory.entry(savedName(directory, path));
         Files.move(directory.entry(name(path)), target, StandardCopyOption.ATOMIC_MOVE);
     }
@@ -125,7 +125,7 @@ public final class VolumeWriter {
         for (int number = 1; number <= MAX_SAVED_VERSIONS; number++) {
             var candidate = "." + name.substring(0, end) + ".saved-" + number;
             if (!exists(directory, candidate)) {
-                saved.add(parent(path) + "/" + candidate);
+                savedPaths.add(parent(path) + "/" + candidate);
                 return candidate;
             }
         }

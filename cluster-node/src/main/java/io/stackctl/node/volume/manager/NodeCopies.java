@@ -71,7 +71,7 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
     }
 
     /** The volumes that have data. */
-    Set<String> occupied() {
+    Set<String> nonEmptyVolumes() {
         var names = new TreeSet<>(found.keySet());
         names.removeIf(name -> Objects.requireNonNull(found.get(name)).getEmpty());
         return names;
@@ -79,7 +79,7 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
 
     /** Fails if a volume has data other than that of an interrupted transfer. */
     void requireNoData(String remedy) throws StatusException {
-        for (var name : occupied()) {
+        for (var name : nonEmptyVolumes()) {
             if (!isIncomplete(name)) {
                 throw Refusals.refused("volume " + name + " on node " + hostname() + " is not empty; " + remedy);
             }

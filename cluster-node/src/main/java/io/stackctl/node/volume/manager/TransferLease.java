@@ -46,7 +46,7 @@ final class TransferLease implements Guard, AutoCloseable {
     private final Thread renewer = Thread.ofVirtual().name("volume-lease").unstarted(this::keepRenewed);
 
     /** The services that were running, and should run on the target afterwards. */
-    private final Set<String> restarting = new TreeSet<>();
+    private final Set<String> servicesToRestart = new TreeSet<>();
 
     private volatile Optional<StatusException> failure = Optional.empty();
     private boolean started;
@@ -63,9 +63,9 @@ final class TransferLease implements Guard, AutoCloseable {
      * Begins the transfer, and waits until the tasks have stopped.
      *
      * @param source empty for an import
-     * @param occupied the volumes that have data on the target
+     * @param nonEmptyVolumes the volumes that have data on the target
      */
-    void begin(Optional<NodeId> source, Set<String> occupied) throws StatusException, InterruptedException {
+    void begin(Optional<NodeId> source, Set<String> nonEmptyVolumes) throws StatusException, InterruptedException {
         recordAffectedServices(publisher.state(), source.orElse(target));
         var name = volumes.getFirst();
         started = true;
@@ -75,7 +75,7 @@ final class TransferLease implements Guard, AutoCloseable {
                         source.map(from -> VolumeOperations.beginMove(state, name, from, target, id, now))
                                 .orElseGet(() -> VolumeOperations.beginImport(state, name, target, id, now)),
                         state,
-                        occupied));
+                        nonEmptyVolumes));
         renewer.start();
         var services = new TreeSet<String>();
         var state = publisher.state();
@@ -91,27 +91,27 @@ final class TransferLease implements Guard, AutoCloseable {
     }
 
     /** Data that was on the target before is an old copy, not an incomplete one that a retry may overwrite. */
-    private Outcome retireExistingCopies(Outcome outcome, ClusterState before, Set<String> occupied) {
+    private Outcome retireExistingCopies(Outcome outcome, ClusterState before, Set<String> nonEmptyVolumes) {
         if (!(outcome instanceof Outcome.Accepted(var changes))) {
             return outcome;
         }
-        var marked = new ArrayList<Change>();
+        var adjustedChanges = new ArrayList<Change>();
         var names = new TreeSet<String>();
         for (var change : changes) {
             if (change instanceof Change.PutVolume(var volume)
                     && names.add(volume.name())
-                    && occupied.contains(volume.name())
+                    && nonEmptyVolumes.contains(volume.name())
                     && before.volumes()
                             .get(volume.name())
                             .filter(known -> known.copies().containsKey(target))
                             .isEmpty()) {
-                marked.add(new Change.PutVolume(volume.with(target, LocalVolume.Copy.RETIRED)));
+                adjustedChanges.add(new Change.PutVolume(volume.with(target, LocalVolume.Copy.RETIRED)));
             } else {
-                marked.add(change);
+                adjustedChanges.add(change);
             }
         }
         return names.equals(new TreeSet<>(volumes))
-                ? new Outcome.Accepted(marked)
+                ? new Outcome.Accepted(adjustedChanges)
                 : new Outcome.Refused("the services of the volume have just changed; run the command again");
     }
 
@@ -136,14 +136,14 @@ final class TransferLease implements Guard, AutoCloseable {
                     .filter(Task::wanted)
                     .map(task -> state.spec(task.spec()).name())
                     .filter(pinned::contains)
-                    .forEach(restarting::add);
+                    .forEach(servicesToRestart::add);
             // Tasks that wait for the volume have no node yet.
             state.tasks()
                     .values()
                     .filter(task -> task.wanted() && task.node().isEmpty())
                     .map(task -> state.spec(task.spec()).name())
                     .filter(pinned::contains)
-                    .forEach(restarting::add);
+                    .forEach(servicesToRestart::add);
         }
         var hostname = VolumeReasons.name(state, target);
         for (var service : excluded) {
@@ -154,7 +154,7 @@ final class TransferLease implements Guard, AutoCloseable {
                 .isPresent()) {
             client.warn("node " + hostname + " is not active; no task starts there until you run"
                     + " `stackctl node update --availability active " + hostname + "`");
-            restarting.clear();
+            servicesToRestart.clear();
         }
     }
 
@@ -197,12 +197,12 @@ final class TransferLease implements Guard, AutoCloseable {
         failure = Optional.empty();
         LOG.info("{}", result);
         client.committed(result);
-        if (detach || restarting.isEmpty()) {
+        if (detach || servicesToRestart.isEmpty()) {
             return;
         }
-        client.step("Starting " + String.join(", ", restarting));
+        client.step("Starting " + String.join(", ", servicesToRestart));
         long deadline = System.nanoTime() + VolumeLimits.START_TIMEOUT.toNanos();
-        for (var service : restarting) {
+        for (var service : servicesToRestart) {
             while (isStarting(publisher.state(), service)) {
                 var missing = missingVolume(publisher.state(), service);
                 if (missing.isPresent()) {

@@ -16,7 +16,7 @@ import io.stackctl.policy.Permission;
 import io.stackctl.policy.SpecPolicy;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.volume.VolumeAdoption;
-import io.stackctl.volume.VolumeAdoption.Found;
+import io.stackctl.volume.VolumeAdoption.EngineVolumeState;
 import io.stackctl.wire.proto.DataLossMessage;
 import io.stackctl.wire.proto.EngineVolumeMessage;
 import io.stackctl.wire.proto.VolumeQuery;
@@ -52,11 +52,11 @@ public final class VolumeDiscovery {
 
         /** Wraps the request so that it also records the volume locations. Nothing is recorded if it is refused. */
         public <T> Request<T> wrap(Request<T> request) {
-            return services.isEmpty() ? request : new Located<>(request, this);
+            return services.isEmpty() ? request : new RequestWithLocations<>(request, this);
         }
     }
 
-    private record Located<T>(Request<T> request, Findings findings) implements Request<T> {
+    private record RequestWithLocations<T>(Request<T> request, Findings findings) implements Request<T> {
         @Override
         public RequestId id() {
             return request.id();
@@ -92,18 +92,18 @@ public final class VolumeDiscovery {
 
     public Findings find(List<ServiceSpec> services) {
         var state = publisher.state();
-        var permitted = VolumeAdoption.unlocated(state, services).isEmpty()
+        var permitted = VolumeAdoption.volumesWithoutLocation(state, services).isEmpty()
                 ? List.<ServiceSpec>of()
                 : permitted(state, services);
-        var names = VolumeAdoption.unlocated(state, permitted);
-        var found = new TreeMap<NodeId, SortedMap<String, Found>>();
+        var names = VolumeAdoption.volumesWithoutLocation(state, permitted);
+        var found = new TreeMap<NodeId, SortedMap<String, EngineVolumeState>>();
         if (!names.isEmpty()) {
             var query = VolumeQuery.newBuilder()
                     .addAllNames(names)
                     .setDiscover(true)
                     .build();
             nodes.survey(query, VolumeLimits.DISCOVERY_TIMEOUT).volumes().forEach((node, volumes) -> {
-                var kinds = new TreeMap<String, Found>();
+                var kinds = new TreeMap<String, EngineVolumeState>();
                 volumes.forEach((name, volume) -> kinds.put(name, kind(volume)));
                 found.put(node, kinds);
             });
@@ -112,15 +112,15 @@ public final class VolumeDiscovery {
     }
 
     /** Omits the discarded anonymous volumes that are empty. {@code before} is the state that the plan changes. */
-    public List<DataLossMessage> withData(List<DataLossMessage> losses, ClusterState before) {
+    public List<DataLossMessage> withoutEmptyVolumes(List<DataLossMessage> losses, ClusterState before) {
         return EmptyVolumes.without(losses, before, nodes);
     }
 
-    private static Found kind(EngineVolumeMessage volume) {
+    private static EngineVolumeState kind(EngineVolumeMessage volume) {
         if (volume.getShared() || !volume.getDriver().equals("local")) {
-            return Found.SHARED;
+            return EngineVolumeState.SHARED;
         }
-        return volume.getEmpty() ? Found.EMPTY : Found.DATA;
+        return volume.getEmpty() ? EngineVolumeState.EMPTY : EngineVolumeState.DATA;
     }
 
     /** Discovery reveals which node has a volume, so it is limited to the volumes that the caller may mount. */

@@ -43,8 +43,8 @@ public final class VolumeListing {
                         .forEach(name -> locations
                                 .computeIfAbsent(name, _ -> new TreeSet<>())
                                 .add(node)));
-        var awaited = awaited(state);
-        awaited.forEach((name, nodes) ->
+        var awaitedVolumes = awaitedVolumes(state);
+        awaitedVolumes.forEach((name, nodes) ->
                 locations.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
         var users = VolumeUsers.of(state);
         var reply = ListVolumesReply.newBuilder();
@@ -53,7 +53,7 @@ public final class VolumeListing {
             if (!nodes.isEmpty() && (requested.isEmpty() || requested.contains(name))) {
                 var copies = nodes.stream()
                         .map(node -> copy(state, survey, name, node, directory(users, name)))
-                        .map(copy -> isAwaited(copy, awaited.getOrDefault(name, new TreeSet<>()))
+                        .map(copy -> isAwaited(copy, awaitedVolumes.getOrDefault(name, new TreeSet<>()))
                                 ? copy.toBuilder().setStatus("current").build()
                                 : copy)
                         .toList();
@@ -71,15 +71,15 @@ public final class VolumeListing {
      * The volumes that assigned tasks are waiting for, with the tasks' nodes. A global service's volumes have no
      * recorded location, so they would otherwise not be listed.
      */
-    private static Map<String, SortedSet<NodeId>> awaited(ClusterState state) {
-        var awaited = new TreeMap<String, SortedSet<NodeId>>();
+    private static Map<String, SortedSet<NodeId>> awaitedVolumes(ClusterState state) {
+        var awaitedVolumes = new TreeMap<String, SortedSet<NodeId>>();
         state.tasks()
                 .values()
                 .filter(task -> task.node().isPresent() && task.volumeWait().isPresent())
-                .forEach(task -> VolumeNames.guarded(state.spec(task.spec()), task.slot())
-                        .forEach(name -> awaited.computeIfAbsent(name, _ -> new TreeSet<>())
+                .forEach(task -> VolumeNames.nonDisposable(state.spec(task.spec()), task.slot())
+                        .forEach(name -> awaitedVolumes.computeIfAbsent(name, _ -> new TreeSet<>())
                                 .add(task.node().orElseThrow())));
-        return awaited;
+        return awaitedVolumes;
     }
 
     private static boolean isAwaited(ListedVolumeCopy copy, SortedSet<NodeId> awaitedOn) {

@@ -33,10 +33,10 @@ public final class VolumeNodes {
     private static final int FORMAT = 7;
 
     /** The log format of the first version whose agents notice that a volume has disappeared. */
-    private static final int GUARDING_FORMAT = 8;
+    private static final int LOSS_DETECTION_FORMAT = 8;
 
     /** The log format of the first version whose agents send volume data to each other. */
-    private static final int DIRECT_FORMAT = 8;
+    private static final int DIRECT_TRANSFER_FORMAT = 8;
 
     private final Publisher publisher;
     private final AgentService agents;
@@ -57,7 +57,7 @@ public final class VolumeNodes {
         var hostname = VolumeReasons.name(publisher.state(), node);
         var session = session(node, hostname, guard);
         if ((command.hasBackup() || command.hasDump() || command.hasRestore())
-                && session.formats() < BackupRepository.FORMAT) {
+                && session.maxLogFormat() < BackupRepository.FORMAT) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
         }
         var id = UUID.randomUUID().toString();
@@ -75,7 +75,7 @@ public final class VolumeNodes {
                 .setStart(ExecStart.newBuilder().setVolume(command));
         try {
             var message = ManagerMessage.newBuilder().setCommand(request).build();
-            if (!session.send(FieldFormats.without(message, session.formats()))) {
+            if (!session.send(FieldFormats.without(message, session.maxLogFormat()))) {
                 throw NodeCall.connectionLost(hostname);
             }
             call.awaitNode();
@@ -100,7 +100,7 @@ public final class VolumeNodes {
             throw Refusals.refused("node " + hostname
                     + (publisher.state().nodes().contains(node) ? " is down" : " was removed from the cluster"));
         }
-        if (session.get().formats() < FORMAT) {
+        if (session.get().maxLogFormat() < FORMAT) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for volume commands; upgrade it");
         }
         return session.get();
@@ -132,11 +132,11 @@ public final class VolumeNodes {
     }
 
     /**
-     * Lets tasks start with the node's volume as it is now. Skipped for an agent older than {@code GUARDING_FORMAT},
+     * Lets tasks start with the node's volume as it is now. Skipped for an agent older than {@code LOSS_DETECTION_FORMAT},
      * which never blocks tasks because of a missing volume.
      */
     void accept(NodeId node, String name) throws StatusException, InterruptedException {
-        if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).formats() >= GUARDING_FORMAT) {
+        if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).maxLogFormat() >= LOSS_DETECTION_FORMAT) {
             try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {
                 call.finish();
             }
@@ -144,9 +144,9 @@ public final class VolumeNodes {
     }
 
     /** Whether the node's agent can be either end of a direct transfer. */
-    boolean transfersDirectly(NodeId node) {
+    boolean supportsDirectTransfer(NodeId node) {
         return agents.session(node)
-                .filter(session -> session.formats() >= DIRECT_FORMAT)
+                .filter(session -> session.maxLogFormat() >= DIRECT_TRANSFER_FORMAT)
                 .isPresent();
     }
 

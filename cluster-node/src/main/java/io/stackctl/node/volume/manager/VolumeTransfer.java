@@ -113,10 +113,10 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         var _ = source.require(request.getName());
         var writers = new ArrayList<NodeCall>();
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
-            lease.begin(Optional.of(from), target.occupied());
+            lease.begin(Optional.of(from), target.nonEmptyVolumes());
             var stopped = NodeCopies.query(state, nodes, from, volumes, false, lease);
             for (var name : volumes) {
-                if (!stopped.found().containsKey(name) && !target.occupied().contains(name)) {
+                if (!stopped.found().containsKey(name) && !target.nonEmptyVolumes().contains(name)) {
                     // Its task was placed but never started, so only the location moves.
                     continue;
                 }
@@ -129,7 +129,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                         .setReplace(request.getReplace() || target.isIncomplete(name))
                         .setTree(true);
                 var read = VolumeRead.newBuilder().setName(name).setTree(true);
-                if (nodes.transfersDirectly(from) && nodes.transfersDirectly(to)) {
+                if (nodes.supportsDirectTransfer(from) && nodes.supportsDirectTransfer(to)) {
                     var token = UUID.randomUUID().toString();
                     var address = publisher
                             .state()
@@ -217,7 +217,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         // No task is stopped for a client that has nothing to send yet.
         var part = parts.next(client);
         try (var lease = new TransferLease(publisher, loop, client, to, List.of(name))) {
-            lease.begin(Optional.empty(), target.occupied());
+            lease.begin(Optional.empty(), target.nonEmptyVolumes());
             client.step("Writing " + name + " on " + target.hostname());
             try (var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease)) {
                 long bytes = 0;

@@ -107,7 +107,7 @@ class PullsTest {
         }
         awaitPulls(3);
         var loaded = new CountDownLatch(1);
-        images.loadWith(_ -> loaded.countDown());
+        images.setImageLoader(_ -> loaded.countDown());
 
         var _ = images.pull(task("d").build(), stored, Optional.empty(), () -> {});
 

@@ -54,7 +54,7 @@ class ResticTest {
         assertThat(entries("new/keys"))
                 .hasSize(2)
                 .anyMatch(key -> key.startsWith(first.forNodes().getKeyId()));
-        assertThat(Restic.prepare(owner, true)).isEqualTo(new Restic.Prepared(first.id(), first.forNodes(), false));
+        assertThat(Restic.prepare(owner, true)).isEqualTo(new Restic.PreparedRepository(first.id(), first.forNodes(), false));
     }
 
     @Test

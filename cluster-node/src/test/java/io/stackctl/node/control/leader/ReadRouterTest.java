@@ -133,7 +133,7 @@ class ReadRouterTest {
     @Test
     void whichManagersRespondIsReportedByTheLeader() throws Exception {
         var nodes = ControlGrpc.getListNodesMethod().getFullMethodName();
-        assertThat(reads.route(nodes, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
+        assertThat(reads.route(nodes, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.OnLeader.class);
         assertThat(reads.route(nodes, stale())).isInstanceOf(ReadRouter.ReadRoute.Local.class);
         majority.silent.set(Integer.MAX_VALUE);
         assertThat(refusal(reads.route(nodes, new Metadata())).getDescription()).contains("--stale");
@@ -178,7 +178,7 @@ class ReadRouterTest {
 
     @Test
     void aWriteGoesToTheLeaderAndIsNeverStale() throws Exception {
-        assertThat(reads.route(WRITE, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
+        assertThat(reads.route(WRITE, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.OnLeader.class);
         assertThat(refusal(reads.route(WRITE, stale())).getDescription())
                 .isEqualTo("--stale can only be used with read-only commands");
     }
@@ -186,6 +186,6 @@ class ReadRouterTest {
     @Test
     void aStoreThatNothingSharesIsReadWhereItLeads() throws Exception {
         var alone = new ReadRouter(new NodeId("m1"), ReadRouterTest::state, new Freshness(Optional::empty));
-        assertThat(alone.route(READ, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.ByLeader.class);
+        assertThat(alone.route(READ, new Metadata())).isInstanceOf(ReadRouter.ReadRoute.OnLeader.class);
     }
 }

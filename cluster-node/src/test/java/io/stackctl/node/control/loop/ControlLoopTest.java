@@ -174,7 +174,7 @@ final class ControlLoopTest {
         var statuses = new TreeMap<TaskKey, Status>();
         store.state().tasks().values().forEach(task -> statuses.put(task.key(), running()));
         var taken = new CompletableFuture<Long>();
-        loop.post(new Message.Reported(new NodeId("n1"), statuses, () -> taken.complete(runningTasks())));
+        loop.post(new Message.StatusesReported(new NodeId("n1"), statuses, () -> taken.complete(runningTasks())));
         assertThat(taken.get(LIMIT_SECONDS, TimeUnit.SECONDS)).isEqualTo(10);
     }
 

@@ -240,7 +240,7 @@ class NodeLivenessTest {
         liveness.sessionStarted(NODE, 1, at(1));
         assertThat(liveness.sessionEnded(NODE, 1, Optional.of(Duration.ofHours(1)), at(10)))
                 .contains(at(70));
-        var reported = state.with(NodeReports.stopped(state, NODE, at(70), at(10)));
+        var reported = state.with(NodeReports.daemonStopped(state, NODE, at(70), at(10)));
 
         var next = new NodeLiveness(at(12));
         assertThat(next.wakeAt(reported)).contains(at(70));
@@ -255,25 +255,25 @@ class NodeLivenessTest {
 
     @Test
     void aNewLeaderGivesItsWholeTimeAlsoToADaemonThatIsDueEarlier() {
-        var reported = state.with(NodeReports.stopped(state, NODE, at(3), at(-57)));
+        var reported = state.with(NodeReports.daemonStopped(state, NODE, at(3), at(-57)));
         assertDownAt(reported, 5);
     }
 
     @Test
     void ofVeryManyNodesThatFallSilentTogetherSomeAreCalledDownAtOneTime() {
-        var many = IntStream.rangeClosed(1, NodeLimits.MAX_CHANGED_PER_TURN + 1)
+        var many = IntStream.rangeClosed(1, NodeLimits.MAX_CHANGED_PER_ITERATION + 1)
                 .mapToObj(number -> node("n" + number, Node.State.READY, START.minusSeconds(60)))
                 .toList();
         var before = ClusterState.EMPTY.with(many);
         before.nodes().forEach(node -> liveness.probed(node.id(), ProbeResult.SILENCE, at(2)));
         var first = liveness.changes(before, at(5));
-        assertThat(first).hasSize(NodeLimits.MAX_CHANGED_PER_TURN);
+        assertThat(first).hasSize(NodeLimits.MAX_CHANGED_PER_ITERATION);
         assertThat(liveness.changes(before.with(first), at(5))).hasSize(1);
     }
 
     @Test
     void anOldGoodbyeTakesNothingFromTheTimeOfADaemonThatIsUnreachable() {
-        var reported = state.with(NodeReports.stopped(state, NODE, at(3), at(-57)));
+        var reported = state.with(NodeReports.daemonStopped(state, NODE, at(3), at(-57)));
         liveness.probed(NODE, ProbeResult.REFUSED, at(1));
         assertDownAt(reported, 30);
     }

@@ -87,7 +87,7 @@ class NodeReportsTest {
                         List.of(new AttachedContainer(new NetworkId("shop"), new Ipv4Address(5), List.of("debug"))))
                 .withSyncError("nft failed")
                 .withVersion("1.0.0");
-        state = state.with(NodeReports.described(state, NODE.id(), full, now));
+        state = state.with(NodeReports.descriptionReported(state, NODE.id(), full, now));
         var hello = NodeCodec.fromMessage(FieldFormats.without(NodeCodec.toMessage(full), 1));
 
         state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));

@@ -58,14 +58,14 @@ class RootRotationTest {
     void itEndsWhenEveryNodeHasACertificateOfTheNewRootAlsoOneThatIsDown() throws Exception {
         var state = rotating();
         assertThat(waiting(state)).containsExactly(A, B);
-        state = state.with(RootRotation.certified(state, A, digest(state)));
+        state = state.with(RootRotation.certificateReported(state, A, digest(state)));
         assertThat(waiting(state)).containsExactly(B);
         assertThat(RootRotation.finish(state)).isEmpty();
-        assertThat(RootRotation.certified(state, A, digest(state))).isEmpty();
-        assertThat(RootRotation.certified(state, B, JoinToken.digestInHex(trust.root())))
+        assertThat(RootRotation.certificateReported(state, A, digest(state))).isEmpty();
+        assertThat(RootRotation.certificateReported(state, B, JoinToken.digestInHex(trust.root())))
                 .isEmpty();
 
-        state = state.with(RootRotation.certified(state, B, digest(state)));
+        state = state.with(RootRotation.certificateReported(state, B, digest(state)));
         var desired = state.trust().orElseThrow().issuingRoot();
         var done = state.with(RootRotation.finish(state)).trust().orElseThrow();
         assertThat(done.root()).isEqualTo(desired);
@@ -80,26 +80,26 @@ class RootRotationTest {
     @Test
     void aNodeThatIsRemovedIsNotWaitedForAndOneThatJoinsIs() throws Exception {
         var state = rotating();
-        state = state.with(RootRotation.certified(state, A, digest(state)));
+        state = state.with(RootRotation.certificateReported(state, A, digest(state)));
         var removed = state.with(new Change.RemoveNode(B));
         assertThat(RootRotation.finish(removed)).hasSize(1);
         var joined = removed.with(new Change.PutNode(node(new NodeId("c"))));
         assertThat(RootRotation.finish(joined)).isEmpty();
-        assertThat(RootRotation.certified(removed, B, digest(state))).isEmpty();
+        assertThat(RootRotation.certificateReported(removed, B, digest(state))).isEmpty();
     }
 
     @Test
     void aNodeThatComesBackWithAnOldDiskIsWaitedForAgain() throws Exception {
         var state = rotating();
-        state = state.with(RootRotation.certified(state, A, digest(state)));
-        state = state.with(RootRotation.certified(state, A, JoinToken.digestInHex(trust.root())));
+        state = state.with(RootRotation.certificateReported(state, A, digest(state)));
+        state = state.with(RootRotation.certificateReported(state, A, JoinToken.digestInHex(trust.root())));
         assertThat(waiting(state)).containsExactly(A, B);
     }
 
     @Test
     void withoutARotationNothingIsKept() {
         var state = ClusterState.EMPTY.with(List.of(new Change.PutTrust(trust), new Change.PutNode(node(A))));
-        assertThat(RootRotation.certified(state, A, JoinToken.digestInHex(trust.root())))
+        assertThat(RootRotation.certificateReported(state, A, JoinToken.digestInHex(trust.root())))
                 .isEmpty();
         assertThat(RootRotation.finish(state)).isEmpty();
         assertThat(RootRotation.pendingNodes(state)).isEmpty();

@@ -36,7 +36,7 @@ class BindCheckTest {
     void aSourceThatNoEligibleNodeHasIsRefused() throws Exception {
         var refusal = check(binding("/c")).refusal().orElseThrow();
         assertThat(refusal.kind()).isEqualTo(RequestError.Kind.CANNOT_BE_PLACED);
-        assertThat(check(binding("/c")).impossible())
+        assertThat(check(binding("/c")).missingOnAllNodes())
                 .containsExactly("service web: bind source /c does not exist on one, two");
         assertThat(check(binding("/a", "/b")).refusal()).as("no node has both").isPresent();
         assertThat(check(on("two", binding("/a"))).refusal()).isPresent();
@@ -46,7 +46,7 @@ class BindCheckTest {
     void aSourceThatSomeNodesLackGetsAWarning() throws Exception {
         var findings = check(binding("/a"));
         assertThat(findings.refusal()).isEmpty();
-        assertThat(findings.partial()).singleElement().asString().contains("/a does not exist on two");
+        assertThat(findings.missingOnSomeNodes()).singleElement().asString().contains("/a does not exist on two");
         assertThat(check(on("one", binding("/a")))).isEqualTo(BindCheck.Findings.NONE);
     }
 

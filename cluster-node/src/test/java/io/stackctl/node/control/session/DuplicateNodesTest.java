@@ -16,7 +16,7 @@ class DuplicateNodesTest {
 
     private Status.Code admit(String source, long session, long messages) {
         try {
-            duplicates.admit(new NodeId("n1"), source, new DuplicateNodes.Holder(session, FIRST, messages));
+            duplicates.admit(new NodeId("n1"), source, new DuplicateNodes.OpenSession(session, FIRST, messages));
             return Status.Code.OK;
         } catch (StatusException refused) {
             return refused.getStatus().getCode();

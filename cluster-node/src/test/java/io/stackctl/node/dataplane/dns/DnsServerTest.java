@@ -99,7 +99,7 @@ final class DnsServerTest {
     private static final DnsTable TABLE = new DnsTable(
             Map.of(
                     SHOP_CLIENT,
-                    Client.on(List.of("shop", "shared")),
+                    Client.onNetworks(List.of("shop", "shared")),
                     BLOG_CLIENT,
                     new Client(List.of("blog"), Optional.of("blog"), new DnsTable.ExternalDns.HostResolvers())),
             Map.of(
@@ -173,7 +173,7 @@ final class DnsServerTest {
             assertThat(from(SHOP_CLIENT).query("web.", DnsRecordType.MX).withoutSize())
                     .isEqualTo(Response.none(0));
             server.use(new DnsTable(
-                    Map.of(SHOP_CLIENT, Client.on(List.of("shop"))),
+                    Map.of(SHOP_CLIENT, Client.onNetworks(List.of("shop"))),
                     Map.of("shop", new Zone(Map.of("idle", List.of()), Map.of()))));
             assertThat(from(SHOP_CLIENT).query("idle.", DnsRecordType.A).withoutSize())
                     .isEqualTo(Response.none(0));

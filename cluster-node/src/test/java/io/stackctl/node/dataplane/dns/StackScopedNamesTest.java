@@ -25,7 +25,7 @@ class StackScopedNamesTest {
                     BLOG,
                     client("blog", "shared"),
                     LONE,
-                    Client.on(List.of("shared"))),
+                    Client.onNetworks(List.of("shared"))),
             Map.of(
                     "shared",
                     new Zone(

@@ -24,7 +24,7 @@ class DrainingTasksTest {
         var targets = passed.stream().map(task -> new Target(task, 80)).toList();
         return new NodeRules(
                 Optional.empty(),
-                Immutable.sorted(List.<GuestNetwork>of()),
+                Immutable.sorted(List.<EngineSubnet>of()),
                 List.of(new BridgeRules("br-shop", address("10.0.0.1"), false, services)),
                 0,
                 List.of(new PortRules("tcp", Optional.empty(), 8080, true, List.of(), 1040, targets)),
@@ -49,7 +49,7 @@ class DrainingTasksTest {
     private static Ipv6Rules ipv6(Ipv6Address here, Ipv6Address led) {
         return new Ipv6Rules(
                 List.of(),
-                Ipv6Rules.NONE.guests(),
+                Ipv6Rules.NONE.engineBridges(),
                 List.of(new Ipv6Port("tcp", 8080, List.of(new Ipv6Port.Target(led, 80)), false)),
                 Immutable.sorted(List.of(here)),
                 Ipv6Rules.NONE.boundPorts());

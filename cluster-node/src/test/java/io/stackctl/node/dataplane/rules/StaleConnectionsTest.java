@@ -29,7 +29,7 @@ class StaleConnectionsTest {
     private static NodeRules rules(String protocol, List<Target> requested, List<Target> passed) {
         return new NodeRules(
                 Optional.empty(),
-                Immutable.sorted(List.<GuestNetwork>of()),
+                Immutable.sorted(List.<EngineSubnet>of()),
                 List.of(),
                 0,
                 List.of(new PortRules(protocol, Optional.empty(), 8053, true, requested, 1040, passed)),
@@ -62,7 +62,7 @@ class StaleConnectionsTest {
         var gateway = Ipv4Address.parse("10.0.0.1").orElseThrow();
         var rules = new NodeRules(
                 Optional.empty(),
-                Immutable.sorted(List.<GuestNetwork>of()),
+                Immutable.sorted(List.<EngineSubnet>of()),
                 List.of(new BridgeRules("br-shop", gateway, false, Optional.empty(), Table.empty())),
                 26_353,
                 List.of(),
@@ -82,7 +82,7 @@ class StaleConnectionsTest {
                 addresses.stream().map(task -> new Ipv6Port.Target(task, 53)).toList();
         return new Ipv6Rules(
                 List.of(new Ipv6Bridge("br-shop", Ipv6Subnet.parse("fd00::/64").orElseThrow(), false, services)),
-                Ipv6Rules.NONE.guests(),
+                Ipv6Rules.NONE.engineBridges(),
                 List.of(new Ipv6Port("udp", 8053, targets, false), new Ipv6Port("tcp", 8054, targets, false)),
                 Ipv6Rules.NONE.tasks(),
                 Ipv6Rules.NONE.boundPorts());

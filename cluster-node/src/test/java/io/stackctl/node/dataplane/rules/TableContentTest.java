@@ -31,7 +31,7 @@ class TableContentTest {
     private static NodeRules rules(Table<Ipv4Address, List<Ipv4Address>> services, PortRules... ports) {
         return new NodeRules(
                 Optional.empty(),
-                Immutable.sorted(List.<GuestNetwork>of()),
+                Immutable.sorted(List.<EngineSubnet>of()),
                 List.of(new BridgeRules(BRIDGE, GATEWAY, false, services)),
                 0,
                 List.of(ports),

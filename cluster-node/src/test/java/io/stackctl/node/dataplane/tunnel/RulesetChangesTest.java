@@ -64,7 +64,7 @@ class RulesetChangesTest {
         var nft = program(PROGRAM);
 
         assertThatThrownBy(() -> nft.change("remove 1\n"))
-                .isInstanceOf(HostProgram.Refusal.class)
+                .isInstanceOf(HostProgram.CommandFailedException.class)
                 .hasMessageContaining("syntax error")
                 .hasMessageContaining("remove 1");
 

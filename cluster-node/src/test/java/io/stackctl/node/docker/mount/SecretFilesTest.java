@@ -7,7 +7,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.fixtures.node.FakeMemoryMount;
 import io.stackctl.node.docker.ContainerDefinition.FileBind;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.docker.mount.SecretFiles.Placed;
+import io.stackctl.node.docker.mount.SecretFiles.PlacementResult;
 import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.FileReference;
 import io.stackctl.spec.archive.ArchiveConfigs;
@@ -73,10 +73,10 @@ class SecretFilesTest {
         var wanted = List.of(file("password", "0400"));
 
         assertThat(files.place("t1", wanted, Optional.empty(), _ -> Optional.empty()))
-                .isInstanceOf(Placed.Missing.class);
+                .isInstanceOf(PlacementResult.Missing.class);
         files.place("t1", wanted, Optional.empty(), _ -> content());
         assertThat(files.place("t1", wanted, Optional.empty(), _ -> Optional.empty()))
-                .isInstanceOf(Placed.Ready.class);
+                .isInstanceOf(PlacementResult.Ready.class);
     }
 
     @Test
@@ -124,7 +124,7 @@ class SecretFilesTest {
         var placed = files.place("t1", List.of(archive()), Optional.empty(), _ -> archiveWithLink("target"));
 
         var root = directory.resolve("t1/0/content");
-        assertThat(placed).isEqualTo(new Placed.Ready(List.of(new FileBind(root, "/conf", false))));
+        assertThat(placed).isEqualTo(new PlacementResult.Ready(List.of(new FileBind(root, "/conf", false))));
         assertThat(Files.getAttribute(root, "unix:mode")).isEqualTo(0040750);
         assertThat(Files.readSymbolicLink(root.resolve("link"))).hasToString("target");
         assertThat(memory.mounted(directory.resolve("t1/0"))).isTrue();

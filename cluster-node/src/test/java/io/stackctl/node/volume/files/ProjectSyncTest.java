@@ -62,7 +62,7 @@ class ProjectSyncTest {
         try (var pinned = PinnedFile.of(volume)) {
             var writer = new VolumeWriter(pinned);
             ProjectSync.apply(writer, archive, pinned.owner());
-            return writer.saved();
+            return writer.savedPaths();
         }
     }
 

@@ -72,7 +72,7 @@ public final class SubmittedJson {
         var differences = spec.submitted().differences();
         return differences.isEmpty()
                 ? SpecDetails.json(spec, known, defaults)
-                : restored("", SpecDetails.json(spec, known, DefaultValues.SHOWN), differences, defaults);
+                : applyDifferences("", SpecDetails.json(spec, known, DefaultValues.SHOWN), differences, defaults);
     }
 
     /** Whether the request set {@code NoNewPrivileges}, which the spec stores among its security options. */
@@ -148,7 +148,7 @@ public final class SubmittedJson {
                 return;
             }
             var kept = value instanceof Value.Items(var items) && stored instanceof Value.Items(var others)
-                    ? indexed(items, others)
+                    ? replaceWithIndexes(items, others)
                     : value;
             differences.put(path, Json.compact(new Value.Items(List.of(Value.of(digest(stored)), kept))));
         });
@@ -158,7 +158,7 @@ public final class SubmittedJson {
      * Replaces each item that the normalized list also has with its index there. A reordered environment is then not
      * stored twice, and a variable that is removed later leaves no copy behind.
      */
-    private static Value indexed(List<Value> sent, List<Value> normalized) {
+    private static Value replaceWithIndexes(List<Value> sent, List<Value> normalized) {
         var indexes = new HashMap<Value, Value>();
         for (int i = 0; i < normalized.size(); i++) {
             indexes.put(normalized.get(i), Value.of(i));
@@ -173,7 +173,7 @@ public final class SubmittedJson {
                 sent.stream().map(item -> indexes.getOrDefault(item, item)).toList());
     }
 
-    private static Value.Struct restored(
+    private static Value.Struct applyDifferences(
             String parent, Value.Struct normalized, SortedMap<String, String> differences, DefaultValues defaults) {
         // The character after '/' is '0', so this is everything below the parent.
         var nested = differences.subMap(parent + "/", parent + "0");
@@ -182,7 +182,7 @@ public final class SubmittedJson {
         }
         var fields = new LinkedHashMap<>(normalized.fields());
         fields.replaceAll((name, value) -> value instanceof Value.Struct object
-                ? restored(parent + "/" + name, object, differences, defaults)
+                ? applyDifferences(parent + "/" + name, object, differences, defaults)
                 : value);
         nested.forEach((path, text) -> {
             var name = path.substring(parent.length() + 1);

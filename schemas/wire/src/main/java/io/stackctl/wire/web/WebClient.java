@@ -107,7 +107,7 @@ public final class WebClient {
         } catch (TimeoutException expired) {
             return Optional.of(timedOut());
         } catch (ExecutionException failure) {
-            return Optional.of(withoutUrl(failure.getCause() == null ? failure : failure.getCause()));
+            return Optional.of(failureWithoutUrl(failure.getCause() == null ? failure : failure.getCause()));
         } finally {
             attempt.cancel(true);
         }
@@ -165,7 +165,7 @@ public final class WebClient {
     }
 
     /** Describes a failure without the exception's message, which may name the host. */
-    private Failed withoutUrl(Throwable failure) {
+    private Failed failureWithoutUrl(Throwable failure) {
         return switch (failure) {
             case HttpRetryException response -> statusFailure(response.responseCode());
             case SocketTimeoutException _ -> timedOut();

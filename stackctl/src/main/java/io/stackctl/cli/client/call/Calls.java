@@ -20,7 +20,7 @@ public final class Calls {
     }
 
     /** Retries for up to {@link Limits#RETRY_TIMEOUT} while there is no leader or the outcome is unknown. */
-    public static <T> T retried(Call<T> call) throws ClusterException, InterruptedException {
+    public static <T> T withRetries(Call<T> call) throws ClusterException, InterruptedException {
         var retries = new RetryWindow(Limits.RETRY_TIMEOUT);
         while (true) {
             try {

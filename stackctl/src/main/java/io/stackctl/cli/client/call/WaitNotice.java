@@ -46,10 +46,10 @@ public final class WaitNotice implements ClientInterceptor {
     @Override
     public <Q, R> ClientCall<Q, R> interceptCall(MethodDescriptor<Q, R> method, CallOptions options, Channel next) {
         var call = next.newCall(method, options);
-        return ControlGrpc.SERVICE_NAME.equals(method.getServiceName()) ? watched(call) : call;
+        return ControlGrpc.SERVICE_NAME.equals(method.getServiceName()) ? withWaitTimer(call) : call;
     }
 
-    private <Q, R> ClientCall<Q, R> watched(ClientCall<Q, R> call) {
+    private <Q, R> ClientCall<Q, R> withWaitTimer(ClientCall<Q, R> call) {
         return new SimpleForwardingClientCall<>(call) {
             @Override
             public void start(Listener<R> listener, Metadata headers) {

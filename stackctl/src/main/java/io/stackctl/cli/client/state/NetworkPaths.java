@@ -19,8 +19,8 @@ public record NetworkPaths(List<Member> members, List<NetworkPath> paths, int po
      * The network path from one node to another, by node ID.
      *
      * @param daemonProblem why the target's daemon was unreachable; empty if it was reached or need not be reachable
-     * @param tunnel whether the path for container traffic was tested
-     * @param arrives whether packets arrive at the target
+     * @param tunnelTested whether the path for container traffic was tested
+     * @param packetsArrive whether packets arrive at the target
      * @param responded whether responses to small packets come back
      * @param mtu the interface's MTU; {@code largestPacket} is the largest packet that got a response
      * @param streamProblem how a TCP connection failed; empty if data passed in both directions
@@ -30,8 +30,8 @@ public record NetworkPaths(List<Member> members, List<NetworkPath> paths, int po
             String from,
             String to,
             String daemonProblem,
-            boolean tunnel,
-            boolean arrives,
+            boolean tunnelTested,
+            boolean packetsArrive,
             boolean responded,
             int mtu,
             int largestPacket,

@@ -19,7 +19,7 @@ import java.util.SortedMap;
  * @param range the part of the subnet from which tasks get their addresses; empty for the whole subnet
  * @param used whether any service is attached
  * @param services empty unless requested, as is {@code nodes}, the nodes that run tasks on the network
- * @param withoutAddress the names of services for which no virtual IP was available
+ * @param servicesWithoutVirtualIp the names of services for which no virtual IP was available
  * @param ipv6 the IPv6 subnet; empty if the network has none
  */
 public record NetworkState(
@@ -38,7 +38,7 @@ public record NetworkState(
         boolean used,
         List<Member> services,
         List<AttachedNode> nodes,
-        List<String> withoutAddress,
+        List<String> servicesWithoutVirtualIp,
         Optional<Ipv6Subnet> ipv6) {
     /** Returns whether this is the ingress network of the routing mesh. */
     public boolean ingress() {
@@ -46,7 +46,7 @@ public record NetworkState(
     }
 
     /** Returns the network's {@code inspect} data, without its members. */
-    public InspectedNetwork inspected() {
+    public InspectedNetwork toInspectedNetwork() {
         return new InspectedNetwork(
                 id,
                 name,

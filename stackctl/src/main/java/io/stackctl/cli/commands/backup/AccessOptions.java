@@ -57,7 +57,7 @@ public final class AccessOptions {
             description = "PEM file with the CA certificate of the storage server")
     private String caFile = "";
 
-    public boolean specified() {
+    public boolean isSpecified() {
         return !credentialsFile.isEmpty() || !caFile.isEmpty();
     }
 
@@ -69,11 +69,11 @@ public final class AccessOptions {
         if (!caFile.isEmpty() && !certificate.contains("-----BEGIN CERTIFICATE-----")) {
             throw CommandException.error(caFile + " contains no certificate in PEM format");
         }
-        var credentials = credentialsFile.isEmpty() ? fromUser(context, location) : fromFile();
+        var credentials = credentialsFile.isEmpty() ? fromEnvironmentOrPrompt(context, location) : fromFile();
         return new BackupClient.Access(location, passphrase.read(context, confirm), credentials, certificate);
     }
 
-    private static Map<String, String> fromUser(CommandContext context, String location) throws CommandException {
+    private static Map<String, String> fromEnvironmentOrPrompt(CommandContext context, String location) throws CommandException {
         var backend = BACKENDS.get(location.split(":", 2)[0]);
         if (backend == null) {
             return Map.of();

@@ -97,7 +97,7 @@ final class BackupRows {
      */
     static Value.Struct of(BackupSnapshot snapshot) {
         return new RowBuilder()
-                .put("ID", TerminalText.singleLine(snapshot.backup()))
+                .put("ID", TerminalText.singleLine(snapshot.backupId()))
                 .put("Snapshot", snapshot.shortId())
                 .put("Time", time(snapshot.time()))
                 .put("Kind", snapshot.kind().text() + (snapshot.live() ? " (live)" : ""))
@@ -107,10 +107,10 @@ final class BackupRows {
                                 .map(BackupStatus.Subject::name)
                                 .distinct()
                                 .collect(Collectors.joining(",")))
-                .put("Node", TerminalText.singleLine(snapshot.node()))
+                .put("Node", TerminalText.singleLine(snapshot.hostname()))
                 .put("Size", ByteSizes.rounded(snapshot.size(), 1))
                 .put("Repository", snapshot.repository())
-                .put("Cluster", TerminalText.singleLine(snapshot.cluster()))
+                .put("Cluster", TerminalText.singleLine(snapshot.clusterId()))
                 .row();
     }
 

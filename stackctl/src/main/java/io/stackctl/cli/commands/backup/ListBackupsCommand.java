@@ -43,7 +43,7 @@ public final class ListBackupsCommand implements Callable<Integer> {
             var seen = new HashSet<String>();
             var snapshots = client.backups().list(selector, warning -> context.printNotice("warning: " + warning));
             context.print(listing.print(snapshots.stream()
-                    .filter(snapshot -> !list.namesOnly() || seen.add(snapshot.backup()))
+                    .filter(snapshot -> !list.namesOnly() || seen.add(snapshot.backupId()))
                     .map(BackupRows::of)
                     .toList()));
         }

@@ -17,14 +17,14 @@ import java.util.stream.Stream;
 record SnapshotDetails(BackupOverview overview) {
     Value.Struct of(BackupSnapshot snapshot) {
         return new Fields()
-                .put("ID", Value.of(snapshot.backup()))
+                .put("ID", Value.of(snapshot.backupId()))
                 .put("Snapshot", Value.of(snapshot.id()))
                 .put("Repository", Value.of(snapshot.repository()))
                 .put("Time", Value.of(snapshot.time().toString()))
                 .put("Kind", Value.of(snapshot.kind().text()))
                 .put("Paths", Value.of(paths(snapshot)))
-                .put("Cluster", Value.of(snapshot.cluster()))
-                .put("Node", Value.of(snapshot.node()))
+                .put("Cluster", Value.of(snapshot.clusterId()))
+                .put("Node", Value.of(snapshot.hostname()))
                 .put("NodeID", Value.of(snapshot.nodeId()))
                 .put("Stacks", Value.of(snapshot.stacks()))
                 .put("Services", Value.of(snapshot.services()))
@@ -38,9 +38,9 @@ record SnapshotDetails(BackupOverview overview) {
 
     String pretty(BackupSnapshot snapshot) {
         return Stream.of(
-                        "ID:        " + snapshot.backup(),
+                        "ID:        " + snapshot.backupId(),
                         "Snapshot:  " + snapshot.shortId() + " in " + snapshot.repository(),
-                        "Taken:     " + BackupRows.time(snapshot.time()) + " on " + snapshot.node(),
+                        "Taken:     " + BackupRows.time(snapshot.time()) + " on " + snapshot.hostname(),
                         "Paths:     " + String.join(", ", paths(snapshot)),
                         "Size:      " + ByteSizes.rounded(snapshot.size(), 1),
                         "Pause:     "

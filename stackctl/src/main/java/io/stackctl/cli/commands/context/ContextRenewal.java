@@ -68,7 +68,7 @@ public final class ContextRenewal {
      * Saves the certificate issued with the rotation. If the daemon is too old to issue one that way, requests it
      * separately, and returns false if that fails, as it does once the rotation has invalidated the old certificate.
      */
-    public boolean completeAfterRotation(PendingRenewal renewal, Optional<CertificateClient.Issued> issued)
+    public boolean completeAfterRotation(PendingRenewal renewal, Optional<CertificateClient.IssuedCertificate> issued)
             throws CommandException, InterruptedException {
         var namedContext = renewal.namedContext();
         try {

@@ -26,7 +26,7 @@ final class ClusterSnapshot {
             List<Stack> stacks,
             Responses.Nodes members,
             BackupOverview backups,
-            ProblemStarts starts,
+            ProblemStartTimes starts,
             Instant now) {
         starts.nextSnapshot();
         var tasks = new TaskFields(response, now);
@@ -49,7 +49,7 @@ final class ClusterSnapshot {
                                 .sorted(NaturalOrder.by(ServiceState::name))
                                 .map(service -> services.describe(
                                         service, service.stackName().map(stacksByName::get)))))
-                .put("tasks", JsonValues.list(response.services().stream().flatMap(tasks::alive)))
+                .put("tasks", JsonValues.list(response.services().stream().flatMap(tasks::liveTasks)))
                 .put("volumeBackups", BackupFields.volumes(backups))
                 .put("backupProblems", BackupFields.problems(backups, now))
                 .value());
@@ -59,7 +59,7 @@ final class ClusterSnapshot {
      * The cluster does not record when a manager stopped responding to the leader, so the outage is dated from when the
      * dashboard first sees it.
      */
-    private static Instant since(Node node, Responses.Nodes members, ProblemStarts starts, Instant now) {
+    private static Instant since(Node node, Responses.Nodes members, ProblemStartTimes starts, Instant now) {
         boolean isRecorded = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
         return isRecorded || members.isReachable(node)
                 ? starts.earliestStart(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())

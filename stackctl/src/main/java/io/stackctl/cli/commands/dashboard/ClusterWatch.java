@@ -26,7 +26,7 @@ final class ClusterWatch implements AutoCloseable {
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final ProblemStarts starts = new ProblemStarts();
+    private final ProblemStartTimes starts = new ProblemStartTimes();
     private int subscribers;
     private volatile Responses.Tasks tasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
     private List<Stack> stacks = List.of();

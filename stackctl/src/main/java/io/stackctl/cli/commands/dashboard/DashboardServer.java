@@ -123,9 +123,9 @@ public final class DashboardServer implements AutoCloseable {
             case "cluster" -> stream(exchange, this::streamSnapshots);
             case "logs" -> stream(exchange, stream -> logs.follow(stack, target, stream));
             case "excerpt" -> sendJson(exchange, logs.excerpt(target));
-            case "history" -> sendFound(exchange, details.history(stack), "Stack " + stack);
-            case "service" -> sendFound(exchange, details.service(service), "Service " + service);
-            case "task" -> sendFound(exchange, details.task(service, target), "Task " + target);
+            case "history" -> sendOrNotFound(exchange, details.history(stack), "Stack " + stack);
+            case "service" -> sendOrNotFound(exchange, details.service(service), "Service " + service);
+            case "task" -> sendOrNotFound(exchange, details.task(service, target), "Task " + target);
             case "placement" -> sendJson(exchange, details.placement(service));
             case "update" -> sendJson(exchange, lastUpdate.describe(service));
             case "volumes" -> sendJson(exchange, details.volumes());
@@ -162,7 +162,7 @@ public final class DashboardServer implements AutoCloseable {
         send(exchange, 200, "application/json", Json.compact(value));
     }
 
-    private static void sendFound(HttpExchange exchange, Optional<Value> value, String subject) throws IOException {
+    private static void sendOrNotFound(HttpExchange exchange, Optional<Value> value, String subject) throws IOException {
         if (value.isPresent()) {
             sendJson(exchange, value.get());
         } else {
@@ -208,8 +208,8 @@ public final class DashboardServer implements AutoCloseable {
 
     private void runAction(HttpExchange exchange, Map<String, String> parameters) throws IOException {
         var line = DashboardAction.commandLine(parameters);
-        if (!guard.mayChange(exchange) || line.isEmpty()) {
-            boolean scaling = guard.mayChange(exchange) && "scale".equals(parameters.get("what"));
+        if (!guard.allowsMutation(exchange) || line.isEmpty()) {
+            boolean scaling = guard.allowsMutation(exchange) && "scale".equals(parameters.get("what"));
             var text = scaling ? "Enter a number of replicas.\n" : "Invalid request.\n";
             send(exchange, 400, TEXT, text);
             return;

@@ -48,7 +48,7 @@ final class DetailQueries {
                         .put(
                                 "ended",
                                 JsonValues.list(new TaskFields(response, clock.instant())
-                                        .ended(service)
+                                        .endedTasks(service)
                                         .limit(Limits.MAX_ENDED_TASKS)))
                         .value());
     }

@@ -52,7 +52,7 @@ record RequestGuard(String token, int port) {
     }
 
     /** Returns whether the request may change the cluster. */
-    boolean mayChange(HttpExchange exchange) {
+    boolean allowsMutation(HttpExchange exchange) {
         return exchange.getRequestMethod().equals("POST")
                 && exchange.getRequestHeaders().containsKey(CSRF_HEADER);
     }

@@ -29,10 +29,10 @@ final class ServiceFields {
 
     private final List<Node> nodes;
     private final TaskFields tasks;
-    private final ProblemStarts starts;
+    private final ProblemStartTimes starts;
     private final Instant now;
 
-    ServiceFields(List<Node> nodes, TaskFields tasks, ProblemStarts starts, Instant now) {
+    ServiceFields(List<Node> nodes, TaskFields tasks, ProblemStartTimes starts, Instant now) {
         this.starts = starts;
         this.nodes = nodes;
         this.tasks = tasks;

@@ -45,7 +45,7 @@ final class TaskFields {
     }
 
     /** The running and pending tasks. A task that is not serving yet also shows why its predecessor failed. */
-    Stream<Fields> alive(ServiceState service) {
+    Stream<Fields> liveTasks(ServiceState service) {
         var failures = lastFailures(service);
         return service.tasks().stream()
                 .filter(Task::alive)
@@ -54,7 +54,7 @@ final class TaskFields {
     }
 
     /** The tasks that have ended, newest first. */
-    Stream<Fields> ended(ServiceState service) {
+    Stream<Fields> endedTasks(ServiceState service) {
         return service.tasks().stream()
                 .filter(task -> !task.alive())
                 .sorted(Comparator.comparing(Task::born).reversed())

@@ -12,11 +12,11 @@ public final class AddressChecks {
 
     public static List<Finding> of(List<NetworkState> networks) {
         var full = networks.stream()
-                .filter(network -> !network.withoutAddress().isEmpty())
+                .filter(network -> !network.servicesWithoutVirtualIp().isEmpty())
                 .map(network -> Finding.warn(
                         CHECK,
                         "network " + network.name() + " (" + network.subnet() + ") has no free address for "
-                                + OverlapChecks.joinNames(network.withoutAddress()),
+                                + OverlapChecks.joinNames(network.servicesWithoutVirtualIp()),
                         "the service names resolve to task addresses, so a client that caches an address loses it "
                                 + "when the task stops: give the network a larger subnet (ipam in the compose file), or detach "
                                 + "services from it"))

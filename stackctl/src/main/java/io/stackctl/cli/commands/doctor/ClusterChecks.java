@@ -46,7 +46,7 @@ public final class ClusterChecks {
         findings.addAll(outOfSyncNodes());
         findings.addAll(engines());
         findings.addAll(ConditionChecks.of(nodes.nodes()));
-        findings.add(formats());
+        findings.add(checkLogFormats());
         return List.copyOf(findings);
     }
 
@@ -147,7 +147,7 @@ public final class ClusterChecks {
                 .toList();
     }
 
-    private Finding formats() {
+    private Finding checkLogFormats() {
         var highest = nodes.nodes().stream()
                 .mapToInt(node -> node.description().formats())
                 .max()

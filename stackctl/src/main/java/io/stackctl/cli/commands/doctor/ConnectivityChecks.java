@@ -62,7 +62,7 @@ public final class ConnectivityChecks {
                         CHECK,
                         name(member.node()) + " was not tested: " + member.problem(),
                         "check its daemon's log; the host needs iproute2, nftables and kernel support for VXLAN")));
-        groupFailures(path -> path.tunnel() && !path.responded()).forEach(group -> findings.add(packetLoss(group)));
+        groupFailures(path -> path.tunnelTested() && !path.responded()).forEach(group -> findings.add(packetLoss(group)));
         groupFailures(path -> path.responded() && path.largestPacket() < path.mtu())
                 .forEach(group -> findings.add(mtuTooSmall(group)));
         groupFailures(path -> path.responded()
@@ -122,9 +122,9 @@ public final class ConnectivityChecks {
         var host = name(group.host());
         var others = names(group.others());
         boolean inboundBlocked =
-                group.allMatch(path -> path.arrives() == path.from().equals(group.host()));
+                group.allMatch(path -> path.packetsArrive() == path.from().equals(group.host()));
         boolean outboundBlocked =
-                group.allMatch(path -> path.arrives() == path.to().equals(group.host()));
+                group.allMatch(path -> path.packetsArrive() == path.to().equals(group.host()));
         var text = inboundBlocked
                 ? "packets from " + others + " to UDP port " + port + " of " + host + " do not arrive"
                 : outboundBlocked

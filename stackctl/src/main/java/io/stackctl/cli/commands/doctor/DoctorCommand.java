@@ -177,18 +177,18 @@ public final class DoctorCommand implements Callable<Integer> {
                             : checks.run(ClusterChecks.PortProbe::connectTcp));
             boolean admin = nodes.grant().isAdmin();
             if (admin) {
-                findings.addAll(adminOnly("packets between containers", () -> connectivity(client, nodes)));
+                findings.addAll(runAdminCheck("packets between containers", () -> connectivity(client, nodes)));
             }
             findings.addAll(FilterChecks.of(nodes.nodes()));
             var networks = client.networks().list();
             findings.addAll(OverlapChecks.of(nodes.nodes(), networks));
             status.swarm()
                     .ifPresent(swarm -> findings.addAll(
-                            OverlapChecks.ofNeighborhoods(nodes.nodes(), networks, swarm.addressPools())));
+                            OverlapChecks.ofNodeAddressRanges(nodes.nodes(), networks, swarm.addressPools())));
             var backups = client.backups().describeIfSupported();
             findings.addAll(BackupChecks.of(backups, context.clock().instant()));
             if (admin) {
-                findings.addAll(adminOnly(
+                findings.addAll(runAdminCheck(
                         HostChecks.CHECK,
                         () -> hosts(
                                 client, nodes, networks, !backups.repositories().isEmpty())));
@@ -209,12 +209,12 @@ public final class DoctorCommand implements Callable<Integer> {
                     new TaskRows.Options(
                             false, false, true, false, context.clock().instant()))));
             if (admin) {
-                findings.addAll(adminOnly("managers", () -> managers(client, nodes)));
-                findings.addAll(adminOnly(
+                findings.addAll(runAdminCheck("managers", () -> managers(client, nodes)));
+                findings.addAll(runAdminCheck(
                         "trust rules",
                         () -> ifSupported(
                                 () -> TrustRuleChecks.of(client.trustRules().list()))));
-                findings.addAll(adminOnly(
+                findings.addAll(runAdminCheck(
                         "webhooks",
                         () -> ifSupported(
                                 () -> WebhookChecks.of(client.webhooks().list()))));
@@ -239,7 +239,7 @@ public final class DoctorCommand implements Callable<Integer> {
      * Runs a check that requires the admin role, and turns a refusal into a warning. Older managers do not report the
      * caller's role, so the check may run for a caller that is not an admin.
      */
-    private static List<Finding> adminOnly(String name, Check check) throws ClusterException, InterruptedException {
+    private static List<Finding> runAdminCheck(String name, Check check) throws ClusterException, InterruptedException {
         try {
             return check.run();
         } catch (ClusterException failure) {

@@ -18,19 +18,19 @@ public final class OverlapChecks {
     private static final int MAX_LISTED_NAMES = 5;
 
     /** The usual prefix length of a cloud network. */
-    private static final int NEIGHBORHOOD_PREFIX = 16;
+    private static final int NODE_RANGE_PREFIX = 16;
 
     private OverlapChecks() {}
 
-    private record Users(TreeSet<String> networks, TreeSet<String> nodes) {
-        Users() {
+    private record Overlap(TreeSet<String> networks, TreeSet<String> nodes) {
+        Overlap() {
             this(new TreeSet<>(), new TreeSet<>());
         }
     }
 
     public static List<Finding> of(List<Node> nodes, List<NetworkState> networks) {
         var findings = new ArrayList<Finding>();
-        var routes = new TreeMap<Subnet, Users>();
+        var routes = new TreeMap<Subnet, Overlap>();
         for (var network : networks) {
             Subnet.parse(network.subnet())
                     .ifPresent(subnet -> nodes.forEach(node -> check(network.name(), subnet, node, findings, routes)));
@@ -56,19 +56,19 @@ public final class OverlapChecks {
      * Finds networks whose subnet is in the same /16 as a node's address. Such subnets were allocated before the node
      * joined or by an earlier version. Pools of /16 or smaller are skipped, because the operator chose that range.
      */
-    public static List<Finding> ofNeighborhoods(List<Node> nodes, List<NetworkState> networks, List<String> pools) {
+    public static List<Finding> ofNodeAddressRanges(List<Node> nodes, List<NetworkState> networks, List<String> pools) {
         var widePools = pools.stream()
                 .flatMap(pool -> Subnet.parse(pool).stream())
-                .filter(pool -> pool.prefix() < NEIGHBORHOOD_PREFIX)
+                .filter(pool -> pool.prefix() < NODE_RANGE_PREFIX)
                 .toList();
         var subnets = new TreeMap<String, Subnet>();
         networks.forEach(network -> Subnet.parse(network.subnet())
                 .filter(subnet -> widePools.stream().anyMatch(subnet::overlaps))
                 .ifPresent(subnet -> subnets.put(network.name(), subnet)));
-        var ranges = new TreeMap<Subnet, Users>();
+        var ranges = new TreeMap<Subnet, Overlap>();
         for (var node : nodes) {
             Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""))
-                    .map(address -> new Subnet(address, NEIGHBORHOOD_PREFIX))
+                    .map(address -> new Subnet(address, NODE_RANGE_PREFIX))
                     .ifPresent(range -> subnets.forEach((name, subnet) -> {
                         // An overlap with a route has its own finding.
                         if (range.overlaps(subnet)
@@ -76,7 +76,7 @@ public final class OverlapChecks {
                                         .networks()
                                         .routeInto(subnet)
                                         .isEmpty()) {
-                            var users = ranges.computeIfAbsent(range, _ -> new Users());
+                            var users = ranges.computeIfAbsent(range, _ -> new Overlap());
                             users.networks.add(name);
                             users.nodes.add(node.description().hostname());
                         }
@@ -121,7 +121,7 @@ public final class OverlapChecks {
     }
 
     private static void check(
-            String network, Subnet subnet, Node node, List<Finding> findings, Map<Subnet, Users> routes) {
+            String network, Subnet subnet, Node node, List<Finding> findings, Map<Subnet, Overlap> routes) {
         var host = node.description().hostname();
         var hostAddress = node.description().networks().addressIn(subnet);
         if (hostAddress.isPresent()) {
@@ -135,7 +135,7 @@ public final class OverlapChecks {
             return;
         }
         node.description().networks().routeInto(subnet).ifPresent(route -> {
-            var users = routes.computeIfAbsent(route, _ -> new Users());
+            var users = routes.computeIfAbsent(route, _ -> new Overlap());
             users.networks.add(network);
             users.nodes.add(host);
         });

@@ -8,7 +8,7 @@ import java.util.List;
 /** Finds trust rules that give the deploy or admin role to more jobs than their author is likely to expect. */
 public final class TrustRuleChecks {
     /** Events that a user without write access to the repository can cause. */
-    private static final List<String> OUTSIDE_EVENTS = List.of(
+    private static final List<String> UNTRUSTED_EVENTS = List.of(
             "pull_request_target",
             "pull_request_review",
             "pull_request_review_comment",
@@ -54,7 +54,7 @@ public final class TrustRuleChecks {
                     + getsRole);
         }
         rule.events().stream()
-                .filter(OUTSIDE_EVENTS::contains)
+                .filter(UNTRUSTED_EVENTS::contains)
                 .forEach(event -> risks.add("outsiders can trigger " + event + ", and such a job" + getsRole));
         if (rule.workflow().isEmpty()) {
             risks.add("without --workflow, a job of any workflow file" + getsRole);

@@ -43,7 +43,7 @@ final class Unpacker {
             if (first == null) {
                 throw new IOException("the container sent an empty archive");
             }
-            var unpacker = new Unpacker(destination.resolve(first.isDirectory()), withoutSlashes(first.getName()));
+            var unpacker = new Unpacker(destination.resolve(first.isDirectory()), stripTrailingSlashes(first.getName()));
             for (var entry = first; entry != null; entry = archive.getNextEntry()) {
                 unpacker.add(archive, entry, unpacker.path(entry.getName()));
             }
@@ -51,12 +51,12 @@ final class Unpacker {
         }
     }
 
-    private static String withoutSlashes(String name) {
+    private static String stripTrailingSlashes(String name) {
         return name.replaceAll("/+$", "");
     }
 
     private Path path(String name) throws IOException {
-        var clean = withoutSlashes(name);
+        var clean = stripTrailingSlashes(name);
         if (clean.equals(root)) {
             return target;
         }

@@ -70,7 +70,7 @@ public final class ImportCommand implements Callable<Integer> {
     private boolean deploy;
 
     @Option(names = "--back", description = "Remove the stacks from this cluster and restart them in the old swarm")
-    private boolean back;
+    private boolean rollBackRequested;
 
     @Option(
             names = "--helper-image",
@@ -91,7 +91,7 @@ public final class ImportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        if (deploy && back) {
+        if (deploy && rollBackRequested) {
             throw CommandException.error("conflicting options: cannot specify both --deploy and --back");
         }
         if (wait.detach) {
@@ -107,8 +107,8 @@ public final class ImportCommand implements Callable<Integer> {
             }
             var code = ExitCode.SUCCESS;
             for (var stack : stacks(old)) {
-                var stackCode = back ? rollBack(client, old, stack) : importStack(client, old, stack);
-                if (stackCode != ExitCode.SUCCESS && (deploy || back)) {
+                var stackCode = rollBackRequested ? rollBack(client, old, stack) : importStack(client, old, stack);
+                if (stackCode != ExitCode.SUCCESS && (deploy || rollBackRequested)) {
                     return stackCode.number();
                 }
                 code = stackCode == ExitCode.SUCCESS ? code : stackCode;

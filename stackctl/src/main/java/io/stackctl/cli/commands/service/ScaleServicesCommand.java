@@ -2,7 +2,7 @@ package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
-import io.stackctl.cli.client.Responses.ServiceChanged;
+import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.CommandException;
 import io.stackctl.cli.framework.ExitCode;
@@ -44,7 +44,7 @@ public final class ScaleServicesCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var replicaCounts = parseTargets();
-        var scaled = new ArrayList<ServiceChanged>();
+        var scaled = new ArrayList<ServiceChangeResult>();
         try (var client = context.connect()) {
             for (var target : replicaCounts.entrySet()) {
                 scaled.add(scale(client, target.getKey(), target.getValue()));
@@ -79,7 +79,7 @@ public final class ScaleServicesCommand implements Callable<Integer> {
         return replicaCounts;
     }
 
-    private static ServiceChanged scale(ClusterClient client, String name, int replicas) throws Exception {
+    private static ServiceChangeResult scale(ClusterClient client, String name, int replicas) throws Exception {
         var live = ServiceNames.find(client, name);
         var request = new Requests.Service(
                 scaled(live.spec(), replicas),

@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.service;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.Responses.ServiceChanged;
+import io.stackctl.cli.client.Responses.ServiceChangeResult;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
@@ -23,11 +23,11 @@ final class ServiceWait {
     }
 
     /** {@code verb} names the operation in progress messages. */
-    ExitCode run(String verb, ServiceChanged changed) throws ClusterException, InterruptedException {
+    ExitCode run(String verb, ServiceChangeResult changed) throws ClusterException, InterruptedException {
         return run(verb, changed, Expectation.of(changed));
     }
 
-    ExitCode run(String verb, ServiceChanged changed, Expectation expected)
+    ExitCode run(String verb, ServiceChangeResult changed, Expectation expected)
             throws ClusterException, InterruptedException {
         context.terminal().flush();
         changed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));

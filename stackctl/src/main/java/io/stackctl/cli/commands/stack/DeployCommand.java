@@ -3,7 +3,7 @@ package io.stackctl.cli.commands.stack;
 import io.stackctl.cli.build.ProjectImages;
 import io.stackctl.cli.client.ClusterClient;
 import io.stackctl.cli.client.Requests;
-import io.stackctl.cli.client.Responses.Deployed;
+import io.stackctl.cli.client.Responses.DeployResult;
 import io.stackctl.cli.client.StackLock;
 import io.stackctl.cli.client.connection.ClassPreloading;
 import io.stackctl.cli.client.connection.ClusterException;
@@ -184,15 +184,15 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     private ExitCode deploy(Requests.Deploy request, ProgressPrinter printer) throws Exception {
         try (var client = context.connect()) {
             // Builds come before the lock, so that other deploys do not wait for them.
-            return deploy(client, withImages(client, request, printer), printer);
+            return deploy(client, buildAndUpload(client, request, printer), printer);
         }
     }
 
-    private Requests.Deploy withImages(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
+    private Requests.Deploy buildAndUpload(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
             throws Exception {
         var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
         try (var _ = interruption(printer, "interrupted: nothing was changed")) {
-            return input.withImages(context, client, request, delivery, wait.isSilent());
+            return input.buildAndUpload(context, client, request, delivery, wait.isSilent());
         }
     }
 
@@ -232,7 +232,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
     }
 
-    private Deployed deploy(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
+    private DeployResult deploy(ClusterClient client, Requests.Deploy request, StackLock lock, ProgressPrinter printer)
             throws Exception {
         var notice = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
                 + stack + "'";
@@ -250,7 +250,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     }
 
     /** Prints warnings, then Docker's progress lines on stdout. Unchanged objects get no line. */
-    private void printResult(Deployed deployed) {
+    private void printResult(DeployResult deployed) {
         deployed.warnings().forEach(warning -> context.printNotice("WARNING: " + warning));
         deployed.steps().stream()
                 .sorted(Comparator.comparing((PlanStep step) -> !(step instanceof PlanStep.Remove))

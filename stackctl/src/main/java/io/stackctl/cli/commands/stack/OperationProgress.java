@@ -30,8 +30,8 @@ final class OperationProgress {
      * Prints a line per service. {@code verb} is a verb such as {@code Stopping}. {@code unchangedText} describes an
      * unchanged service, such as {@code is already stopped}; if it is empty, unchanged services are not reported.
      */
-    static void printResult(CommandContext context, OperationResult operated, String verb, String unchangedText) {
-        for (var service : operated.services()) {
+    static void printResult(CommandContext context, OperationResult result, String verb, String unchangedText) {
+        for (var service : result.services()) {
             if (service.changed()) {
                 context.printLine(verb + " service " + service.name());
             } else if (!unchangedText.isEmpty()) {
@@ -42,14 +42,14 @@ final class OperationProgress {
     }
 
     /** {@code verb} names the operation in progress messages. */
-    static List<Target> targets(OperationResult operated, String verb) {
-        return targets(operated, verb, true);
+    static List<Target> targets(OperationResult result, String verb) {
+        return targets(result, verb, true);
     }
 
     /** If {@code allowRollback} is set, returning to an older spec does not count as a failure. */
-    static List<Target> targets(OperationResult operated, String verb, boolean allowRollback) {
+    static List<Target> targets(OperationResult result, String verb, boolean allowRollback) {
         var targets = new LinkedHashMap<String, Target>();
-        for (var service : operated.services()) {
+        for (var service : result.services()) {
             var awaited = service.stack()
                     .<Awaited>map(stack -> new AwaitedStack(stack, verb))
                     .orElseGet(() -> new AwaitedService(service.id(), service.name(), verb));
@@ -60,8 +60,8 @@ final class OperationProgress {
                             // Always allow rollback for a stack: a failure would show up as a new revision, and the
                             // current revision may itself be a rollback that restored a canary after a canceled deploy.
                             allowRollback || service.stack().isPresent()
-                                    ? expectation(operated, service).forRollback()
-                                    : expectation(operated, service)));
+                                    ? expectation(result, service).forRollback()
+                                    : expectation(result, service)));
         }
         return new ArrayList<>(targets.values());
     }
@@ -80,8 +80,8 @@ final class OperationProgress {
         return ExitCode.SUCCESS.number();
     }
 
-    private static Expectation expectation(OperationResult operated, ServiceResult service) {
+    private static Expectation expectation(OperationResult result, ServiceResult service) {
         long version = service.stack().isPresent() ? service.stackRevision() : service.version();
-        return new Expectation(operated.revision(), version, true, List.of());
+        return new Expectation(result.revision(), version, true, List.of());
     }
 }

@@ -33,8 +33,8 @@ public final class PauseCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            var operated = client.operations().operate(Operation.PAUSE, names);
-            OperationProgress.printResult(context, operated, "Pausing", "");
+            var result = client.operations().operate(Operation.PAUSE, names);
+            OperationProgress.printResult(context, result, "Pausing", "");
             return ExitCode.SUCCESS.number();
         }
     }

@@ -39,7 +39,7 @@ final class PlanJson {
                 .put("notes", items(notes, Value::of))
                 .put("warnings", items(preview.warnings(), Value::of))
                 .put("data_loss", items(plan.dataLoss(), PlanJson::loss))
-                .put("unchecked", items(preview.unchecked(), Value::of))
+                .put("unchecked", items(preview.uncheckedServices(), Value::of))
                 .put(
                         "volumes",
                         items(

@@ -34,7 +34,7 @@ public final class PlanPrinter {
     private PlanPrinter(Preview preview, List<String> notes, UnaryOperator<FieldChange> redaction) {
         this.redaction = redaction;
         this.plan = preview.plan();
-        this.unchecked = preview.unchecked();
+        this.unchecked = preview.uncheckedServices();
         this.notes = Stream.concat(preview.warnings().stream().map("! "::concat), notes.stream())
                 .toList();
     }

@@ -37,12 +37,12 @@ public final class PromoteCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            var operated = client.operations().operate(Operation.PROMOTE, names);
-            OperationProgress.printResult(context, operated, "Promoting", "");
+            var result = client.operations().operate(Operation.PROMOTE, names);
+            OperationProgress.printResult(context, result, "Promoting", "");
             return wait.detach
                     ? ExitCode.SUCCESS.number()
                     : OperationProgress.await(
-                            context, client, wait, OperationProgress.targets(operated, "deploy", false));
+                            context, client, wait, OperationProgress.targets(result, "deploy", false));
         }
     }
 }

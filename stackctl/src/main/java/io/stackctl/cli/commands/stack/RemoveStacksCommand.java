@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.stack;
 
 import io.stackctl.cli.client.ClusterClient;
-import io.stackctl.cli.client.Responses.Removed;
+import io.stackctl.cli.client.Responses.RemoveStacksResult;
 import io.stackctl.cli.client.Responses.RemovedObject;
 import io.stackctl.cli.commands.volume.VolumeRemoval;
 import io.stackctl.cli.compose.LocalProject;
@@ -116,7 +116,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     }
 
     private ExitCode removeAndWait(ClusterClient client) throws Exception {
-        Removed removed = remove(client);
+        RemoveStacksResult removed = remove(client);
         for (String stack : stacks) {
             printResult(client, removed, stack);
         }
@@ -131,7 +131,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     }
 
     /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
-    private Removed remove(ClusterClient client) throws Exception {
+    private RemoveStacksResult remove(ClusterClient client) throws Exception {
         var printer = wait.printer(context, stacks.getFirst());
         try (var lock = locking.acquire(
                 context,
@@ -148,7 +148,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         }
     }
 
-    private void printResult(ClusterClient client, Removed removed, String stack) throws Exception {
+    private void printResult(ClusterClient client, RemoveStacksResult removed, String stack) throws Exception {
         if (removed.notFound().contains(stack)) {
             context.printNotice("Nothing found in stack: " + stack + StackNames.didYouMean(client, stack));
             LocalProject.expand(context, client, stack)

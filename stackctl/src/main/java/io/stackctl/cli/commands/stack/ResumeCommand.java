@@ -37,11 +37,11 @@ public final class ResumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            var operated = client.operations().operate(Operation.RESUME, names);
-            OperationProgress.printResult(context, operated, "Resuming", "");
+            var result = client.operations().operate(Operation.RESUME, names);
+            OperationProgress.printResult(context, result, "Resuming", "");
             return wait.detach
                     ? ExitCode.SUCCESS.number()
-                    : OperationProgress.await(context, client, wait, OperationProgress.targets(operated, "update"));
+                    : OperationProgress.await(context, client, wait, OperationProgress.targets(result, "update"));
         }
     }
 }

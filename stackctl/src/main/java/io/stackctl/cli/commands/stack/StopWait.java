@@ -35,25 +35,25 @@ final class StopWait {
         this.countdown = new Countdown(options.timeLimit());
     }
 
-    ExitCode run(Awaited stopped, Revision revision) throws ClusterException, InterruptedException {
-        var printer = options.printer(context, stopped.name());
-        try (var _ = new Interruption(() -> onInterrupt(stopped));
-                var feed = stopped.watch(client)) {
-            return await(stopped, revision, feed, printer);
+    ExitCode run(Awaited target, Revision revision) throws ClusterException, InterruptedException {
+        var printer = options.printer(context, target.name());
+        try (var _ = new Interruption(() -> onInterrupt(target));
+                var feed = target.watch(client)) {
+            return await(target, revision, feed, printer);
         } finally {
             printer.end();
         }
     }
 
-    private ExitCode await(Awaited stopped, Revision revision, StackFeed feed, ProgressPrinter printer)
+    private ExitCode await(Awaited target, Revision revision, StackFeed feed, ProgressPrinter printer)
             throws ClusterException, InterruptedException {
         var expected = new Expectation(revision, 0, true, List.of());
         while (true) {
             var timeLeft = countdown.remaining();
             if (countdown.hasExpired()) {
-                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": tasks of " + stopped.name()
+                context.printNotice("timeout after " + Durations.brief(options.timeout) + ": tasks of " + target.name()
                         + " are still running; the cluster continues to stop them. Check progress with: "
-                        + stopped.progressCommand());
+                        + target.progressCommand());
                 return ExitCode.TIMEOUT;
             }
             Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
@@ -73,7 +73,7 @@ final class StopWait {
             var remaining =
                     RemainingTasks.of(status.get(), service -> service.service().stopped());
             if (!remaining.anyReachable()) {
-                report(stopped, remaining);
+                report(target, remaining);
                 return ExitCode.SUCCESS;
             }
             var quarantine =
@@ -86,18 +86,18 @@ final class StopWait {
         }
     }
 
-    private void report(Awaited stopped, RemainingTasks remaining) {
+    private void report(Awaited target, RemainingTasks remaining) {
         if (!remaining.downNodes().isEmpty()) {
-            context.printNotice("tasks of " + stopped.name()
+            context.printNotice("tasks of " + target.name()
                     + " remain on nodes that are down, and will stop when those nodes return: "
                     + String.join(", ", remaining.downNodes()));
         }
     }
 
-    private void onInterrupt(Awaited stopped) {
+    private void onInterrupt(Awaited target) {
         context.terminal()
                 .err()
-                .println("\ninterrupted: the cluster continues to stop the tasks of " + stopped.name()
-                        + ". Check progress with: " + stopped.progressCommand());
+                .println("\ninterrupted: the cluster continues to stop the tasks of " + target.name()
+                        + ". Check progress with: " + target.progressCommand());
     }
 }

@@ -68,7 +68,7 @@ public final class JoinClusterCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private SwarmClient.Joined join(ClusterClient client) throws ClusterException {
+    private SwarmClient.JoinResult join(ClusterClient client) throws ClusterException {
         try (var _ = new PeriodicNotice(
                 context,
                 Limits.JOIN_NOTICE_DELAY,

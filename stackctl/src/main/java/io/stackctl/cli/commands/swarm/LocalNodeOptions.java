@@ -51,7 +51,7 @@ final class LocalNodeOptions {
         return !(advertise + listen + manager + ports + dataPath).isEmpty();
     }
 
-    SwarmClient.Move toRequest() {
-        return new SwarmClient.Move(advertise, listen, manager, ports, dataPath);
+    SwarmClient.LocalNodeUpdate toRequest() {
+        return new SwarmClient.LocalNodeUpdate(advertise, listen, manager, ports, dataPath);
     }
 }

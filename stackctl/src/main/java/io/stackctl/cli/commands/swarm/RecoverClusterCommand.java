@@ -44,7 +44,7 @@ public final class RecoverClusterCommand implements Callable<Integer> {
         context.printLine("Cluster " + recovered.cluster() + " recovered: current node (" + recovered.node()
                 + ") is now its only manager.");
         context.printLine("");
-        RemovedManagersNotice.printNotice(context, recovered.dropped());
+        RemovedManagersNotice.printNotice(context, recovered.removedManagers());
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, recovered.workerToken());
         context.printLine("To add a manager to this swarm, run 'stackctl swarm join-token manager' and follow the"
                 + " instructions.");

@@ -69,7 +69,7 @@ final class RepositoryRestoreOptions {
             throw CommandException.error("specify either a backup FILE or --repository LOCATION");
         }
         if (hasFile
-                && (access.specified()
+                && (access.isSpecified()
                         || !cluster.isEmpty()
                         || at.isPresent()
                         || nodes.isPresent()
@@ -85,10 +85,10 @@ final class RepositoryRestoreOptions {
         }
     }
 
-    DisasterRecoveryClient.FromRepository read(CommandContext context, PassphraseOption passphrase)
+    DisasterRecoveryClient.RepositorySource read(CommandContext context, PassphraseOption passphrase)
             throws CommandException {
         var time = SelectorOptions.time(at, context.clock().instant());
-        return new DisasterRecoveryClient.FromRepository(
+        return new DisasterRecoveryClient.RepositorySource(
                 access.read(context, location, passphrase, false),
                 cluster,
                 time,

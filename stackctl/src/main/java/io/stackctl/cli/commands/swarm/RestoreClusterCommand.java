@@ -113,7 +113,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         }
     }
 
-    private DisasterRecoveryClient.Restored restore(ClusterClient client, DisasterRecoveryClient.FromRepository source)
+    private DisasterRecoveryClient.RestoreResult restore(ClusterClient client, DisasterRecoveryClient.RepositorySource source)
             throws Exception {
         var status = client.status();
         try {
@@ -146,17 +146,17 @@ public final class RestoreClusterCommand implements Callable<Integer> {
         return CommandException.error("cannot read " + file + ": " + FileErrors.reason(failure));
     }
 
-    private void printResult(DisasterRecoveryClient.Restored restored) {
+    private void printResult(DisasterRecoveryClient.RestoreResult restored) {
         var label = restored.label();
         context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision "
                 + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
         context.printLine("Current node (" + restored.node() + ") is its only manager.");
         context.printLine("");
         if (!file.isEmpty()) {
-            RemovedManagersNotice.printNotice(context, restored.dropped());
-        } else if (!restored.dropped().isEmpty()) {
+            RemovedManagersNotice.printNotice(context, restored.removedManagers());
+        } else if (!restored.removedManagers().isEmpty()) {
             // After a test restore, these nodes still run the original cluster, so they must not be told to leave it.
-            context.printNotice("Not part of the restored cluster: " + String.join(", ", restored.dropped()));
+            context.printNotice("Not part of the restored cluster: " + String.join(", ", restored.removedManagers()));
         }
         restored.warnings().forEach(warning -> context.printNotice("warning: " + warning));
         JoinTokenCommand.printJoin(context, Node.Role.WORKER, restored.workerToken());

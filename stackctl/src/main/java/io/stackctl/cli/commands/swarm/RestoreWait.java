@@ -35,13 +35,13 @@ final class RestoreWait {
      * How long a task status from the backup is treated as stale. After that time, the task's node has either corrected
      * the status or been marked down.
      */
-    private static final Duration STATUS_REFRESH = Duration.ofMinutes(1);
+    private static final Duration STALE_STATUS_PERIOD = Duration.ofMinutes(1);
 
     private final CommandContext context;
     private final ClusterClient client;
     private final Instant takenAt;
     private final Optional<Duration> timeout;
-    private final Countdown refresh = new Countdown(Optional.of(STATUS_REFRESH));
+    private final Countdown staleStatusCountdown = new Countdown(Optional.of(STALE_STATUS_PERIOD));
     private Countdown countdown;
     private Set<String> printed = Set.of();
 
@@ -92,7 +92,7 @@ final class RestoreWait {
 
     private Optional<ExitCode> pollServices(List<BackupOverview.Restore> withoutBackup)
             throws ClusterException, InterruptedException {
-        var lost = withoutBackup.stream().map(BackupOverview.Restore::volume).collect(Collectors.toSet());
+        var lostVolumes = withoutBackup.stream().map(BackupOverview.Restore::volume).collect(Collectors.toSet());
         var lines = new ArrayList<>(
                 withoutBackup.stream().map(BackupOverview.Restore::text).toList());
         var response = client.tasks(Optional.empty(), List.of());
@@ -109,7 +109,7 @@ final class RestoreWait {
             var reason = ServiceHealth.of(service, response.nodes(), now).reason();
             lines.add("service " + service.name() + " is not running yet" + (reason.isEmpty() ? "" : ": " + reason));
             if (verdict instanceof Verdict.Failed
-                    || VolumeMount.of(service.spec()).stream().anyMatch(mount -> lost.contains(mount.name()))) {
+                    || VolumeMount.of(service.spec()).stream().anyMatch(mount -> lostVolumes.contains(mount.name()))) {
                 failed.add(service.name());
             } else {
                 waiting = true;
@@ -137,7 +137,7 @@ final class RestoreWait {
                 .toList();
         return alive.stream()
                 .allMatch(task -> task.phase() != Phase.RUNNING
-                        || ((refresh.hasExpired() || task.status().at().isAfter(takenAt))
+                        || ((staleStatusCountdown.hasExpired() || task.status().at().isAfter(takenAt))
                                 && nodes.stream()
                                         .anyMatch(node -> node.status().state() == Node.State.READY
                                                 && task.node().equals(Optional.of(node.id())))));

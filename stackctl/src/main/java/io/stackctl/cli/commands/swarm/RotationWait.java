@@ -47,7 +47,7 @@ final class RotationWait {
                 printNotice("  rotated TLS certificates:  " + cluster.nodes() + "/" + cluster.nodes() + " nodes");
                 return cluster.root();
             }
-            var progress = "  rotated TLS certificates:  " + cluster.renewed() + "/" + cluster.nodes() + " nodes"
+            var progress = "  rotated TLS certificates:  " + cluster.renewedNodes() + "/" + cluster.nodes() + " nodes"
                     + (cluster.waitingFor().isEmpty()
                             ? ""
                             : "; waiting for " + String.join(", ", cluster.waitingFor()));

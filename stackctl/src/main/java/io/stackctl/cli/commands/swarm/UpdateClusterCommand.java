@@ -144,7 +144,7 @@ public final class UpdateClusterCommand implements Callable<Integer> {
                             + "apply only to this node: pass swarm-wide options in a separate command");
         }
         try (var client = context.connect()) {
-            var address = client.swarm().move(localNode.toRequest());
+            var address = client.swarm().updateLocalNode(localNode.toRequest());
             if (!localNode.ports().isEmpty()) {
                 context.printLine("This node now routes published ports with " + localNode.ports() + ".");
             }

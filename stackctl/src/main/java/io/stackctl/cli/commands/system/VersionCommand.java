@@ -98,7 +98,7 @@ public final class VersionCommand implements Callable<Integer> {
                 System.getProperty("os.name") + "/" + System.getProperty("os.arch"));
         var build = status.map(daemonStatus -> new Build(daemonStatus.version(), daemonStatus.commit()))
                 .orElse(new Build("", ""));
-        var daemon = row("stackd", build, status.map(DaemonStatus::readsFormat).orElse(0), "", "");
+        var daemon = row("stackd", build, status.map(DaemonStatus::maxLogFormat).orElse(0), "", "");
         if (output instanceof Output.Table) {
             return Stream.of(client, daemon)
                     .limit(status.isPresent() ? 2 : 1)

@@ -60,7 +60,7 @@ public final class ExportVolumeCommand implements Callable<Integer> {
             throws CommandException, ClusterException, IOException, InterruptedException {
         try (var client = context.connect();
                 var progress = new TransferProgress(context, quiet, 0)) {
-            client.volumes().export(name, Copies.resolveNode(client, node), live, archive, progress);
+            client.volumes().export(name, VolumeCopies.resolveNode(client, node), live, archive, progress);
         }
     }
 }

@@ -41,17 +41,17 @@ public final class ForgetVolumeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         try (var client = context.connect()) {
-            var volume = Copies.findVolume(client.volumes().list(List.of(name), false), name)
-                    .orElseThrow(() -> CommandException.error(Copies.notFoundMessage(name)));
-            var copies = Copies.onNode(
+            var volume = VolumeCopies.findVolume(client.volumes().list(List.of(name), false), name)
+                    .orElseThrow(() -> CommandException.error(VolumeCopies.notFoundMessage(name)));
+            var copies = VolumeCopies.onNode(
                     volume.copies().stream().filter(VolumeState.Copy::isCurrent).toList(),
-                    Copies.resolveNode(client, node));
+                    VolumeCopies.resolveNode(client, node));
             if (copies.isEmpty()) {
                 throw CommandException.error(
                         "volume " + name + " has no current copy" + (node.isEmpty() ? "" : " on node " + node));
             }
             if (copies.size() > 1) {
-                throw CommandException.error(Copies.ambiguousMessage(name, copies));
+                throw CommandException.error(VolumeCopies.ambiguousMessage(name, copies));
             }
             if (!yes && context.terminal().inIsTerminal()) {
                 Confirmation.require(

@@ -38,14 +38,14 @@ public final class InspectVolumesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var listed = client.volumes().list(names, true);
             var found = names.stream()
-                    .flatMap(name -> Copies.findVolume(listed, name).stream())
+                    .flatMap(name -> VolumeCopies.findVolume(listed, name).stream())
                     .toList();
             context.print(options.print(found, VolumeRows::details, VolumeRows::pretty));
-            Copies.warn(context, listed);
+            VolumeCopies.printWarnings(context, listed);
             context.terminal().flush();
             var missing = names.stream()
-                    .filter(name -> Copies.findVolume(listed, name).isEmpty())
-                    .map(Copies::notFoundMessage)
+                    .filter(name -> VolumeCopies.findVolume(listed, name).isEmpty())
+                    .map(VolumeCopies::notFoundMessage)
                     .toList();
             if (!missing.isEmpty()) {
                 throw CommandException.error(String.join("\n", missing));

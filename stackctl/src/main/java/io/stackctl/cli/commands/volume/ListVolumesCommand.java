@@ -51,7 +51,7 @@ public final class ListVolumesCommand implements Callable<Integer> {
                                     .orElse("never")));
             var rows = VolumeRows.of(listed.volumes(), filters, list.namesOnly(), ages);
             context.print((ages.isEmpty() ? listing : list.listing(VolumeRows.WITH_BACKUPS)).print(rows));
-            Copies.warn(context, listed);
+            VolumeCopies.printWarnings(context, listed);
         }
         return ExitCode.SUCCESS.number();
     }

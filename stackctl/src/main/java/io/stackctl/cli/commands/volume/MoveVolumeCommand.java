@@ -55,8 +55,8 @@ public final class MoveVolumeCommand implements Callable<Integer> {
                 client.volumes()
                         .move(
                                 name,
-                                Copies.resolveNode(client, from),
-                                Copies.resolveNode(client, target),
+                                VolumeCopies.resolveNode(client, from),
+                                VolumeCopies.resolveNode(client, target),
                                 useExisting,
                                 options.toRequest(),
                                 progress);

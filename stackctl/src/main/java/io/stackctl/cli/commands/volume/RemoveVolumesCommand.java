@@ -58,18 +58,18 @@ public final class RemoveVolumesCommand implements Callable<Integer> {
         try (var client = context.connect()) {
             var listed = client.volumes().list(names, confirm);
             if (node.isEmpty()) {
-                Copies.warn(context, listed);
+                VolumeCopies.printWarnings(context, listed);
             }
-            var selected = Copies.resolveNode(client, node);
+            var selected = VolumeCopies.resolveNode(client, node);
             var removal = new VolumeRemoval(context, client);
             var errors = new ArrayList<String>();
             for (var name : names.stream().distinct().toList()) {
-                var copies = Copies.onNode(
-                        Copies.findVolume(listed, name).map(VolumeState::copies).orElse(List.of()), selected);
+                var copies = VolumeCopies.onNode(
+                        VolumeCopies.findVolume(listed, name).map(VolumeState::copies).orElse(List.of()), selected);
                 if (copies.isEmpty() && !force) {
-                    errors.add(Copies.notFoundMessage(name) + (node.isEmpty() ? "" : " on node " + node));
+                    errors.add(VolumeCopies.notFoundMessage(name) + (node.isEmpty() ? "" : " on node " + node));
                 } else if (copies.size() > 1 && !all) {
-                    errors.add(Copies.ambiguousMessage(name, copies) + ", or all with --all");
+                    errors.add(VolumeCopies.ambiguousMessage(name, copies) + ", or all with --all");
                 } else {
                     removal.add(name, copies);
                 }

@@ -29,7 +29,7 @@ public final class VolumeRemoval {
     public static VolumeRemoval ofStacks(CommandContext context, ClusterClient client, List<String> stacks)
             throws ClusterException, InterruptedException {
         var listed = client.volumes().list(List.of(), true);
-        Copies.warn(context, listed);
+        VolumeCopies.printWarnings(context, listed);
         var stackServices = new ArrayList<String>();
         for (var service : client.services(Optional.empty(), List.of()).services()) {
             if (stacks.contains(service.spec().labels().getOrDefault(Namespace.LABEL, ""))) {

@@ -82,10 +82,10 @@ class OverlapChecksTest {
     void anOlderNetworkNextToANodesSubnetIsNamedUnlessThePoolWasPlacedThere() {
         var nodes = List.of(node("m1", "10.0.1.7", "10.0.1.0/24"));
         var networks = List.of(network("old", "10.0.2.0/24"), network("new", "10.1.0.0/24"));
-        assertThat(OverlapChecks.ofNeighborhoods(nodes, networks, List.of("10.0.0.0/8")))
+        assertThat(OverlapChecks.ofNodeAddressRanges(nodes, networks, List.of("10.0.0.0/8")))
                 .extracting(finding -> finding.level() + " " + finding.text())
                 .containsExactly("WARN 10.0.0.0/16, the range around the address of m1, contains old");
-        assertThat(OverlapChecks.ofNeighborhoods(nodes, networks, List.of("10.0.2.0/23")))
+        assertThat(OverlapChecks.ofNodeAddressRanges(nodes, networks, List.of("10.0.2.0/23")))
                 .isEmpty();
     }
 

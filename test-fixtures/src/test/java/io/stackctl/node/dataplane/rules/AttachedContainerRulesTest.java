@@ -64,7 +64,7 @@ class AttachedContainerRulesTest {
         new KernelTable(hosts.program("h2", "nft", "nftables"), "test", "vx-transit", _ -> 0)
                 .apply(new NodeRules(
                         Optional.empty(),
-                        Immutable.sorted(List.<GuestNetwork>of()),
+                        Immutable.sorted(List.<EngineSubnet>of()),
                         List.of(new BridgeRules(
                                 BRIDGE, address("10.5.0.242"), false, Subnet.parse("10.5.0.240/28"), Table.empty())),
                         RESOLVER,

@@ -210,10 +210,10 @@ class IdleConnectionsTest {
                 .with(unserved, List.of());
         boolean here = host == 1;
         var targets = List.of(here ? new Target(task, 80) : new Target(transit(1), 2000));
-        var guest = new GuestNetwork(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow());
+        var guest = new EngineSubnet(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow());
         return new NodeRules(
                 Optional.of(new OverlayPaths(4789, transit(host), nodes)),
-                Immutable.sorted(here ? List.of(guest) : List.<GuestNetwork>of()),
+                Immutable.sorted(here ? List.of(guest) : List.<EngineSubnet>of()),
                 here ? List.of(new BridgeRules(BRIDGE, address("10.5.0.241"), false, services)) : List.of(),
                 0,
                 List.of(new PortRules(

@@ -116,7 +116,7 @@ class Ipv6TableTest {
 
         table.apply(new Ipv6Rules(
                 List.of(new Ipv6Bridge(SHOP, shop.subnet(), false, shop.services(), starting)),
-                idle.guests(),
+                idle.engineBridges(),
                 idle.ports(),
                 idle.tasks(),
                 idle.boundPorts()));

@@ -55,7 +55,7 @@ class NonMemberTrafficTest {
                 Optional.of(new OverlayPaths(
                         4789, address("198.19.0.1"), nodes, 4788, Immutable.sorted(List.of(ENCRYPTED, ENCRYPTED + 1)))),
                 Immutable.sorted(List.of(
-                        new GuestNetwork(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),
+                        new EngineSubnet(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),
                 List.of(new BridgeRules(BRIDGE, address("10.5.0.241"), false, Table.empty())),
                 0,
                 List.of(new PortRules("tcp", Optional.empty(), 8080, true, own, 2000, own)),

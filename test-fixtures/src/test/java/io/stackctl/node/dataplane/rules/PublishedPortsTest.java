@@ -89,7 +89,7 @@ class PublishedPortsTest {
         var all = Stream.concat(own.stream(), elsewhere.stream()).toList();
         return new NodeRules(
                 Optional.of(new OverlayPaths(4789, transit(host), nodes)),
-                Immutable.sorted(host == 3 ? List.<GuestNetwork>of() : List.of(new GuestNetwork(BRIDGE, SUBNET))),
+                Immutable.sorted(host == 3 ? List.<EngineSubnet>of() : List.of(new EngineSubnet(BRIDGE, SUBNET))),
                 host == 3
                         ? List.of()
                         : List.of(new BridgeRules(BRIDGE, address("10.5.0.24" + host), false, Table.empty())),
@@ -137,7 +137,7 @@ class PublishedPortsTest {
         var usual = rules(3);
         return new NodeRules(
                 usual.paths(),
-                usual.guests(),
+                usual.engineSubnets(),
                 usual.bridges(),
                 0,
                 List.of(new PortRules("udp", Optional.empty(), 8079, true, requested, 2001, List.of())),
@@ -207,7 +207,7 @@ class PublishedPortsTest {
                 .get(host - 1)
                 .apply(new NodeRules(
                         known.paths(),
-                        known.guests(),
+                        known.engineSubnets(),
                         known.bridges(),
                         known.resolverPort(),
                         Stream.of("tcp", "udp")
@@ -226,7 +226,7 @@ class PublishedPortsTest {
                 .get(1)
                 .apply(new NodeRules(
                         known.paths(),
-                        known.guests(),
+                        known.engineSubnets(),
                         known.bridges(),
                         known.resolverPort(),
                         List.of(
@@ -263,7 +263,7 @@ class PublishedPortsTest {
                     .get(1)
                     .apply(new NodeRules(
                             known.paths(),
-                            known.guests(),
+                            known.engineSubnets(),
                             known.bridges(),
                             known.resolverPort(),
                             known.ports(),
@@ -284,7 +284,7 @@ class PublishedPortsTest {
                 .getFirst()
                 .apply(new NodeRules(
                         known.paths(),
-                        known.guests(),
+                        known.engineSubnets(),
                         List.of(new BridgeRules(bridge.name(), bridge.gateway(), true, bridge.services())),
                         known.resolverPort(),
                         known.ports(),

@@ -64,7 +64,7 @@ class VirtualIpRulesTest {
         return new NodeRules(
                 Optional.empty(),
                 Immutable.sorted(List.of(
-                        new GuestNetwork(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),
+                        new EngineSubnet(BRIDGE, Subnet.parse("10.5.0.0/24").orElseThrow()))),
                 List.of(new BridgeRules(BRIDGE, address("10.5.0.241"), internal, services)),
                 resolver,
                 ports,
@@ -115,7 +115,7 @@ class VirtualIpRulesTest {
                 .with(SERVICE, new StartingTasks<>(List.of(address(peer)), List.of(address("10.5.0.2"))));
         return new NodeRules(
                 idle.paths(),
-                idle.guests(),
+                idle.engineSubnets(),
                 List.of(new BridgeRules(
                         BRIDGE, bridge.gateway(), false, Optional.empty(), bridge.services(), starting)),
                 0,

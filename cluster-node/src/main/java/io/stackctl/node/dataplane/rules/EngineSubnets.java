@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the networks that engines have created on this host, by their bridge names. */
-public final class GuestNetworks {
+public final class EngineSubnets {
     /** Excludes bridges created by an operator, which may be the host's uplink to other nodes. */
     private static final Pattern ENGINE_BRIDGE = Pattern.compile("docker\\d+|br-[0-9a-f]{12}");
 
@@ -28,13 +28,13 @@ public final class GuestNetworks {
     private static final Path INTERFACES = Path.of("/sys/class/net");
 
     private SortedSet<String> bridges = Collections.emptySortedSet();
-    private SortedSet<GuestNetwork> cached = Collections.emptySortedSet();
+    private SortedSet<EngineSubnet> cached = Collections.emptySortedSet();
 
     /**
      * Returns the current networks. A host can have very many interfaces, so addresses are read only when the bridge
      * names change.
      */
-    public SortedSet<GuestNetwork> current() {
+    public SortedSet<EngineSubnet> current() {
         var names = names();
         if (!names.equals(bridges)) {
             cached = find();
@@ -63,16 +63,16 @@ public final class GuestNetworks {
         return names;
     }
 
-    private static SortedSet<GuestNetwork> find() {
+    private static SortedSet<EngineSubnet> find() {
         try {
             return Immutable.sorted(NetworkInterface.networkInterfaces()
                     .filter(device -> ENGINE_BRIDGE.matcher(device.getName()).matches())
                     .flatMap(device -> device.getInterfaceAddresses().stream()
                             .flatMap(address -> subnet(address).stream())
-                            .map(subnet -> new GuestNetwork(device.getName(), subnet)))
+                            .map(subnet -> new EngineSubnet(device.getName(), subnet)))
                     .toList());
         } catch (SocketException gone) {
-            return Immutable.sorted(List.<GuestNetwork>of());
+            return Immutable.sorted(List.<EngineSubnet>of());
         }
     }
 

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.Optional;
 
 /** Selects volumes and their copies from a listing. */
-final class Copies {
+final class VolumeCopies {
     private static final int SHORT_ID_LENGTH = 12;
 
-    private Copies() {}
+    private VolumeCopies() {}
 
-    static Optional<VolumeState> findVolume(VolumeClient.Listing listed, String name) {
-        return listed.volumes().stream()
+    static Optional<VolumeState> findVolume(VolumeClient.Listing listing, String name) {
+        return listing.volumes().stream()
                 .filter(volume -> volume.name().equals(name))
                 .findFirst();
     }
@@ -24,8 +24,8 @@ final class Copies {
         return "no such volume: " + name;
     }
 
-    static void warn(CommandContext context, VolumeClient.Listing listed) {
-        listed.warnings().forEach(warning -> context.printNotice("warning: " + warning + "; it may have more volumes"));
+    static void printWarnings(CommandContext context, VolumeClient.Listing listing) {
+        listing.warnings().forEach(warning -> context.printNotice("warning: " + warning + "; it may have more volumes"));
     }
 
     /** The copies on the node with that host name, ID or ID prefix; all of them if {@code node} is empty. */

@@ -15,21 +15,21 @@ import java.util.Optional;
  * Normalizes {@code depends_on}, which is a list of names or a mapping of names to conditions. A list stays a list so
  * that Docker can read the output of {@code config}.
  */
-final class DependencyForm {
+final class DependencyNormalizer {
     private static final String KEY = "depends_on";
     private static final String CONDITION = "condition";
     private static final Map<String, Condition> CONDITIONS = Map.of(
             "service_started", Condition.STARTED,
             "service_healthy", Condition.HEALTHY,
             "service_completed_successfully", Condition.COMPLETED);
-    private static final Form ENTRY =
-            Forms.mapping(Map.of(CONDITION, Forms::text, "required", Forms::asIs, "restart", DependencyForm::restart));
+    private static final ValueNormalizer ENTRY =
+            Normalizers.mapping(Map.of(CONDITION, Normalizers::text, "required", Normalizers::asIs, "restart", DependencyNormalizer::restart));
 
-    private DependencyForm() {}
+    private DependencyNormalizer() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         if (!(value instanceof Yaml.Mapping mapping)) {
-            return Forms.texts(value, context);
+            return Normalizers.texts(value, context);
         }
         List<Yaml.Entry> entries = new ArrayList<>();
         for (Yaml.Entry entry : mapping.entries().values()) {
@@ -72,7 +72,7 @@ final class DependencyForm {
      * Adds a {@code service_started} dependency on {@code other}, as keys such as {@code links} imply, unless the
      * service already depends on it.
      */
-    static Yaml.Mapping withStarted(Yaml.Mapping service, String other, Span span) {
+    static Yaml.Mapping withStartedDependency(Yaml.Mapping service, String other, Span span) {
         Yaml.Mapping existing = service.get(KEY)
                 .map(declared -> (Yaml.Mapping) mapping(declared))
                 .orElseGet(() -> Trees.empty(span));
@@ -88,7 +88,7 @@ final class DependencyForm {
         }
         List<Yaml.Entry> entries = new ArrayList<>();
         for (Yaml name : names.items()) {
-            Yaml.Key key = new Yaml.Key(Forms.textOrEmpty(name), name.span());
+            Yaml.Key key = new Yaml.Key(Normalizers.textOrEmpty(name), name.span());
             entries.add(new Yaml.Entry(key, withDefaultCondition(Yaml.Mapping.of(List.of(), name.span()))));
         }
         return Yaml.Mapping.of(entries, dependencies.span());

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** The flags for the service mode and the number of replicas. */
-final class SizeFlags {
-    private SizeFlags() {}
+final class ModeFlags {
+    private ModeFlags() {}
 
     static Flag mode() {
         return single(

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /** Normalizes {@code extra_hosts} to a list of {@code name:address}. A mapping is sorted; a list keeps its order. */
-final class HostsForm {
-    private HostsForm() {}
+final class ExtraHostsNormalizer {
+    private ExtraHostsNormalizer() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         List<Yaml> hosts = new ArrayList<>();
@@ -20,7 +20,7 @@ final class HostsForm {
                         .values()
                         .forEach(entry -> address(entry.value(), context)
                                 .ifPresent(address -> hosts.add(host(entry.key().name(), address, entry.value()))));
-                hosts.sort(Comparator.comparing(Forms::textOrEmpty));
+                hosts.sort(Comparator.comparing(Normalizers::textOrEmpty));
             }
             case Yaml.Sequence sequence -> sequence.items().forEach(item -> fromText(item, hosts, context));
             case Yaml.Scalar _ -> {} // already rejected by the schema
@@ -31,9 +31,9 @@ final class HostsForm {
     /** Docker skips a key without a value, and renders a number with Go's {@code %s} mismatch syntax. */
     private static Optional<String> address(Yaml value, Context context) {
         if (context.reading() != Reading.PEER) {
-            return Optional.of(Forms.textOrEmpty(value));
+            return Optional.of(Normalizers.textOrEmpty(value));
         }
-        return Forms.print(value).map(text -> switch (((Yaml.Scalar) value).value()) {
+        return Normalizers.scalarText(value).map(text -> switch (((Yaml.Scalar) value).value()) {
             case ScalarValue.Int _ -> "%!s(int=" + text + ")";
             case ScalarValue.Real _ -> "%!s(float64=" + text + ")";
             case ScalarValue.Null _, ScalarValue.Bool _, ScalarValue.Timestamp _, ScalarValue.Text _ -> text;
@@ -41,7 +41,7 @@ final class HostsForm {
     }
 
     private static void fromText(Yaml item, List<Yaml> hosts, Context context) {
-        String text = Forms.textOrEmpty(item);
+        String text = Normalizers.textOrEmpty(item);
         int separator = text.indexOf('=') >= 0 ? text.indexOf('=') : text.indexOf(':');
         if (separator < 0) {
             context.warn(item.span(), Code.IGNORED_KEY, "this host has no address", "write `name:address`");

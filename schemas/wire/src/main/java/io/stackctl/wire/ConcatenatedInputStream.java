@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /** Concatenates streams, and has only one of them open at a time. */
-final class JoinedStreams extends InputStream {
+final class ConcatenatedInputStream extends InputStream {
     private final int count;
     private final Opener opener;
     private InputStream current = InputStream.nullInputStream();
@@ -15,7 +15,7 @@ final class JoinedStreams extends InputStream {
         InputStream open(int index) throws IOException;
     }
 
-    JoinedStreams(int count, Opener opener) {
+    ConcatenatedInputStream(int count, Opener opener) {
         this.count = count;
         this.opener = opener;
     }

@@ -18,11 +18,11 @@ import java.util.TreeMap;
  * The registry credentials for one request. Credentials sent with the request take precedence over those stored in the
  * cluster.
  */
-public final class RequestLogins {
+public final class RequestCredentials {
     private final ClusterState state;
     private final SortedMap<String, RegistryLogin> sent;
 
-    private RequestLogins(ClusterState state, SortedMap<String, RegistryLogin> sent) {
+    private RequestCredentials(ClusterState state, SortedMap<String, RegistryLogin> sent) {
         this.state = state;
         this.sent = sent;
     }
@@ -32,7 +32,7 @@ public final class RequestLogins {
      *
      * @param sent the credentials as the client sent them, by registry host
      */
-    public static RequestLogins of(ClusterState state, Map<String, String> sent) throws DecodeException {
+    public static RequestCredentials of(ClusterState state, Map<String, String> sent) throws DecodeException {
         var logins = new TreeMap<String, RegistryLogin>();
         for (var login : sent.entrySet()) {
             try {
@@ -41,7 +41,7 @@ public final class RequestLogins {
                 throw new DecodeException(String.valueOf(refused.getMessage()), refused);
             }
         }
-        return new RequestLogins(state, logins);
+        return new RequestCredentials(state, logins);
     }
 
     /** Returns the credentials for looking up the service's image. */
@@ -64,19 +64,19 @@ public final class RequestLogins {
      * Encrypts the request's credentials for storage, for the services that need them. Keyed by service name, then by
      * registry.
      */
-    public SortedMap<String, SortedMap<String, SealedLogin>> sealed(Collection<ServiceSpec> services) {
-        var sealed = new TreeMap<String, SortedMap<String, SealedLogin>>();
+    public SortedMap<String, SortedMap<String, SealedLogin>> encryptedCredentials(Collection<ServiceSpec> services) {
+        var encryptedCredentials = new TreeMap<String, SortedMap<String, SealedLogin>>();
         if (sent.isEmpty()) {
-            return sealed;
+            return encryptedCredentials;
         }
         var vault = LoginVault.of(state);
         for (var service : services) {
             var registry = ImageRegistry.of(service.container().image());
             Optional.ofNullable(sent.get(registry))
-                    .ifPresent(login -> sealed.put(
+                    .ifPresent(login -> encryptedCredentials.put(
                             service.name(),
                             new TreeMap<>(Map.of(registry, vault.seal(service.name(), registry, login)))));
         }
-        return sealed;
+        return encryptedCredentials;
     }
 }

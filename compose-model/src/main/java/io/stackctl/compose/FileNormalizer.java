@@ -10,8 +10,8 @@ import java.util.Optional;
  * Normalizes a file to the long syntax that {@code config} prints: every value has one canonical form, paths are
  * absolute, and empty values are omitted. Merging and binding work only on normalized trees.
  */
-final class Normalizer {
-    private Normalizer() {}
+final class FileNormalizer {
+    private FileNormalizer() {}
 
     static Yaml.Mapping normalize(Yaml.Mapping file, Context context) {
         List<Yaml.Entry> sections = new ArrayList<>();
@@ -31,14 +31,14 @@ final class Normalizer {
                 normalizeEntries(
                         services,
                         (_, value) ->
-                                ValueReader.asMapping(value).map(service -> ServiceForms.apply(service, context)))));
-        section(file, "networks", (key, value) -> Optional.of(ObjectForms.network(key, value, context)))
+                                ValueReader.asMapping(value).map(service -> ServiceNormalizer.apply(service, context)))));
+        section(file, "networks", (key, value) -> Optional.of(ObjectNormalizer.network(key, value, context)))
                 .ifPresent(sections::add);
-        section(file, "volumes", (key, value) -> Optional.of(ObjectForms.volume(key, value, context)))
+        section(file, "volumes", (key, value) -> Optional.of(ObjectNormalizer.volume(key, value, context)))
                 .ifPresent(sections::add);
-        section(file, "secrets", (key, value) -> Optional.of(ObjectForms.fileObject("secret", key, value, context)))
+        section(file, "secrets", (key, value) -> Optional.of(ObjectNormalizer.fileObject("secret", key, value, context)))
                 .ifPresent(sections::add);
-        section(file, "configs", (key, value) -> Optional.of(ObjectForms.fileObject("config", key, value, context)))
+        section(file, "configs", (key, value) -> Optional.of(ObjectNormalizer.fileObject("config", key, value, context)))
                 .ifPresent(sections::add);
         file.entries().values().stream()
                 .filter(entry -> entry.key().name().startsWith("x-"))
@@ -47,22 +47,22 @@ final class Normalizer {
         return context.reading() == Reading.PEER ? ObjectDefaults.fill(normalized, context.directory()) : normalized;
     }
 
-    private interface NamedForm {
+    private interface EntryNormalizer {
         Optional<Yaml.Mapping> apply(String key, Yaml value);
     }
 
-    private static Optional<Yaml.Entry> section(Yaml.Mapping file, String name, NamedForm form) {
+    private static Optional<Yaml.Entry> section(Yaml.Mapping file, String name, EntryNormalizer normalizer) {
         return file.entry(name)
-                .map(entry -> new Yaml.Entry(entry.key(), normalizeEntries(entry.value(), form)))
-                .filter(entry -> Forms.isNotEmpty(entry.value()));
+                .map(entry -> new Yaml.Entry(entry.key(), normalizeEntries(entry.value(), normalizer)))
+                .filter(entry -> Normalizers.isNotEmpty(entry.value()));
     }
 
-    private static Yaml normalizeEntries(Yaml section, NamedForm form) {
+    private static Yaml normalizeEntries(Yaml section, EntryNormalizer normalizer) {
         List<Yaml.Entry> entries = new ArrayList<>();
         ValueReader.asMapping(section)
                 .ifPresent(mapping -> mapping.entries()
                         .values()
-                        .forEach(entry -> form.apply(entry.key().name(), entry.value())
+                        .forEach(entry -> normalizer.apply(entry.key().name(), entry.value())
                                 .ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)))));
         return Yaml.Mapping.of(entries, section.span());
     }

@@ -17,12 +17,12 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Validates {@code x-backup}, which is shorthand for the service labels of {@link BackupPolicy}. The schema checks its structure. */
-public final class BackupForm {
+public final class BackupExtension {
     public static final String KEY = "x-backup";
 
     private final Diagnostics.Collector diagnostics;
 
-    private BackupForm(Diagnostics.Collector diagnostics) {
+    private BackupExtension(Diagnostics.Collector diagnostics) {
         this.diagnostics = diagnostics;
     }
 
@@ -66,14 +66,14 @@ public final class BackupForm {
     }
 
     static void check(ComposeFile file, Diagnostics.Collector diagnostics) {
-        var form = new BackupForm(diagnostics);
+        var extension = new BackupExtension(diagnostics);
         var mounted = new HashSet<String>();
         for (var service : file.services().values()) {
             service.mounts().forEach(mount -> mount.source().ifPresent(source -> mounted.add(source.value())));
-            form.checkDump(service, owner(file, "services", service.name()));
+            extension.checkDump(service, owner(file, "services", service.name()));
         }
         file.volumes()
-                .forEach((key, volume) -> form.checkVolume(volume, owner(file, "volumes", key), mounted.contains(key)));
+                .forEach((key, volume) -> extension.checkVolume(volume, owner(file, "volumes", key), mounted.contains(key)));
     }
 
     private void checkDump(Service service, ValueReader owner) {

@@ -9,35 +9,35 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Normalizes and binds {@code build} for the {@link Reading} modes that build images. */
-final class BuildForm {
+final class BuildNormalizer {
     static final String KEY = "build";
 
-    private static final Map<String, Form> KEYS = Map.ofEntries(
-            entry("additional_contexts", BuildForm::contexts),
-            entry("args", BuildForm::arguments),
-            entry("cache_from", Forms::texts),
-            entry("cache_to", Forms::texts),
-            entry("context", BuildForm::context),
-            entry("dockerfile", Forms::text),
-            entry("dockerfile_inline", Forms::text),
-            entry("extra_hosts", HostsForm::apply),
-            entry("labels", Forms::pairs),
-            entry("network", Forms::text),
-            entry("no_cache", Forms::asIs),
-            entry("platforms", Forms::texts),
-            entry("pull", Forms::asIs),
-            entry("secrets", Forms.list(ServiceForms::fileReference)),
-            entry("shm_size", Forms::size),
-            entry("ssh", BuildForm::ssh),
-            entry("tags", Forms::texts),
-            entry("target", Forms::text));
+    private static final Map<String, ValueNormalizer> KEYS = Map.ofEntries(
+            entry("additional_contexts", BuildNormalizer::contexts),
+            entry("args", BuildNormalizer::arguments),
+            entry("cache_from", Normalizers::texts),
+            entry("cache_to", Normalizers::texts),
+            entry("context", BuildNormalizer::context),
+            entry("dockerfile", Normalizers::text),
+            entry("dockerfile_inline", Normalizers::text),
+            entry("extra_hosts", ExtraHostsNormalizer::apply),
+            entry("labels", Normalizers::pairs),
+            entry("network", Normalizers::text),
+            entry("no_cache", Normalizers::asIs),
+            entry("platforms", Normalizers::texts),
+            entry("pull", Normalizers::asIs),
+            entry("secrets", Normalizers.list(ServiceNormalizer::fileReference)),
+            entry("shm_size", Normalizers::size),
+            entry("ssh", BuildNormalizer::ssh),
+            entry("tags", Normalizers::texts),
+            entry("target", Normalizers::text));
 
-    private BuildForm() {}
+    private BuildNormalizer() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         Yaml.Mapping declared = ValueReader.asMapping(value)
                 .orElseGet(() -> Trees.empty(value.span()).with("context", value));
-        return Optional.of(Forms.apply(declared, KEYS, context));
+        return Optional.of(Normalizers.apply(declared, KEYS, context));
     }
 
     /** Fills in the default context. This runs after merging, so that it does not override an earlier file's. */
@@ -53,14 +53,14 @@ final class BuildForm {
     }
 
     private static Optional<Yaml> context(Yaml value, Context context) {
-        return Forms.print(value).map(path -> Yaml.Scalar.text(location(path, context), value.span()));
+        return Normalizers.scalarText(value).map(path -> Yaml.Scalar.text(location(path, context), value.span()));
     }
 
     private static Optional<Yaml> contexts(Yaml value, Context context) {
-        return Forms.pairs(value, context)
+        return Normalizers.pairs(value, context)
                 .flatMap(ValueReader::asMapping)
                 .map(pairs -> Trees.mapValues(pairs, entry -> {
-                    String text = Forms.textOrEmpty(entry.value());
+                    String text = Normalizers.textOrEmpty(entry.value());
                     return text.startsWith(Build.SERVICE_CONTEXT)
                             ? entry.value()
                             : Yaml.Scalar.text(
@@ -69,26 +69,26 @@ final class BuildForm {
     }
 
     private static String location(String text, Context context) {
-        return Build.isRemote(text) ? text : context.local(text);
+        return Build.isRemote(text) ? text : context.absoluteWithHome(text);
     }
 
     /** An argument without a value takes it from the environment, and is omitted if it is not set there. */
     private static Optional<Yaml> arguments(Yaml value, Context context) {
-        return EnvironmentForm.unresolved(value, context)
+        return EnvironmentNormalizer.toMapping(value, context)
                 .flatMap(ValueReader::asMapping)
-                .map(arguments -> EnvironmentForm.withInheritedValues(arguments, context));
+                .map(arguments -> EnvironmentNormalizer.withInheritedValues(arguments, context));
     }
 
     /** Returns a list of {@code default} and {@code ID=PATH}. */
     private static Optional<Yaml> ssh(Yaml value, Context context) {
-        return Forms.pairs(value, context)
+        return Normalizers.pairs(value, context)
                 .flatMap(ValueReader::asMapping)
                 .map(pairs -> new Yaml.Sequence(
                         pairs.entries().values().stream()
                                 .<Yaml>map(entry -> {
-                                    String path = Forms.textOrEmpty(entry.value());
+                                    String path = Normalizers.textOrEmpty(entry.value());
                                     String text =
-                                            entry.key().name() + (path.isEmpty() ? "" : "=" + context.local(path));
+                                            entry.key().name() + (path.isEmpty() ? "" : "=" + context.absoluteWithHome(path));
                                     return Yaml.Scalar.text(text, entry.key().span());
                                 })
                                 .toList(),

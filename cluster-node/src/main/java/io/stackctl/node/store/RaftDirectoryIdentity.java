@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The file that records a data directory's owner, format and history, as lines of name and value. */
-final class Identity {
+final class RaftDirectoryIdentity {
     private static final int FORMAT = 1;
 
     private final Path file;
@@ -20,15 +20,15 @@ final class Identity {
     private boolean opened;
     private boolean outdated;
 
-    private Identity(Path file, Peer peer) {
+    private RaftDirectoryIdentity(Path file, Peer peer) {
         this.file = file;
         this.peer = peer;
     }
 
     /** Reads the file, or creates it for this voter. */
-    static Identity of(Path file, Peer self) throws IOException, StoreException {
+    static RaftDirectoryIdentity of(Path file, Peer self) throws IOException, StoreException {
         if (!Files.exists(file)) {
-            var identity = new Identity(file, self);
+            var identity = new RaftDirectoryIdentity(file, self);
             identity.write();
             return identity;
         }
@@ -46,7 +46,7 @@ final class Identity {
             throw new StoreException("the data directory " + file.getParent() + " belongs to " + owner + ", not to "
                     + self + ": using a copied directory could let a manager vote twice");
         }
-        var identity = new Identity(file, self);
+        var identity = new RaftDirectoryIdentity(file, self);
         identity.opened = lines.getOrDefault("opened", "").equals("yes");
         identity.outdated = lines.getOrDefault("overtaken", "").equals("yes");
         for (var other : lines.getOrDefault("given-up", "").split(" ", -1)) {

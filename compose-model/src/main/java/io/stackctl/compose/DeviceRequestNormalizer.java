@@ -11,30 +11,30 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** Normalizes and binds the keys that ask the engine for devices: {@code gpus}, reservations and CDI names. */
-final class DeviceRequestForm {
+final class DeviceRequestNormalizer {
     private static final String ALL = "all";
     private static final String CAPABILITIES = "capabilities";
 
-    private static final Map<String, Form> KEYS = Map.of(
+    private static final Map<String, ValueNormalizer> KEYS = Map.of(
             CAPABILITIES,
-            Forms::texts,
+            Normalizers::texts,
             "count",
-            DeviceRequestForm::count,
+            DeviceRequestNormalizer::count,
             "device_ids",
-            Forms::texts,
+            Normalizers::texts,
             "driver",
-            Forms::text,
+            Normalizers::text,
             "options",
-            Forms::pairs);
+            Normalizers::pairs);
 
-    private DeviceRequestForm() {}
+    private DeviceRequestNormalizer() {}
 
     /** {@code all}, or a list of requests. */
     static Optional<Yaml> gpus(Yaml value, Context context) {
         if (value instanceof Yaml.Sequence) {
-            return Forms.list(DeviceRequestForm::request).apply(value, context);
+            return Normalizers.list(DeviceRequestNormalizer::request).apply(value, context);
         }
-        if (!Forms.textOrEmpty(value).equals(ALL)) {
+        if (!Normalizers.textOrEmpty(value).equals(ALL)) {
             return context.refuse(
                     value.span(),
                     Code.INVALID_VALUE,
@@ -59,7 +59,7 @@ final class DeviceRequestForm {
 
     private static Optional<Yaml> request(Yaml value, Context context) {
         Optional<Yaml.Mapping> request =
-                ValueReader.asMapping(value).map(mapping -> Forms.apply(mapping, KEYS, context));
+                ValueReader.asMapping(value).map(mapping -> Normalizers.apply(mapping, KEYS, context));
         if (request.map(ValueReader::of)
                 .filter(reader -> reader.has("count") && reader.has("device_ids"))
                 .isPresent()) {
@@ -73,7 +73,7 @@ final class DeviceRequestForm {
     }
 
     private static Optional<Yaml> count(Yaml value, Context context) {
-        String text = Forms.textOrEmpty(value);
+        String text = Normalizers.textOrEmpty(value);
         if (text.equalsIgnoreCase(ALL) || text.equals("-1")) {
             return Optional.of(Yaml.Scalar.text(ALL, value.span()));
         }
@@ -100,7 +100,7 @@ final class DeviceRequestForm {
                 .forEach(request -> requests.add(bind(request, List.of())));
         service.mappings("gpus").forEach(request -> requests.add(bind(request, List.of("gpu"))));
         List<String> cdiNames = service.texts("devices").stream()
-                .filter(DeviceRequestForm::isCdi)
+                .filter(DeviceRequestNormalizer::isCdi)
                 .toList();
         if (!cdiNames.isEmpty()) {
             requests.add(new DeviceRequest("cdi", 0, cdiNames, List.of(), new TreeMap<>()));

@@ -16,21 +16,21 @@ import java.util.function.Function;
  * later definitions win. A variable with no value or an empty value takes its value from the CLI's environment, if it
  * is set there.
  */
-final class EnvironmentForm {
-    private EnvironmentForm() {}
+final class EnvironmentNormalizer {
+    private EnvironmentNormalizer() {}
 
     /** Accepts {@code k: v} or a list of {@code k=v}. A key without a value maps to null. */
-    static Optional<Yaml> unresolved(Yaml value, Context context) {
+    static Optional<Yaml> toMapping(Yaml value, Context context) {
         SequencedMap<String, Yaml.Entry> variables = new LinkedHashMap<>();
         switch (value) {
             case Yaml.Mapping mapping ->
                 mapping.entries()
                         .values()
                         .forEach(entry -> put(
-                                variables, entry.key().name(), Forms.print(entry.value()), entry.key(), entry.value()));
+                                variables, entry.key().name(), Normalizers.scalarText(entry.value()), entry.key(), entry.value()));
             case Yaml.Sequence sequence ->
                 sequence.items().forEach(item -> {
-                    String text = Forms.textOrEmpty(item);
+                    String text = Normalizers.textOrEmpty(item);
                     int separator = text.indexOf('=');
                     String name = separator < 0 ? text : text.substring(0, separator);
                     Optional<String> assigned =
@@ -45,14 +45,14 @@ final class EnvironmentForm {
     /** Paths, or mappings of {@code path}, {@code required} and {@code format}. */
     static Optional<Yaml> files(Yaml value, Context context) {
         if (!(value instanceof Yaml.Sequence sequence)) {
-            return Forms.texts(value, context);
+            return Normalizers.texts(value, context);
         }
         List<Yaml> files = new ArrayList<>();
         for (Yaml item : sequence.items()) {
             if (item instanceof Yaml.Mapping) {
                 files.add(item);
             } else {
-                Forms.print(item).ifPresent(text -> files.add(Yaml.Scalar.text(text, item.span())));
+                Normalizers.scalarText(item).ifPresent(text -> files.add(Yaml.Scalar.text(text, item.span())));
             }
         }
         return files.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(files, value.span()));
@@ -72,7 +72,7 @@ final class EnvironmentForm {
         if (variables.isEmpty()) {
             return service;
         }
-        variables.replaceAll((name, entry) -> new Yaml.Entry(entry.key(), fromClient(name, entry.value(), context)));
+        variables.replaceAll((name, entry) -> new Yaml.Entry(entry.key(), withInheritedValue(name, entry.value(), context)));
         return service.with("environment", new Yaml.Mapping(variables, reader.valueSpan("environment")));
     }
 
@@ -85,7 +85,7 @@ final class EnvironmentForm {
         return context.environment()
                 .get(name)
                 .or(() -> service.section("environment").text(name))
-                .or(() -> Optional.ofNullable(earlier.get(name)).flatMap(entry -> Forms.print(entry.value())));
+                .or(() -> Optional.ofNullable(earlier.get(name)).flatMap(entry -> Normalizers.scalarText(entry.value())));
     }
 
     /**
@@ -93,8 +93,8 @@ final class EnvironmentForm {
      * value stays empty in Compose, but docker stack fills it from the process environment, and deployed files rely on
      * that. Neither fills an empty value from {@code .env}.
      */
-    private static Yaml fromClient(String name, Yaml value, Context context) {
-        Optional<String> written = Forms.print(value);
+    private static Yaml withInheritedValue(String name, Yaml value, Context context) {
+        Optional<String> written = Normalizers.scalarText(value);
         if (!written.orElse("").isEmpty() || (written.isPresent() && context.reading() == Reading.PROJECT)) {
             return value;
         }
@@ -117,7 +117,7 @@ final class EnvironmentForm {
         List<Yaml.Entry> entries = new ArrayList<>();
         variables
                 .entries()
-                .forEach((name, entry) -> Forms.print(entry.value())
+                .forEach((name, entry) -> Normalizers.scalarText(entry.value())
                         .or(() -> context.environment().get(name))
                         .ifPresent(value -> entries.add(new Yaml.Entry(
                                 entry.key(),
@@ -129,7 +129,7 @@ final class EnvironmentForm {
     static List<Yaml.Entry> readFile(
             Yaml origin, String kind, Function<String, Optional<String>> variables, Context context) {
         Optional<ValueReader> longForm = ValueReader.asMapping(origin).map(ValueReader::of);
-        String written = longForm.flatMap(file -> file.text("path")).orElseGet(() -> Forms.textOrEmpty(origin));
+        String written = longForm.flatMap(file -> file.text("path")).orElseGet(() -> Normalizers.textOrEmpty(origin));
         boolean required =
                 longForm.flatMap(file -> file.optionalFlag("required")).orElse(true);
         boolean dotEnvSyntax = longForm.filter(file -> !file.has("format")).isPresent();
@@ -145,14 +145,14 @@ final class EnvironmentForm {
             case Files.Content.Found found ->
                 switch (EnvFile.parse(found.bytes())) {
                     case EnvFile.Invalid(var line, var reason) -> {
-                        boolean longFormReads = longForm.isEmpty()
+                        boolean validInLongForm = longForm.isEmpty()
                                 && context.reading() != Reading.PEER
                                 && EnvFileComparison.composeAccepts(found.bytes(), variables);
                         context.refuse(
                                 origin.span(),
                                 Code.INVALID_ENV_FILE,
                                 path + ":" + line + ": " + reason,
-                                longFormReads
+                                validInLongForm
                                         ? "write `- path: " + written + "` to read the file as docker compose does"
                                         : "fix this line of the file");
                         yield List.of();
@@ -175,7 +175,7 @@ final class EnvironmentForm {
             Function<String, Optional<String>> variables,
             Context context) {
         DotEnv.Parsed parsed = DotEnv.parse(0, path, found.bytes(), variables);
-        parsed.notes()
+        parsed.problems()
                 .forEach(note -> context.diagnostics()
                         .add(Diagnostic.at(origin.span(), note.code(), path + ":" + note.line() + ": " + note.message())
                                 .withLabel(note.label())));

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Normalizes {@code ports} to long syntax. */
-final class PortForms {
+final class PortNormalizer {
     /** The key for how long connections are held while no task is serving. */
     static final String PARK = "x-park";
 
@@ -18,30 +18,30 @@ final class PortForms {
 
     static final String PROXY_PROTOCOL = "proxy_protocol";
 
-    private static final Form LONG_SYNTAX = Forms.mapping(Map.of(
+    private static final ValueNormalizer LONG_SYNTAX = Normalizers.mapping(Map.of(
             "app_protocol",
-            new Forms.ProjectOnly(Forms::text),
+            new Normalizers.ProjectOnly(Normalizers::text),
             "name",
-            new Forms.ProjectOnly(Forms::text),
+            new Normalizers.ProjectOnly(Normalizers::text),
             "host_ip",
-            Forms::text,
+            Normalizers::text,
             "mode",
-            Forms::text,
+            Normalizers::text,
             "protocol",
-            Forms::text,
+            Normalizers::text,
             "published",
-            PortForms::published,
+            PortNormalizer::published,
             "target",
-            Forms::nonZeroNumber,
+            Normalizers::nonZeroNumber,
             PARK,
-            Forms::duration,
+            Normalizers::duration,
             PUBLISH,
-            Forms.group(Map.of(PROXY_PROTOCOL, Forms::text))));
+            Normalizers.nonEmptyMapping(Map.of(PROXY_PROTOCOL, Normalizers::text))));
 
     /** The key of the address to listen on. */
     static final String ADDRESS = "host_ip";
 
-    private PortForms() {}
+    private PortNormalizer() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         List<Yaml> ports = new ArrayList<>();
@@ -75,7 +75,7 @@ final class PortForms {
     /** Accepts a number or, as the Compose Specification allows, a numeric string. */
     private static Optional<Yaml> published(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar) || !(scalar.value() instanceof ScalarValue.Text(var text))) {
-            return Forms.nonZeroNumber(value, context);
+            return Normalizers.nonZeroNumber(value, context);
         }
         if (context.reading() == Reading.PROJECT && text.matches("([0-9]{1,5}-[0-9]{1,5})?")) {
             // Compose publishes any one free port of a range, or any port at all for an empty string.

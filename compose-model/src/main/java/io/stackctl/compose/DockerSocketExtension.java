@@ -11,16 +11,16 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Validates {@code x-docker-socket}, which is shorthand for the container label {@link DockerSocket#LABEL}. */
-final class DockerSocketForm {
+final class DockerSocketExtension {
     static final String KEY = "x-docker-socket";
 
     private static final List<String> VALUES = List.of(DockerSocket.CLUSTER.text(), DockerSocket.ENGINE.text());
 
-    private DockerSocketForm() {}
+    private DockerSocketExtension() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         return value instanceof Yaml.Scalar
-                        && Forms.print(value).filter(VALUES::contains).isPresent()
+                        && Normalizers.scalarText(value).filter(VALUES::contains).isPresent()
                 ? Optional.of(value)
                 : context.refuse(
                         value.span(),

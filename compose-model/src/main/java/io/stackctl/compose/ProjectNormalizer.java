@@ -12,34 +12,34 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
 /** The service keys that are normalized differently for {@link Reading#PROJECT}. */
-final class ProjectForms {
-    private static final Map<String, Form> KEYS = Map.ofEntries(
+final class ProjectNormalizer {
+    private static final Map<String, ValueNormalizer> KEYS = Map.ofEntries(
             entry("command", (value, context) -> commandOrElse(value, context, List.of())),
             // One empty argument is how the engine is told to drop the image's entrypoint.
             entry(
                     "entrypoint",
                     (value, context) -> commandOrElse(value, context, List.of(Yaml.Scalar.text("", value.span())))),
-            entry("cpu_quota", Forms::asIs),
-            entry("cpu_shares", Forms::asIs),
-            entry("cpuset", Forms::asIs),
-            entry("env_file", ProjectForms::envFiles),
-            entry("gpus", DeviceRequestForm::gpus),
+            entry("cpu_quota", Normalizers::asIs),
+            entry("cpu_shares", Normalizers::asIs),
+            entry("cpuset", Normalizers::asIs),
+            entry("env_file", ProjectNormalizer::envFiles),
+            entry("gpus", DeviceRequestNormalizer::gpus),
             entry(
                     "label_file",
-                    (value, context) -> Forms.texts(value, context)
-                            .flatMap(paths -> Forms.list(ProjectForms::path).apply(paths, context))),
-            entry("memswap_limit", Forms::asIs),
-            entry("post_start", Forms.list(HookForm::inContainer)),
-            entry("pre_start", Forms.list(HookForm::beforeStart)),
-            entry("pre_stop", Forms.list(HookForm::inContainer)),
-            entry("security_opt", Forms.list(ProjectForms::securityOption)),
-            entry("volumes_from", Forms::texts));
+                    (value, context) -> Normalizers.texts(value, context)
+                            .flatMap(paths -> Normalizers.list(ProjectNormalizer::path).apply(paths, context))),
+            entry("memswap_limit", Normalizers::asIs),
+            entry("post_start", Normalizers.list(HookNormalizer::inContainer)),
+            entry("pre_start", Normalizers.list(HookNormalizer::beforeStart)),
+            entry("pre_stop", Normalizers.list(HookNormalizer::inContainer)),
+            entry("security_opt", Normalizers.list(ProjectNormalizer::securityOption)),
+            entry("volumes_from", Normalizers::texts));
 
-    private ProjectForms() {}
+    private ProjectNormalizer() {}
 
     /** Returns the normalizers for a stack, overridden by those for a project. */
-    static Map<String, Form> overlay(Map<String, Form> stackForms) {
-        Map<String, Form> keys = new HashMap<>(stackForms);
+    static Map<String, ValueNormalizer> overlay(Map<String, ValueNormalizer> stackNormalizers) {
+        Map<String, ValueNormalizer> keys = new HashMap<>(stackNormalizers);
         keys.putAll(KEYS);
         return Map.copyOf(keys);
     }
@@ -47,7 +47,7 @@ final class ProjectForms {
     /** An empty command is kept, because it overrides an earlier file or the image. Only null means the default. */
     private static Optional<Yaml> commandOrElse(Yaml value, Context context, List<Yaml> ifEmpty) {
         boolean isNull = value instanceof Yaml.Scalar scalar && scalar.isNull();
-        return Forms.command(value, context)
+        return Normalizers.command(value, context)
                 .or(() -> Optional.of(new Yaml.Sequence(isNull ? List.of() : ifEmpty, value.span())));
     }
 
@@ -56,32 +56,32 @@ final class ProjectForms {
      * declares it.
      */
     private static Optional<Yaml> envFiles(Yaml value, Context context) {
-        Form file = (item, _) -> {
+        ValueNormalizer file = (item, _) -> {
             Yaml.Mapping longForm = ValueReader.asMapping(item)
                     .orElseGet(() -> Trees.empty(item.span()).with("path", item));
             return longForm.get("path")
                     .flatMap(declared -> path(declared, context))
                     .map(path -> longForm.with("path", path));
         };
-        return EnvironmentForm.files(value, context)
-                .flatMap(files -> Forms.list(file).apply(files, context));
+        return EnvironmentNormalizer.files(value, context)
+                .flatMap(files -> Normalizers.list(file).apply(files, context));
     }
 
     private static Optional<Yaml> path(Yaml value, Context context) {
-        return Forms.print(value).map(path -> Yaml.Scalar.text(context.local(path), value.span()));
+        return Normalizers.scalarText(value).map(path -> Yaml.Scalar.text(context.absoluteWithHome(path), value.span()));
     }
 
     /** The engine takes the content of a seccomp profile, so the file is read here, on the CLI's host. */
     private static Optional<Yaml> securityOption(Yaml value, Context context) {
-        String[] parts = Forms.textOrEmpty(value).split("[:=]", 2);
+        String[] parts = Normalizers.textOrEmpty(value).split("[:=]", 2);
         if (parts.length < 2
                 || !parts[0].equals("seccomp")
                 || parts[1].startsWith("{")
                 || List.of("unconfined", "builtin").contains(parts[1])) {
-            return Forms.text(value, context);
+            return Normalizers.text(value, context);
         }
         String problem = "cannot read the seccomp profile `" + parts[1] + "`";
-        return switch (context.files().read(context.local(parts[1]))) {
+        return switch (context.files().read(context.absoluteWithHome(parts[1]))) {
             case Files.Content.Failed(var reason) ->
                 context.refuse(value.span(), Code.UNREADABLE_FILE, problem, reason);
             case Files.Content.Found found -> {

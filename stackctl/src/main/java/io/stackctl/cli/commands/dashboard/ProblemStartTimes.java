@@ -8,7 +8,7 @@ import java.util.Map;
  * Keeps the start time of each problem fixed while the problem lasts. The times in the cluster state move forward when
  * a node is edited or a failed task leaves the task history.
  */
-final class ProblemStarts {
+final class ProblemStartTimes {
     private Map<String, Instant> previous = new HashMap<>();
     private Map<String, Instant> current = new HashMap<>();
 

@@ -8,6 +8,6 @@ import java.util.Optional;
  * that the value is omitted, as {@code false}, {@code ""} and {@code []} are.
  */
 @FunctionalInterface
-interface Form {
+interface ValueNormalizer {
     Optional<Yaml> apply(Yaml value, Context context);
 }

@@ -10,22 +10,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Normalizes and binds {@code pre_start}, {@code post_start} and {@code pre_stop}. */
-final class HookForm {
+final class HookNormalizer {
     static final String PRE_START = "pre_start";
 
-    private static final Map<String, Form> IN_CONTAINER = Map.of(
-            "command", Forms::command,
-            "environment", HookForm::environment,
-            "privileged", Forms::flag,
-            "user", Forms::text,
-            "working_dir", Forms::text);
+    private static final Map<String, ValueNormalizer> IN_CONTAINER = Map.of(
+            "command", Normalizers::command,
+            "environment", HookNormalizer::environment,
+            "privileged", Normalizers::flag,
+            "user", Normalizers::text,
+            "working_dir", Normalizers::text);
 
-    private HookForm() {}
+    private HookNormalizer() {}
 
     /** A hook that runs in the service's container. */
     static Optional<Yaml> inContainer(Yaml value, Context context) {
         Optional<Yaml.Mapping> hook =
-                ValueReader.asMapping(value).map(mapping -> Forms.apply(mapping, IN_CONTAINER, context));
+                ValueReader.asMapping(value).map(mapping -> Normalizers.apply(mapping, IN_CONTAINER, context));
         if (hook.filter(found -> found.get("command").isEmpty()).isPresent()) {
             return context.refuse(value.span(), Code.INVALID_COMMAND, "this hook has no command", "add `command:`");
         }
@@ -34,10 +34,10 @@ final class HookForm {
 
     /** A hook that runs in a container of its own. */
     static Optional<Yaml> beforeStart(Yaml value, Context context) {
-        Map<String, Form> keys = new HashMap<>(IN_CONTAINER);
-        keys.put("image", Forms::text);
-        keys.put("per_replica", Forms::flag);
-        Optional<Yaml.Mapping> hook = ValueReader.asMapping(value).map(mapping -> Forms.apply(mapping, keys, context));
+        Map<String, ValueNormalizer> keys = new HashMap<>(IN_CONTAINER);
+        keys.put("image", Normalizers::text);
+        keys.put("per_replica", Normalizers::flag);
+        Optional<Yaml.Mapping> hook = ValueReader.asMapping(value).map(mapping -> Normalizers.apply(mapping, keys, context));
         if (hook.filter(found ->
                         found.get("command").isEmpty() && found.get("image").isEmpty())
                 .isPresent()) {
@@ -51,9 +51,9 @@ final class HookForm {
     }
 
     private static Optional<Yaml> environment(Yaml value, Context context) {
-        return EnvironmentForm.unresolved(value, context)
+        return EnvironmentNormalizer.toMapping(value, context)
                 .flatMap(ValueReader::asMapping)
-                .map(variables -> EnvironmentForm.withInheritedValues(variables, context));
+                .map(variables -> EnvironmentNormalizer.withInheritedValues(variables, context));
     }
 
     static Hooks bind(ValueReader service) {

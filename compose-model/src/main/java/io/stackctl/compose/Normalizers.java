@@ -16,14 +16,14 @@ import java.util.OptionalLong;
 import java.util.SequencedMap;
 
 /** Normalizers for scalars, lists and mappings, from which the normalizers for sections are built. */
-final class Forms {
+final class Normalizers {
     private static final BigInteger MAX_INTEGER = BigInteger.valueOf(Long.MAX_VALUE);
 
-    private Forms() {}
+    private Normalizers() {}
 
     /** A string; omitted if empty. */
     static Optional<Yaml> text(Yaml value, Context context) {
-        return print(value).filter(text -> !text.isEmpty()).map(text -> Yaml.Scalar.text(text, value.span()));
+        return scalarText(value).filter(text -> !text.isEmpty()).map(text -> Yaml.Scalar.text(text, value.span()));
     }
 
     /** A boolean; omitted if {@code false}, except in a project, where it overrides an earlier file. */
@@ -104,18 +104,18 @@ final class Forms {
     }
 
     /** Wraps the normalizer of a key that is supported only for {@link Reading#PROJECT}. */
-    record ProjectOnly(Form form) implements Form {
+    record ProjectOnly(ValueNormalizer normalizer) implements ValueNormalizer {
         @Override
         public Optional<Yaml> apply(Yaml value, Context context) {
-            return form.apply(value, context);
+            return normalizer.apply(value, context);
         }
     }
 
     /** Wraps the normalizer of a key that Docker silently drops. */
-    static Form stackctlOnly(Form form) {
+    static ValueNormalizer stackctlOnly(ValueNormalizer normalizer) {
         return (value, context) -> {
             if (context.reading() != Reading.PEER) {
-                return form.apply(value, context);
+                return normalizer.apply(value, context);
             }
             context.warn(value.span(), Code.IGNORED_KEY, "this value is not supported here", "it is ignored");
             return Optional.empty();
@@ -130,7 +130,7 @@ final class Forms {
             case Yaml.Mapping _ -> List.<Yaml>of();
         };
         List<Yaml> texts = new ArrayList<>();
-        items.forEach(item -> print(item).ifPresent(text -> texts.add(Yaml.Scalar.text(text, item.span()))));
+        items.forEach(item -> scalarText(item).ifPresent(text -> texts.add(Yaml.Scalar.text(text, item.span()))));
         return texts.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(texts, value.span()));
     }
 
@@ -162,7 +162,7 @@ final class Forms {
                         .forEach(entry -> put(
                                 pairs,
                                 entry.key(),
-                                print(entry.value()).orElse(""),
+                                scalarText(entry.value()).orElse(""),
                                 entry.value().span()));
             case Yaml.Sequence sequence ->
                 sequence.items().forEach(item -> {
@@ -181,20 +181,20 @@ final class Forms {
     }
 
     /** A mapping of known keys; kept even if empty. */
-    static Form mapping(Map<String, Form> keys) {
+    static ValueNormalizer mapping(Map<String, ValueNormalizer> keys) {
         return (value, context) ->
                 value instanceof Yaml.Mapping mapping ? Optional.of(apply(mapping, keys, context)) : Optional.empty();
     }
 
     /** A mapping of known keys; omitted if empty. */
-    static Form group(Map<String, Form> keys) {
+    static ValueNormalizer nonEmptyMapping(Map<String, ValueNormalizer> keys) {
         return (value, context) -> value instanceof Yaml.Mapping mapping
-                ? Optional.<Yaml>of(apply(mapping, keys, context)).filter(Forms::isNotEmpty)
+                ? Optional.<Yaml>of(apply(mapping, keys, context)).filter(Normalizers::isNotEmpty)
                 : Optional.empty();
     }
 
     /** A list whose items are normalized by {@code item}; omitted if empty. */
-    static Form list(Form item) {
+    static ValueNormalizer list(ValueNormalizer item) {
         return (value, context) -> {
             if (!(value instanceof Yaml.Sequence sequence)) {
                 return Optional.empty();
@@ -206,12 +206,12 @@ final class Forms {
     }
 
     /** Normalizes the known keys and drops the others, with a warning unless they are extension fields. */
-    static Yaml.Mapping apply(Yaml.Mapping mapping, Map<String, Form> keys, Context context) {
+    static Yaml.Mapping apply(Yaml.Mapping mapping, Map<String, ValueNormalizer> keys, Context context) {
         List<Yaml.Entry> entries = new ArrayList<>();
         mapping.entries().forEach((key, entry) -> {
-            Form form = keys.get(key);
-            if (form != null && (!(form instanceof ProjectOnly) || context.reading() == Reading.PROJECT)) {
-                form.apply(entry.value(), context).ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
+            ValueNormalizer normalizer = keys.get(key);
+            if (normalizer != null && (!(normalizer instanceof ProjectOnly) || context.reading() == Reading.PROJECT)) {
+                normalizer.apply(entry.value(), context).ifPresent(value -> entries.add(new Yaml.Entry(entry.key(), value)));
             } else if (!key.startsWith("x-")) {
                 context.warn(
                         entry.key().span(), Code.IGNORED_KEY, "`" + key + "` is not supported here", "it is ignored");
@@ -225,14 +225,14 @@ final class Forms {
     }
 
     /** Returns the value as a string, or empty for null and collections. */
-    static Optional<String> print(Yaml value) {
+    static Optional<String> scalarText(Yaml value) {
         return value instanceof Yaml.Scalar scalar && !scalar.isNull()
                 ? Optional.of(scalar.value().print())
                 : Optional.empty();
     }
 
     static String textOrEmpty(Yaml value) {
-        return print(value).orElse("");
+        return scalarText(value).orElse("");
     }
 
     static Optional<BigInteger> integer(Yaml value, Context context) {

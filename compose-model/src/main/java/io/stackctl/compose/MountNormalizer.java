@@ -10,33 +10,33 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Normalizes a service volume to long syntax and makes host paths absolute. */
-final class MountForms {
+final class MountNormalizer {
     private static final String CREATE_HOST_PATH = "create_host_path";
-    private static final Form LONG_SYNTAX = Forms.mapping(Map.of(
+    private static final ValueNormalizer LONG_SYNTAX = Normalizers.mapping(Map.of(
             "type",
-            Forms::text,
+            Normalizers::text,
             "source",
-            Forms::text,
+            Normalizers::text,
             "target",
-            Forms::text,
+            Normalizers::text,
             "read_only",
-            Forms::flag,
+            Normalizers::flag,
             "consistency",
-            Forms::text,
+            Normalizers::text,
             "bind",
-            Forms.mapping(Map.of(
-                    "propagation", Forms::text, CREATE_HOST_PATH, Forms.stackctlOnly(MountForms::createHostPath))),
+            Normalizers.mapping(Map.of(
+                    "propagation", Normalizers::text, CREATE_HOST_PATH, Normalizers.stackctlOnly(MountNormalizer::createHostPath))),
             "x-bind",
-            Forms::text,
+            Normalizers::text,
             "x-owner",
-            MountForms::owner,
+            MountNormalizer::owner,
             "volume",
-            Forms.mapping(
-                    Map.of("nocopy", Forms::flag, "subpath", Forms::text, "labels", Forms.stackctlOnly(Forms::pairs))),
+            Normalizers.mapping(
+                    Map.of("nocopy", Normalizers::flag, "subpath", Normalizers::text, "labels", Normalizers.stackctlOnly(Normalizers::pairs))),
             "tmpfs",
-            Forms.mapping(Map.of("size", Forms::bytes, "mode", Forms.stackctlOnly(ServiceForms::mode)))));
+            Normalizers.mapping(Map.of("size", Normalizers::bytes, "mode", Normalizers.stackctlOnly(ServiceNormalizer::mode)))));
 
-    private MountForms() {}
+    private MountNormalizer() {}
 
     static Optional<Yaml> apply(Yaml value, Context context) {
         Optional<Yaml> mount =
@@ -77,12 +77,12 @@ final class MountForms {
 
     /** A project keeps {@code false}, because its default can be true. */
     private static Optional<Yaml> createHostPath(Yaml value, Context context) {
-        return context.reading() == Reading.PROJECT ? Optional.of(value) : Forms.flag(value, context);
+        return context.reading() == Reading.PROJECT ? Optional.of(value) : Normalizers.flag(value, context);
     }
 
     private static Optional<Yaml> owner(Yaml value, Context context) {
-        return Forms.textOrEmpty(value).matches("[0-9]{1,9}(:[0-9]{1,9})?")
-                ? Forms.text(value, context)
+        return Normalizers.textOrEmpty(value).matches("[0-9]{1,9}(:[0-9]{1,9})?")
+                ? Normalizers.text(value, context)
                 : context.refuse(
                         value.span(),
                         Code.INVALID_VALUE,

@@ -14,70 +14,70 @@ import java.util.stream.Stream;
 /**
  * Normalizes top-level networks, volumes, secrets and configs, without filling in defaults; see {@link ObjectDefaults}.
  */
-final class ObjectForms {
+final class ObjectNormalizer {
     private static final ComposeVersion VOLUME_NAME_SINCE = new ComposeVersion(4);
     private static final ComposeVersion OBJECT_NAME_SINCE = new ComposeVersion(5);
 
-    private static final Map<String, Form> POOL =
-            Map.of("gateway", Forms::text, "ip_range", Forms::text, "subnet", Forms::text);
+    private static final Map<String, ValueNormalizer> POOL =
+            Map.of("gateway", Normalizers::text, "ip_range", Normalizers::text, "subnet", Normalizers::text);
 
-    private static final Form IPAM =
-            Forms.group(Map.of("config", Forms.list(Forms.mapping(POOL)), "driver", Forms::text));
+    private static final ValueNormalizer IPAM =
+            Normalizers.nonEmptyMapping(Map.of("config", Normalizers.list(Normalizers.mapping(POOL)), "driver", Normalizers::text));
 
-    private static final Map<String, Form> NETWORK = Map.ofEntries(
-            entry("attachable", Forms::flag),
-            entry("driver", Forms::text),
-            entry("driver_opts", Forms::pairs),
-            entry("enable_ipv6", Forms::flag),
-            entry("external", Forms::asIs),
-            entry("internal", Forms::flag),
+    private static final Map<String, ValueNormalizer> NETWORK = Map.ofEntries(
+            entry("attachable", Normalizers::flag),
+            entry("driver", Normalizers::text),
+            entry("driver_opts", Normalizers::pairs),
+            entry("enable_ipv6", Normalizers::flag),
+            entry("external", Normalizers::asIs),
+            entry("internal", Normalizers::flag),
             entry("ipam", IPAM),
-            entry("labels", Forms::pairs),
-            entry("name", Forms::text));
+            entry("labels", Normalizers::pairs),
+            entry("name", Normalizers::text));
 
-    private static final Map<String, Form> VOLUME = Map.ofEntries(
-            entry("driver", Forms::text),
-            entry("driver_opts", Forms::pairs),
-            entry("external", Forms::asIs),
-            entry("labels", Forms::pairs),
-            entry("name", Forms::text));
+    private static final Map<String, ValueNormalizer> VOLUME = Map.ofEntries(
+            entry("driver", Normalizers::text),
+            entry("driver_opts", Normalizers::pairs),
+            entry("external", Normalizers::asIs),
+            entry("labels", Normalizers::pairs),
+            entry("name", Normalizers::text));
 
-    private static final Map<String, Form> FILE_OBJECT = Map.ofEntries(
-            entry("driver", Forms::text),
-            entry("driver_opts", Forms::pairs),
-            entry("content", Forms::text),
-            entry("environment", Forms::text),
-            entry("external", Forms::asIs),
-            entry("file", Forms::text),
-            entry("labels", Forms::pairs),
-            entry("name", Forms::text),
-            entry("template_driver", Forms::text));
+    private static final Map<String, ValueNormalizer> FILE_OBJECT = Map.ofEntries(
+            entry("driver", Normalizers::text),
+            entry("driver_opts", Normalizers::pairs),
+            entry("content", Normalizers::text),
+            entry("environment", Normalizers::text),
+            entry("external", Normalizers::asIs),
+            entry("file", Normalizers::text),
+            entry("labels", Normalizers::pairs),
+            entry("name", Normalizers::text),
+            entry("template_driver", Normalizers::text));
 
-    private static final Map<String, Form> EXTERNAL = Map.of("name", Forms::text);
+    private static final Map<String, ValueNormalizer> EXTERNAL = Map.of("name", Normalizers::text);
 
     static final String DISPOSABLE = "x-disposable";
 
     private static final String CLUSTER_SPEC = "x-cluster-spec";
-    private static final Form TOPOLOGIES = Forms.list(Forms.mapping(Map.of("segments", Forms::pairs)));
-    private static final Map<String, Form> CLUSTER_SPEC_PARTS = Map.of(
-            "capacity_range", Forms.mapping(Map.of("required_bytes", Forms::size, "limit_bytes", Forms::size)),
-            "accessibility_requirements", Forms.mapping(Map.of("requisite", TOPOLOGIES, "preferred", TOPOLOGIES)));
+    private static final ValueNormalizer TOPOLOGIES = Normalizers.list(Normalizers.mapping(Map.of("segments", Normalizers::pairs)));
+    private static final Map<String, ValueNormalizer> CLUSTER_SPEC_PARTS = Map.of(
+            "capacity_range", Normalizers.mapping(Map.of("required_bytes", Normalizers::size, "limit_bytes", Normalizers::size)),
+            "accessibility_requirements", Normalizers.mapping(Map.of("requisite", TOPOLOGIES, "preferred", TOPOLOGIES)));
 
-    private ObjectForms() {}
+    private ObjectNormalizer() {}
 
     static Yaml.Mapping network(String key, Yaml value, Context context) {
-        Yaml.Mapping network = Forms.apply(mapping(value), NETWORK, context);
+        Yaml.Mapping network = Normalizers.apply(mapping(value), NETWORK, context);
         return isExternal(network)
                 ? withExtensions(normalizeExternal("network", key, network, OBJECT_NAME_SINCE, context), value)
                 : network;
     }
 
     static Yaml.Mapping volume(String key, Yaml value, Context context) {
-        Yaml.Mapping volume = Forms.apply(mapping(value), VOLUME, context);
+        Yaml.Mapping volume = Normalizers.apply(mapping(value), VOLUME, context);
         if (!isExternal(volume)) {
             List<Yaml.Entry> entries = new ArrayList<>(volume.entries().values());
             if (context.reading() != Reading.PEER) {
-                Stream.of(DISPOSABLE, BackupForm.KEY)
+                Stream.of(DISPOSABLE, BackupExtension.KEY)
                         .forEach(extension -> mapping(value).entry(extension).ifPresent(entries::add));
             }
             Yaml.Mapping managed = Yaml.Mapping.of(entries, volume.span());
@@ -103,7 +103,7 @@ final class ObjectForms {
      * @param kind {@code secret} or {@code config}
      */
     static Yaml.Mapping fileObject(String kind, String key, Yaml value, Context context) {
-        Yaml.Mapping object = Forms.apply(mapping(value), FILE_OBJECT, context);
+        Yaml.Mapping object = Normalizers.apply(mapping(value), FILE_OBJECT, context);
         if (isExternal(object)) {
             return withExtensions(normalizeExternal(kind, key, object, OBJECT_NAME_SINCE, context), value);
         }
@@ -122,7 +122,7 @@ final class ObjectForms {
         }
         Yaml.Mapping resolved = file.map(Yaml.Entry::value)
                 .map(path ->
-                        object.with("file", Yaml.Scalar.text(context.absolute(Forms.textOrEmpty(path)), path.span())))
+                        object.with("file", Yaml.Scalar.text(context.absolute(Normalizers.textOrEmpty(path)), path.span())))
                 .orElse(object);
         return withExtensions(resolved, value);
     }
@@ -154,7 +154,7 @@ final class ObjectForms {
         }
         return declared.get(CLUSTER_SPEC).flatMap(ValueReader::asMapping).map(spec -> {
             Yaml.Mapping normalized = spec;
-            for (Map.Entry<String, Form> part : CLUSTER_SPEC_PARTS.entrySet()) {
+            for (Map.Entry<String, ValueNormalizer> part : CLUSTER_SPEC_PARTS.entrySet()) {
                 Optional<Yaml> found = spec.get(part.getKey())
                         .flatMap(partValue -> part.getValue().apply(partValue, context));
                 if (found.isPresent()) {
@@ -175,11 +175,11 @@ final class ObjectForms {
     private static Yaml.Mapping normalizeExternal(
             String kind, String key, Yaml.Mapping object, ComposeVersion nameSince, Context context) {
         Yaml external = object.get("external").orElseThrow();
-        ValueReader.asMapping(external).ifPresent(mapping -> Forms.apply(mapping, EXTERNAL, context));
+        ValueReader.asMapping(external).ifPresent(mapping -> Normalizers.apply(mapping, EXTERNAL, context));
         Yaml.Mapping flagged = object.with("external", Yaml.Scalar.bool(true, external.span()));
         Optional<Yaml.Entry> inner = ValueReader.asMapping(external)
                 .flatMap(mapping -> mapping.entry("name"))
-                .filter(entry -> !Forms.textOrEmpty(entry.value()).isEmpty());
+                .filter(entry -> !Normalizers.textOrEmpty(entry.value()).isEmpty());
         if (inner.isPresent()) {
             if (object.entries().containsKey("name")) {
                 context.refuse(
@@ -193,7 +193,7 @@ final class ObjectForms {
                         Code.DEPRECATED_KEY,
                         "`external.name` of a " + kind + " is deprecated",
                         "write `external: true` and `name: "
-                                + Forms.textOrEmpty(inner.get().value()) + "`");
+                                + Normalizers.textOrEmpty(inner.get().value()) + "`");
             }
             return flagged.with("name", inner.get().value());
         }

@@ -16,7 +16,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /** Normalizes and validates {@code x-schedule}: a cron expression, or a mapping that contains one. */
-final class ScheduleForm {
+final class ScheduleExtension {
     static final String KEY = "x-schedule";
 
     private static final String CRON = "cron";
@@ -26,7 +26,7 @@ final class ScheduleForm {
 
     private final Diagnostics.Collector diagnostics;
 
-    private ScheduleForm(Diagnostics.Collector diagnostics) {
+    private ScheduleExtension(Diagnostics.Collector diagnostics) {
         this.diagnostics = diagnostics;
     }
 
@@ -71,7 +71,7 @@ final class ScheduleForm {
     }
 
     static void check(Schedule schedule, Deploy deploy, Diagnostics.Collector diagnostics) {
-        new ScheduleForm(diagnostics).check(schedule, deploy);
+        new ScheduleExtension(diagnostics).check(schedule, deploy);
     }
 
     private void check(Schedule schedule, Deploy deploy) {
