@@ -74,7 +74,7 @@ final class ProjectAliases {
                 context.refuse(
                         link.span(),
                         Code.CONFLICTING_KEYS,
-                        "`" + alias + "` already stands for service `" + owner + "` on network `" + network + "`",
+                        "`" + alias + "` is already an alias of service `" + owner + "` on network `" + network + "`",
                         "use a different alias, or put the services on separate networks");
             }
         }

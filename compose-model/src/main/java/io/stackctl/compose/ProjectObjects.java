@@ -50,7 +50,7 @@ final class ProjectObjects {
                             device.span(),
                             Code.INVALID_VOLUME,
                             "the nodes do not have the directory `" + device.value() + "`",
-                            "mount the directory in the services' `volumes`, or use an absolute path of the nodes"));
+                            "mount the directory in the services' `volumes`, or use an absolute path that exists on the nodes"));
         }
         return reader.flag("external")
                 ? volume

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-class BackupFormTest {
+class BackupExtensionTest {
     private static final String FILE = """
             x-backup: &hourly {schedule: "@hourly", keep: {last: "${KEEP:-3}"}, max_pause: 1m, fallback: live}
             services:

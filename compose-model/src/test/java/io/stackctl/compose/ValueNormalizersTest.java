@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Durations, sizes, command lines, ports and volumes, as users write them. */
-class ValueFormsTest {
+class ValueNormalizersTest {
     @ParameterizedTest(name = "{0} is {1}")
     @CsvSource({
         "90s, 1m30s",
@@ -97,7 +97,7 @@ class ValueFormsTest {
         String ports = switch (PortSyntax.parse(text)) {
             case PortSyntax.Invalid _ -> "-";
             case PortSyntax.Parsed(var parsed) ->
-                String.join(" ", parsed.stream().map(ValueFormsTest::print).toList());
+                String.join(" ", parsed.stream().map(ValueNormalizersTest::print).toList());
         };
 
         assertThat(ports).isEqualTo(expected);

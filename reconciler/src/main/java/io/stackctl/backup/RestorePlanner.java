@@ -259,7 +259,7 @@ public final class RestorePlanner {
                             .distinct()
                             .count()
                     > 1) {
-                warnings.add("volumes " + String.join(", ", source.names()) + " come from backups of different times");
+                warnings.add("volumes " + String.join(", ", source.names()) + " come from backups taken at different times");
             }
             if (!sourceRestores.isEmpty() || (source.stacks().contains(stack) && stack.equals(options.target()))) {
                 source.names().stream()

@@ -51,7 +51,7 @@ final class Leases {
         return "task " + holder.id() + " may still run on node "
                 + holder.node().orElseThrow()
                 + (outlivesLease(draft, holder)
-                        ? ", which could not stop its container; restart the node, or remove it if it is off"
+                        ? ", which could not stop its container; restart the node, or remove it from the cluster if it is powered off"
                         : " until its lease expires");
     }
 

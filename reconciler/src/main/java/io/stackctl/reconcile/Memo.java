@@ -152,7 +152,7 @@ public final class Memo {
         return new TickWork(awake, sweeps, WakeConditions.earliest(clusterWakeAt, wakeAt));
     }
 
-    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
     private boolean allStayIdle(AllIdle all, ClusterState state, Observed observed) {
         var before = lastExaminedState.orElseThrow();
         return before.services() == state.services()
@@ -202,12 +202,12 @@ public final class Memo {
                 && idle.applied().map(applied::equals).orElse(true);
     }
 
-    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
     private static boolean sameClusterInputs(ClusterState before, ClusterState after) {
         return before.settings().equalsExceptLastSubnet(after.settings()) && before.volumes() == after.volumes();
     }
 
-    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see sleeps.
+    @SuppressWarnings("ReferenceEquality") // Identity comparison is intended; see staysIdle.
     private static boolean sameObjects(ClusterState before, ClusterState after) {
         return sameClusterInputs(before, after)
                 && before.nodes() == after.nodes()

@@ -75,7 +75,7 @@ enum Filter {
 
         @Override
         String reason(Demand demand, NodeCandidate candidate) {
-            return "its daemon is too old to load an uploaded image or file, run hooks or request devices; upgrade it";
+            return "its daemon is too old to load an uploaded image or file, run hooks, share namespaces or request devices; upgrade it";
         }
     },
     PLUGINS("missing plugin on 1 node", "missing plugin on %d nodes") {

@@ -27,6 +27,6 @@ public enum VolumeCondition {
                 + "` or `stackctl volume import --replace --node "
                 + node + " " + volume
                 + " FILE`, use a node's copy as it is with `stackctl volume move --use-existing " + volume
-                + " NODE`, or give the data up with `stackctl volume forget --node " + node + " " + volume + "`";
+                + " NODE`, or abandon the data with `stackctl volume forget --node " + node + " " + volume + "`";
     }
 }

@@ -79,7 +79,7 @@ public final class VolumeReasons {
     }
 
     public static String lost(String volume) {
-        return "give the data up with `stackctl volume forget " + volume + "`";
+        return "abandon the data with `stackctl volume forget " + volume + "`";
     }
 
     public static String split(ClusterState state, List<LocalVolume> volumes) {
@@ -111,7 +111,7 @@ public final class VolumeReasons {
         var cancel = "`stackctl backup restore --cancel " + volume + "`";
         if (restore.snapshot().isEmpty()) {
             return "volume " + volume + " was on node " + restore.hostname()
-                    + " and has no backup; give the data up with " + cancel;
+                    + " and has no backup; abandon the data with " + cancel;
         }
         return "volume " + volume + " is being restored from a backup"
                 + (restore.error().isEmpty()

@@ -120,7 +120,7 @@ class HostNetworkTest {
 
         second.host().setNetwork("ip route add 10.1.0.0/16 dev vpn0 table 52");
         try {
-            awaitEvent("host2.*routes: .* on vpn0 in table 52 takes the packets of network demo_default");
+            awaitEvent("host2.*routes: .* on vpn0 in table 52 diverts the traffic of network demo_default");
         } finally {
             second.host().setNetwork("ip route del 10.1.0.0/16 dev vpn0 table 52");
         }

@@ -204,7 +204,7 @@ public final class Agent implements AutoCloseable {
      * The node description is renewed whenever the engine's event stream disconnects or reconnects, and periodically.
      */
     private Optional<String> engineProblem() throws IOException {
-        var latest = description.orElseThrow(() -> new IOException("the engine has not been asked yet"));
+        var latest = description.orElseThrow(() -> new IOException("the engine has not been queried yet"));
         return latest.engine().isPresent()
                 ? Optional.empty()
                 : Optional.of("its Docker Engine is not responding; start or restart the engine");

@@ -196,7 +196,7 @@ final class AgentSession {
         worker.disconnections().sessionStarted(heartbeatInterval);
         onApplied = onWelcome;
         reporter.resendAll();
-        var sender = Thread.ofVirtual().name("session-speaker").start(this::sendLoop);
+        var sender = Thread.ofVirtual().name("session-sender").start(this::sendLoop);
         try {
             for (var message = session.receive(); message.isPresent(); message = session.receive()) {
                 receive(message.get());

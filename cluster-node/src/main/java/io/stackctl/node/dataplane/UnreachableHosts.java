@@ -59,7 +59,7 @@ final class UnreachableHosts {
      */
     void probeSoon(NodePicture nodeState) {
         if (enqueue(nodeState)) {
-            Thread.ofVirtual().name("lost-machines").start(this::run);
+            Thread.ofVirtual().name("unreachable-hosts").start(this::run);
         }
     }
 

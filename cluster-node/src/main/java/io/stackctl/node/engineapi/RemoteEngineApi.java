@@ -43,7 +43,7 @@ public final class RemoteEngineApi {
     private final ControlPlane manager;
     private final EngineApi api;
     private final InstantSource clock = InstantSource.system();
-    private final Thread thread = Thread.ofVirtual().name("docker-tools").unstarted(this::run);
+    private final Thread thread = Thread.ofVirtual().name("remote-docker-api").unstarted(this::run);
     private Optional<ServerCertificate> certificate = Optional.empty();
     private Optional<RemoteApiPort> port = Optional.empty();
     private String lastError = "";

@@ -54,7 +54,7 @@ final class AutolockKeeper implements AutoCloseable {
         this.manager = manager;
         this.store = store;
         this.onLocked = onLocked;
-        this.thread = Thread.ofVirtual().name("lock-keeper").unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("autolock").unstarted(this::run);
     }
 
     /** Encrypts the certificate's key with the Raft log's keys while autolock is on. */

@@ -32,7 +32,7 @@ final class BackupMetrics {
         });
         metrics.gauges(
                         "backup_last_success_timestamp_seconds",
-                        "When the last good backup began; 0 if there is none.",
+                        "Start time of the last successful backup; 0 if there is none.",
                         succeeded)
                 .gauges("backup_failing", "1 if the last backup failed, or the next is overdue.", failing)
                 .gauge(

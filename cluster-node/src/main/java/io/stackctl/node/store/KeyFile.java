@@ -48,7 +48,7 @@ final class KeyFile {
             /** Omits the keys. */
             @Override
             public String toString() {
-                return "Open[" + keys.size() + "]";
+                return "Plaintext[" + keys.size() + "]";
             }
         }
 

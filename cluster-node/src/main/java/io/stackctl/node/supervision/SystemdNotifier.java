@@ -35,7 +35,7 @@ final class SystemdNotifier implements AutoCloseable {
     private SystemdNotifier(Channel channel, Optional<Duration> timeout, BooleanSupplier alive) {
         this.channel = channel;
         this.watchdogThread = Thread.ofVirtual()
-                .name("signs-of-life")
+                .name("systemd-watchdog")
                 .unstarted(() -> timeout.ifPresent(time -> pingWatchdog(time, alive)));
     }
 

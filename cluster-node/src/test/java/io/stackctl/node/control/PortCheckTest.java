@@ -56,7 +56,7 @@ final class PortCheckTest {
         var elsewhere = new Constraint("node.id", Constraint.Operator.EQUAL, "n2");
         assertThat(check(mesh("web").constraint(elsewhere)))
                 .containsExactly(
-                        "service demo_web: on node host nginx has 8080; on that node, the program keeps the port");
+                        "service demo_web: on node host nginx has 8080; the port is not published on that node");
         assertThat(check(mesh("web").replicas(0))).hasSize(1);
         assertThat(check(host("web").constraint(elsewhere))).isEmpty();
     }

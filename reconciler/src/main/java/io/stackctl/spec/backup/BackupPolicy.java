@@ -113,7 +113,7 @@ public record BackupPolicy(
         for (var option : parts[0].split(";", -1)) {
             var pair = option.strip().split("=", 2);
             if (pair.length != 2 || options.put(pair[0], pair[1]) != null) {
-                throw new IllegalArgumentException("expected different options as KEY=VALUE, separated by semicolons");
+                throw new IllegalArgumentException("expected unique KEY=VALUE options, separated by semicolons");
             }
         }
         Function<String, Optional<String>> take = key -> Optional.ofNullable(options.remove(key));

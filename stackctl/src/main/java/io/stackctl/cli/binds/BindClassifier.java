@@ -146,7 +146,7 @@ final class BindClassifier {
         if (choice.equals("node") && !absolute) {
             throw BindProblem.invalid(
                     "`x-bind: node` needs an absolute source, not `" + source.name() + "`",
-                    "write the path that the node has");
+                    "use the absolute path on the node");
         }
         if (List.of("data", "sync").contains(choice) && Files.isRegularFile(source.path())) {
             throw BindProblem.invalid(

@@ -195,7 +195,7 @@ final class BoundTree {
         if (!Files.exists(path) || rules.allowedRoots().stream().noneMatch(path.toRealPath()::startsWith)) {
             throw BindProblem.invalid(
                     "the link `" + displayName(name) + "` "
-                            + (Files.exists(path) ? "leaves the project" : "leads to no file of the project"),
+                            + (Files.exists(path) ? "leaves the project" : "does not point to a file of the project"),
                     "replace it with a copy of its target, or list it in .gitignore");
         }
         return path.toRealPath();

@@ -38,7 +38,7 @@ final class StackArchives {
                     .filter(entry -> entry.getValue().archive().largeUpload().isEmpty())
                     .max(Comparator.comparingLong(entry -> size(entry.getValue())))
                     .orElseThrow(() -> BindProblem.invalid(
-                            "with `" + source.name() + "`, the lists of the uploaded files" + limit,
+                            "with `" + source.name() + "`, the manifests of the uploads" + limit,
                             BoundTree.TOO_LARGE_HINT));
             var previous = largest.getValue();
             largest.setValue(new PackedUpload(

@@ -51,7 +51,7 @@ public final class CertificateClient {
         /** Omits the secret key. */
         @Override
         public String toString() {
-            return "Issued[" + client + "]";
+            return "IssuedCertificate[" + client + "]";
         }
     }
 

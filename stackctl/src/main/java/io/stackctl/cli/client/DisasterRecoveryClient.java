@@ -71,7 +71,7 @@ public final class DisasterRecoveryClient {
         /** Omits the secret key. */
         @Override
         public String toString() {
-            return "Restored[" + node + ", " + label + "]";
+            return "RestoreResult[" + node + ", " + label + "]";
         }
     }
 

@@ -80,7 +80,7 @@ public final class Responses {
         /** Omits the secret keys. */
         @Override
         public String toString() {
-            return "Initialized[" + node + "]";
+            return "InitResult[" + node + "]";
         }
     }
 

@@ -30,7 +30,7 @@ public final class Confirmation {
             context.printNotice("");
         }
         if (!List.of("y", "yes").contains(input.toString().strip().toLowerCase(Locale.ROOT))) {
-            throw CommandException.error("not confirmed, so nothing was changed; use --yes to skip the question");
+            throw CommandException.error("not confirmed, so nothing was changed; use --yes to skip the prompt");
         }
     }
 }

@@ -15,7 +15,7 @@ public final class PeriodicNotice implements AutoCloseable {
      * @param message builds the message from the elapsed time
      */
     public PeriodicNotice(CommandContext context, Duration initialDelay, Function<Duration, String> message) {
-        this.thread = Thread.ofVirtual().name("wait-words").start(() -> {
+        this.thread = Thread.ofVirtual().name("periodic-notice").start(() -> {
             try {
                 var waited = Duration.ZERO;
                 for (var pause = initialDelay; true; pause = pause.multipliedBy(2)) {

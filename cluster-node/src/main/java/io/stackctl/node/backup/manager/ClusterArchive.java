@@ -85,7 +85,7 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
         missing.addAll(incompleteImages(state, layers));
         if (!missing.isEmpty()) {
             throw Refusals.refused("the state was saved without image " + missing.first()
-                    + ", of which the leader lacks a layer; push or remove the image if this persists");
+                    + ", because one of its layers is missing on the leader; push or remove the image if this persists");
         }
     }
 }

@@ -191,7 +191,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             results.add("Restored " + planned.volume() + " on node " + hostname
                     + (replacedVolume.isEmpty()
                             ? ""
-                            : ". The data that it replaced stays until you run: stackctl volume rm --node " + hostname
+                            : ". The previous data is kept until you run: stackctl volume rm --node " + hostname
                                     + " " + replacedVolume));
         }
         detached.apply("commit the restore of " + names(), state -> RestoreOperations.commit(state, restores));

@@ -19,7 +19,7 @@ final class ResticFailure extends IOException {
         PASSWORD("wrong password or no key found", "check the passphrase"),
         LOCKED(
                 "repository is already locked",
-                "another restic process is using it; the lock of one that was killed on another host expires after 30 minutes"),
+                "another restic process is using it; a lock left by a killed process on another host expires after 30 minutes"),
         ABSENT(
                 "unable to open config file.*(no such file|does ?n.t exist|\\b404\\b|Not ?Found)",
                 "there is no repository there; check the location"),

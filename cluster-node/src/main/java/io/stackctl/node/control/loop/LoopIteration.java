@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** The transaction being built in one turn of the control loop, and the waiters to notify of its result. */
+/** The transaction being built in one iteration of the control loop, and the waiters to notify of its result. */
 final class LoopIteration {
     /** Receives the result of the turn. A null revision means that the result is unknown. */
     interface Waiter {

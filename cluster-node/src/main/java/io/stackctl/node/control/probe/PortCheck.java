@@ -91,7 +91,7 @@ public final class PortCheck {
                     RequestError.Kind.CONFLICT, String.join("\n", truncate(conflicts)) + "\n" + REMEDY));
         }
         return truncate(inUse.stream()
-                .map(entry -> entry.text() + "; on that node, the program keeps the port")
+                .map(entry -> entry.text() + "; the port is not published on that node")
                 .toList());
     }
 

@@ -32,7 +32,7 @@ public final class ConntrackDeletionQueue {
         if (!running && !pending.isEmpty()) {
             running = true;
             // A virtual thread would pin its carrier thread while it is in the kernel.
-            Thread.ofPlatform().daemon().name("ending-connections").start(this::work);
+            Thread.ofPlatform().daemon().name("conntrack-deletion").start(this::work);
         }
     }
 

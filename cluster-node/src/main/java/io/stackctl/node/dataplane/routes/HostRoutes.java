@@ -87,7 +87,7 @@ public final class HostRoutes {
             var address = subnet.get().beside(network.subnet().base());
             if (!route(program.get(), address).contains(device)) {
                 return Optional.of(
-                        "an IPv6 route or rule takes the packets of network %s (%s); remove it, or if it is outside the main table, run: ip -6 rule add to %2$s lookup main priority 1"
+                        "an IPv6 route or rule diverts the traffic of network %s (%s); remove it, or if it is outside the main table, run: ip -6 rule add to %2$s lookup main priority 1"
                                 .formatted(network.spec().name(), subnet.get()));
             }
         }
@@ -123,7 +123,7 @@ public final class HostRoutes {
     private static Optional<String> conflict(RoutingPolicy policy, String device, String name, String remedy) {
         return policy.subnetOf(device)
                 .flatMap(subnet -> policy.diversion(subnet, device)
-                        .map(diversion -> "%s takes the packets of %s (%s); remove it, or %s%s"
+                        .map(diversion -> "%s diverts the traffic of %s (%s); remove it, or %s%s"
                                 .formatted(
                                         diversion.cause(),
                                         name,

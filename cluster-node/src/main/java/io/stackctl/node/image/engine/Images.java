@@ -267,7 +267,7 @@ public final class Images {
 
     private static String describeFailure(PullKey key, RuntimeFailure cause) {
         if (ArchiveConfigs.isArchiveImage(key.reference())) {
-            return "cannot download the upload of a bound path: " + cause.text();
+            return "cannot download the uploaded files of a bind mount: " + cause.text();
         }
         var text = "cannot pull image " + key.reference() + ": " + cause.text();
         return cause.kind() == RuntimeFailure.Kind.LOGIN

@@ -48,7 +48,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
             } else if (part.hasChunk()) {
                 requireWriter().write(BlobChunks.bytes(part.getChunk()));
             } else {
-                throw BlobErrors.invalid("an upload consists of one start and its chunks");
+                throw BlobErrors.invalid("an upload must be one start message followed by chunks");
             }
         });
     }
@@ -70,7 +70,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
     }
 
     private BlobWriter requireWriter() throws StatusException {
-        return writer.orElseThrow(() -> BlobErrors.invalid("an upload must begin with its start"));
+        return writer.orElseThrow(() -> BlobErrors.invalid("an upload must begin with a start message"));
     }
 
     private void attempt(Step step) {

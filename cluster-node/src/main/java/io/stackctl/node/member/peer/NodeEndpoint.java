@@ -71,7 +71,7 @@ public final class NodeEndpoint implements AutoCloseable {
         this.control = control;
         this.renewal = renewal;
         this.listener = listener;
-        this.thread = Thread.ofVirtual().name("node-door").unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("node-endpoint").unstarted(this::run);
     }
 
     /** Keeps the certificate current but leaves the port closed, so that clients connect to the other managers. */

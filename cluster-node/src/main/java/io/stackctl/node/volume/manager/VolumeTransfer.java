@@ -88,7 +88,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
             var _ = target.require(name);
             if (target.isIncomplete(name)) {
                 throw Refusals.refused("the copy of volume " + name + " on node " + target.hostname()
-                        + " is left from an interrupted transfer and cannot be used");
+                        + " is incomplete after an interrupted transfer and cannot be used");
             }
         }
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {

@@ -100,7 +100,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
         channel.register(this);
         Executor executor = options.getExecutor() == null ? Runnable::run : options.getExecutor();
         // Not a virtual thread, because starting the first virtual thread takes longer than the call.
-        Thread.ofPlatform().daemon().name("daemon-answers").start(() -> {
+        Thread.ofPlatform().daemon().name("daemon-responses").start(() -> {
             try {
                 perform(receiver, executor);
             } catch (RuntimeException | Error bug) {

@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 
 /** {@code stackctl backup prune}. */
 @Command(
-        description = "Delete the backups that the retention does not keep",
+        description = "Delete the backups that the retention policy does not keep",
         footerHeading = "%nExamples:%n",
         footer = {"  stackctl backup prune"})
 public final class PruneBackupsCommand implements Callable<Integer> {

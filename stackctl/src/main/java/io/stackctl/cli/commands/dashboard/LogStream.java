@@ -50,7 +50,7 @@ final class LogStream {
         var lines = new LogLines(client);
         try (var feed = client.logs(request, warning -> warn(stream, warning))) {
             // A log can be idle for hours, so this thread detects a closed page and closes the feed.
-            var heartbeatThread = Thread.ofVirtual().name("log-beats").start(() -> sendHeartbeats(stream, feed));
+            var heartbeatThread = Thread.ofVirtual().name("log-heartbeats").start(() -> sendHeartbeats(stream, feed));
             try {
                 for (var line = feed.next(); line.isPresent(); line = feed.next()) {
                     stream.send(Json.compact(lines.describe(line.get())));

@@ -30,7 +30,7 @@ final class ConditionChecks {
         int end = message.indexOf(REMEDY_SEPARATOR);
         var text = kind.label() + ": " + (end < 0 ? message : message.substring(0, end));
         var remedy = end < 0
-                ? "fix the cause on that node; the condition then ends by itself"
+                ? "fix the cause on that node; the condition then clears automatically"
                 : message.substring(end + REMEDY_SEPARATOR.length());
         return switch (kind) {
             case DISK_LOW, CLOCK, ROUTES -> Finding.warn(check, text, remedy);

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl node add ubuntu@d",
             "  stackctl node add --manager root@e root@f",
             "",
-            "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and ends with stackctl doctor. After an interruption, run the same command again."
+            "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and then runs stackctl doctor. After an interruption, run the same command again."
         })
 public final class AddNodesCommand implements Callable<Integer> {
     private final CommandContext context;

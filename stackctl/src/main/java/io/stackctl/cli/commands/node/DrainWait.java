@@ -50,7 +50,7 @@ final class DrainWait {
             }
             var pinned = pinnedTasks(node);
             if (!pinned.isEmpty()) {
-                context.printNotice(name + " keeps running tasks that cannot leave without their data:");
+                context.printNotice(name + " still runs tasks that cannot move because their data is on it:");
                 pinned.forEach(line -> context.printNotice("  " + line));
                 return ExitCode.CANNOT_BE_PLACED;
             }

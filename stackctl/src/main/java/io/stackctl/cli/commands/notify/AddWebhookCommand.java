@@ -40,7 +40,7 @@ public final class AddWebhookCommand implements Callable<Integer> {
             description = "Read the URL from this file, or - for stdin (default: prompt)")
     private Optional<String> file = Optional.empty();
 
-    @Option(names = "--type", paramLabel = "json|slack", description = "Form of the request body (default: json)")
+    @Option(names = "--type", paramLabel = "json|slack", description = "Format of the request body (default: json)")
     private Webhook.Type type = Webhook.Type.JSON;
 
     public AddWebhookCommand(CommandContext context) {

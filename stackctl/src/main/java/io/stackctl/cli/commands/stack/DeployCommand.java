@@ -107,7 +107,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     @Option(
             names = "--push",
             description =
-                    "Push built images to the registries that their names give, instead of sending them to the managers; implies --build")
+                    "Push built images to the registries in their names, instead of sending them to the managers; implies --build")
     private boolean push;
 
     @Option(

@@ -90,7 +90,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
         // project in the working directory.
         if (fromProject && volumes && yes) {
             throw CommandException.error(
-                    "to delete volumes without a question, name the stack: stackctl rm --volumes --yes "
+                    "to delete volumes without confirmation, name the stack: stackctl rm --volumes --yes "
                             + stacks.getFirst());
         }
         try (var client = context.connect()) {

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl cluster create prod root@a root@b root@c",
             "  stackctl cluster create staging ubuntu@host:2222 --package ~/Downloads",
             "",
-            "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and ends with stackctl doctor. After an interruption, run the same command again."
+            "Checks every host and shows a plan before it changes anything. Installs Docker Engine where it is missing, and then runs stackctl doctor. After an interruption, run the same command again."
         })
 public final class CreateClusterCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -49,7 +49,7 @@ final class RepositoryRestoreOptions {
 
     @Option(
             names = "--read-only",
-            description = "Never write to the repositories, as in a drill beside the original cluster")
+            description = "Never write to the repositories, as for a test restore while the original cluster runs")
     private boolean readOnly;
 
     @Option(

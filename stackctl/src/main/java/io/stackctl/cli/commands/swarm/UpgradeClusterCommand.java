@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl cluster upgrade",
             "  stackctl cluster upgrade root@a root@b root@c --package ~/Downloads",
             "",
-            "Containers keep running. The command waits for a healthy cluster after each node, stops at the first problem, and ends with stackctl doctor. Run it again to continue."
+            "Containers keep running. The command waits for a healthy cluster after each node, stops at the first problem, and then runs stackctl doctor. Run it again to continue."
         })
 public final class UpgradeClusterCommand implements Callable<Integer> {
     private final CommandContext context;

@@ -49,7 +49,7 @@ class HostSettingsTest {
         var conflict = routes.conflict(network(false)).orElseThrow();
         assertThat(conflict)
                 .startsWith(
-                        "the route to 10.0.0.0/12 on eth0 in table 52 takes the packets of network shop (10.7.0.0/24)");
+                        "the route to 10.0.0.0/12 on eth0 in table 52 diverts the traffic of network shop (10.7.0.0/24)");
 
         hosts.run("h1", conflict.replaceFirst(".* run: ", ""));
 
@@ -80,7 +80,7 @@ class HostSettingsTest {
 
         hosts.run("h1", "ip -6 address add fd00:7::a07:f1/64 dev " + BRIDGE + " nodad");
         var conflict = routes.conflict(networks).orElseThrow();
-        assertThat(conflict).contains("takes the packets of network shop (fd00:7::/64)");
+        assertThat(conflict).contains("diverts the traffic of network shop (fd00:7::/64)");
         hosts.run("h1", "ip -6 route replace unreachable default table 52");
         assertThat(routes.conflict(networks)).contains(conflict);
 
