@@ -43,6 +43,10 @@ public final class Filters {
         return filters;
     }
 
+    public List<String> values(String name) {
+        return List.copyOf(values.getOrDefault(name, List.of()));
+    }
+
     /** Returns whether the filter {@code name} was given with {@code value}. */
     public boolean has(String name, String value) {
         return values.getOrDefault(name, List.of()).contains(value);

@@ -47,7 +47,7 @@ public final class PruneNetworksCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var filters = Filters.parse(flags, "label", "label!", "until");
-        var until = until();
+        var until = until(filters);
         if (!force && !confirmed()) {
             return ExitCode.SUCCESS.number();
         }
@@ -66,15 +66,11 @@ public final class PruneNetworksCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    private Instant until() throws CommandException {
+    /** With several limits, the earliest applies, which removes the least. */
+    private Instant until(Filters filters) throws CommandException {
         var until = Instant.MAX;
-        for (var flag : flags) {
-            if (flag.startsWith("until=")) {
-                until = LogsCommand.parseTime(
-                                flag.substring("until=".length()),
-                                context.clock().instant())
-                        .orElse(until);
-            }
+        for (var value : filters.values("until")) {
+            until = LogsCommand.parseTime(value, context.clock().instant()).filter(until::isAfter).orElse(until);
         }
         return until;
     }
