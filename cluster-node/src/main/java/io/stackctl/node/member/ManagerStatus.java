@@ -3,7 +3,6 @@ package io.stackctl.node.member;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
-import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.api.ClusterDescription;
 import io.stackctl.wire.proto.DaemonStatusReply;
 import java.util.concurrent.TimeUnit;
@@ -12,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 final class ManagerStatus {
     private ManagerStatus() {}
 
-    static void add(DaemonStatusReply.Builder reply, NodeId self, ClusterState state) {
+    static void add(DaemonStatusReply.Builder reply, ClusterState state) {
         long managerCount = state.nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
@@ -24,10 +23,7 @@ final class ManagerStatus {
         state.trust()
                 .ifPresent(trust -> reply.setAutolock(trust.unlockKey().isPresent())
                         .setRotatingRoot(trust.rotation().isPresent()));
-        state.nodes()
-                .get(self)
-                .ifPresent(node -> reply.setClusterCreatedAt(
-                        TimeUnit.SECONDS.toNanos(node.createdAt().getEpochSecond())));
+        reply.setClusterCreatedAt(TimeUnit.SECONDS.toNanos(ClusterDescription.createdAt(state).getEpochSecond()));
         try {
             reply.setCluster(ClusterDescription.of(state));
         } catch (StatusException uninitialized) {

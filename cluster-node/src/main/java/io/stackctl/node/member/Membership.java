@@ -424,7 +424,7 @@ public final class Membership implements AutoCloseable {
                 .setAddress(address())
                 .setManager(isManager())
                 .addAllManagerAddresses(managers.addresses());
-        manager.ifPresent(role -> ManagerStatus.add(reply, identity.node(), role.state()));
+        manager.ifPresent(role -> ManagerStatus.add(reply, role.state()));
         problem().or(lostAddress::problem).ifPresent(reply::setProblem);
         EngineStatus.add(reply, runtime);
     }

@@ -11,6 +11,8 @@ import io.stackctl.node.store.StoreLimits;
 import io.stackctl.spec.Subnet;
 import io.stackctl.view.PoolUse;
 import io.stackctl.wire.proto.ClusterMessage;
+import java.time.Instant;
+import java.util.Comparator;
 import java.util.Locale;
 
 /** Builds the cluster description that clients receive. */
@@ -46,6 +48,11 @@ public final class ClusterDescription {
         }
         addTrust(message, state, trust);
         return message.build();
+    }
+
+    /** The state does not record when the cluster was created, so this is the time at which its oldest node joined. */
+    public static Instant createdAt(ClusterState state) {
+        return state.nodes().values().map(Node::createdAt).min(Comparator.naturalOrder()).orElse(state.at());
     }
 
     private static void addTrust(ClusterMessage.Builder message, ClusterState state, Trust trust) {

@@ -6,6 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.Trust;
 import io.stackctl.inspect.Fields;
 import io.stackctl.inspect.NodeDetails;
+import io.stackctl.node.control.api.ClusterDescription;
 import io.stackctl.node.store.RaftStore;
 import io.stackctl.node.store.StoreLimits;
 import io.stackctl.spec.Subnet;
@@ -30,7 +31,7 @@ final class SwarmReads {
     static Fields cluster(ClusterState state) {
         var settings = state.settings();
         var trust = state.trust();
-        var created = created(state).toString();
+        var created = ClusterDescription.createdAt(state).toString();
         var fields = new Fields()
                 .text("ID", settings.id().map(ClusterId::value))
                 .object("Version", new Fields().put("Index", Value.of(SpecHashVersion.of(state))))
@@ -48,14 +49,6 @@ final class SwarmReads {
                                 .toList()))
                 .put("SubnetSize", Value.of(settings.poolPrefix()))
                 .put("DataPathPort", Value.of(settings.dataPathPort()));
-    }
-
-    private static Instant created(ClusterState state) {
-        return state.nodes()
-                .values()
-                .map(Node::createdAt)
-                .min(Comparator.naturalOrder())
-                .orElse(state.at());
     }
 
     private static Fields spec(ClusterState state) {
