@@ -218,7 +218,7 @@ public final class HostProgram {
         }
     }
 
-    private String name() {
+    public String name() {
         return String.valueOf(Path.of(commandLine.getLast()).getFileName());
     }
 }
