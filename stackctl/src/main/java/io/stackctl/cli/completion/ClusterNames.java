@@ -63,8 +63,8 @@ public final class ClusterNames {
     }
 
     /**
-     * Returns the sorted names of the objects for a parameter label. The list is empty if the label is unknown or the
-     * cluster does not respond.
+     * Returns the sorted names of the objects that a parameter label, such as {@code STACK}, refers to. The list is
+     * empty if the label is unknown or the cluster does not respond.
      */
     public List<String> lookUp(String label) {
         try {

@@ -88,7 +88,7 @@ public final class Completion {
         }
     }
 
-    /** {@code prefix} precedes the value within the same word. */
+    /** {@code prefix} is the part of the word before the value, such as {@code --output=}. */
     private void addValues(ArgSpec argument, String prefix) {
         candidates(argument).forEach(word -> {
             switch (word) {

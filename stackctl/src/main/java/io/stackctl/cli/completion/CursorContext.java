@@ -16,7 +16,7 @@ import picocli.CommandLine.ParseResult;
  * @param command the last subcommand on the line
  * @param argumentCount the number of its positional arguments so far
  * @param pendingOption the option whose value comes next
- * @param passThrough whether further options belong to a command that this command runs
+ * @param passThrough whether further options belong to the container's command, as after the target of {@code exec}
  * @param hasUnknownArgument whether an earlier word was not recognized
  */
 record CursorContext(
@@ -44,15 +44,15 @@ record CursorContext(
                 hasUnknownArgument);
     }
 
-    /** An incomplete line has errors, so the parser collects them and continues. */
+    /** Makes the parser collect errors instead of failing, because an incomplete command line usually has some. */
     private static void collectErrors(CommandLine line) {
         line.getCommandSpec().parser().collectErrors(true);
         line.getSubcommands().values().forEach(CursorContext::collectErrors);
     }
 
     /**
-     * Returns the option whose value is missing. Omitted required options are also reported as missing, but they do not
-     * match the last word.
+     * Returns the option whose value is missing. The option must match the last word, because picocli also reports
+     * omitted required options as missing.
      */
     private static Optional<OptionSpec> findPendingOption(ParseResult parsed, String last) {
         return parsed.errors().stream()

@@ -36,8 +36,8 @@ final class ComposeInput {
     private static final String PROJECT_NAME_VARIABLE = "COMPOSE_PROJECT_NAME";
 
     /**
-     * The shortest possible stack name, so that without a stack only names that are invalid in every stack are
-     * rejected.
+     * The placeholder when no stack name is given. It is as short as possible, so that validation rejects only object
+     * names that would be invalid in every stack.
      */
     private static final String ANY_STACK = "s";
 
@@ -45,7 +45,7 @@ final class ComposeInput {
     private final List<String> fileNames;
     private final Environment environment;
 
-    /** The variables before the project's name is added. */
+    /** The same as {@code environment}, but before stackctl sets COMPOSE_PROJECT_NAME. */
     private final Environment baseEnvironment;
 
     private final Diagnostics environmentDiagnostics;
@@ -81,7 +81,8 @@ final class ComposeInput {
                 ? withProjectName(envResult.environment(), stack)
                 : envResult.environment();
         this.baseEnvironment = envResult.environment();
-        // Omit the diagnostic that .env was read for a project: only users of docker stack do not expect it.
+        // For a project, omit the diagnostic that .env was read. It is meant for users of docker stack, which does not
+        // read that file.
         this.environmentDiagnostics = new Diagnostics(envResult.diagnostics().all().stream()
                 .filter(found -> !project || found.code() != Code.DOT_ENV_READ)
                 .toList());
@@ -114,7 +115,10 @@ final class ComposeInput {
                                 + "; specify the stack, or check the files with: stackctl validate --project")));
     }
 
-    /** Empty for standard input and pipes, which can be read only once. */
+    /**
+     * Returns the project name that the compose files declare. Returns empty for standard input and pipes, which can be
+     * read only once.
+     */
     private Optional<String> nameInFiles(Environment variables) {
         boolean regular = fileNames.stream()
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
@@ -185,7 +189,10 @@ final class ComposeInput {
         return bindNotes;
     }
 
-    /** The base of relative paths. For standard input, it is the working directory. */
+    /**
+     * Returns the directory against which relative paths are resolved: that of the first compose file, or the working
+     * directory for standard input.
+     */
     private Path directory() {
         return Path.of(fileNames.getFirst().split(",", -1)[0])
                 .toAbsolutePath()
@@ -194,8 +201,8 @@ final class ComposeInput {
     }
 
     /**
-     * Replaces a project's bind mounts with mounts that are available on the nodes, and groups the services that share
-     * a host.
+     * Replaces a project's bind mounts with mounts that are available on the nodes, and labels the services that must
+     * run on the same node.
      */
     ProjectBinds.Result resolveBinds(ComposeFile file, StackSpec spec, DeployedBinds deployed) throws CommandException {
         var binds = ProjectBinds.resolve(file, spec, directory(), deployed);

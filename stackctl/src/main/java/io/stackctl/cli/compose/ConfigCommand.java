@@ -39,7 +39,10 @@ public final class ConfigCommand implements Callable<Integer> {
         this.context = context;
     }
 
-    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
+    /**
+     * Exists for {@code FastParser}, because a reflective method call costs less startup time than reflective field
+     * access.
+     */
     ComposeFileOption compose() {
         return compose;
     }

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 
 /** Finds the services of a project that must run on the same host, and labels them to be placed together. */
 final class HostSharing {
-    /** Labels that stackctl sets or that only describe a container. No program discovers containers by them. */
+    /**
+     * Prefixes of labels that stackctl sets or that only describe a container. They cause no colocation, because no
+     * program uses them for service discovery.
+     */
     private static final List<String> PASSIVE_LABELS =
             List.of("com.docker.", "io.stackctl.", "org.opencontainers.", "org.label-schema.");
 
@@ -32,14 +35,14 @@ final class HostSharing {
     private final StackSpec stack;
 
     /**
-     * The services to group automatically. Excludes global services, which run on every node, and services that list
-     * their peers in {@link Colocation#LABEL}.
+     * The services to group automatically. Excludes global services, which run on every node, and services that already
+     * list the services to run with in {@link Colocation#LABEL}.
      */
     private final List<ServiceSpec> candidates;
 
     private final List<Link> links = new ArrayList<>();
 
-    /** The direct peers of each service in a group, all by their names within the stack. */
+    /** Maps each service to the services that it is directly linked to. The names have no stack prefix. */
     private final SortedMap<String, SortedSet<String>> peers = new TreeMap<>();
 
     private HostSharing(StackSpec stack) {
@@ -50,7 +53,7 @@ final class HostSharing {
                 .toList();
     }
 
-    /** {@code stack} must have its binds resolved. */
+    /** The bind mounts of {@code stack} must already be resolved by {@code ProjectBinds}. */
     static HostSharing of(StackSpec stack) {
         var sharing = new HostSharing(stack);
         stack.services().forEach(sharing::linkDeclared);
@@ -62,9 +65,9 @@ final class HostSharing {
     }
 
     /**
-     * Returns the stack to deploy, and reports its groups.
+     * Returns the stack to deploy, and reports which services are placed on the same node.
      *
-     * @param supported whether every manager can place services together
+     * @param supported whether every manager is new enough to support colocation
      */
     StackSpec apply(boolean supported, Consumer<String> report) throws CommandException {
         if (supported) {
@@ -85,7 +88,7 @@ final class HostSharing {
         return stack;
     }
 
-    /** The stack with each grouped service's peers in its labels. */
+    /** Returns the stack with a label on each linked service that lists the services it must share a node with. */
     StackSpec withPeerLabels() {
         return stack.withServices(stack.services().stream()
                 .map(service -> Optional.ofNullable(peers.get(name(service)))
@@ -163,7 +166,10 @@ final class HostSharing {
         }
     }
 
-    /** nginx-proxy reads a variable instead of a label. */
+    /**
+     * Whether a program that watches the Docker socket could discover the service: by a label or, for nginx-proxy, by
+     * the VIRTUAL_HOST variable.
+     */
     private static boolean isDiscoverable(ServiceSpec service) {
         return service.container().labels().entrySet().stream().anyMatch(HostSharing::enablesDiscovery)
                 || service.container().command().environment().stream()
@@ -175,7 +181,10 @@ final class HostSharing {
                 && !(label.getKey().endsWith(".enable") && label.getValue().equals("false"));
     }
 
-    /** Services that only read a path do not communicate through it. */
+    /**
+     * Links the services that mount the same host path if at least one can write to it. Readers alone cannot
+     * communicate through it.
+     */
     private void linkHostPaths() {
         var writers = new TreeMap<String, ServiceSpec>();
         for (var service : candidates) {
@@ -221,7 +230,10 @@ final class HostSharing {
         }
     }
 
-    /** Only the first reason is reported for a pair of services. */
+    /**
+     * Records that the services must share a node. Skips pairs that are already linked, so only their first reason is
+     * reported.
+     */
     private void link(ServiceSpec service, Stream<ServiceSpec> related, String reason) {
         var existingPeers = peers.getOrDefault(name(service), new TreeSet<>());
         var others = related.filter(

@@ -76,14 +76,18 @@ public final class LocalProject {
         return fullName.get();
     }
 
-    /** Returns the full name if the project has a deployed service of this name, whatever else the name may mean. */
+    /**
+     * Returns the full name if the project has a deployed service of this name, even if another service or stack in the
+     * cluster has exactly this name.
+     */
     public static Optional<String> expand(CommandContext context, ClusterClient client, String name)
             throws ClusterException, InterruptedException {
         Optional<String> stack;
         try {
             stack = stack(context);
         } catch (CommandException _) {
-            // A broken compose file nearby must not affect commands that name their target in full.
+            // A broken compose file in the working directory or a parent must not affect commands that name their
+            // target in full.
             return Optional.empty();
         }
         if (stack.isEmpty()) {

@@ -73,12 +73,18 @@ public final class StackInput {
 
     private Optional<ViolationLocator> locator = Optional.empty();
 
-    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
+    /**
+     * Exists for {@code FastParser}, because a reflective method call costs less startup time than reflective field
+     * access.
+     */
     ComposeFileOption compose() {
         return compose;
     }
 
-    /** Returns notes for the plan about keys that Docker ignores but stackctl applies, and about a project's binds. */
+    /**
+     * Returns notes for the plan about keys that Docker ignores but stackctl applies, and about a project's bind
+     * mounts.
+     */
     public List<String> notes() {
         return notes;
     }
@@ -136,7 +142,8 @@ public final class StackInput {
     }
 
     /**
-     * Applies to every service except jobs, because only the nodes can see which anonymous volumes an image declares.
+     * Marks services so that their anonymous volumes survive task replacement. It marks every service except jobs,
+     * because an image can declare anonymous volumes that only the nodes can see.
      */
     private static StackSpec keepingAnonymousVolumes(StackSpec stack) {
         return stack.withServices(stack.services().stream()
@@ -184,7 +191,10 @@ public final class StackInput {
         build = true;
     }
 
-    /** With {@code --build} or {@code --project}, pins the services of the request to the images that it builds and delivers, and sends large files. */
+    /**
+     * With {@code --build} or {@code --project}, builds and delivers the images, uploads large bind-mounted files, and
+     * returns the request with its services pinned to those images.
+     */
     public Requests.Deploy buildAndUpload(
             CommandContext context,
             ClusterClient client,

@@ -60,14 +60,17 @@ record ViolationLocator(String stack, Yaml.Mapping tree) {
         };
     }
 
-    /** Covers the short syntax of devices and the spellings of capabilities. */
+    /**
+     * Also matches a device in short syntax ({@code NAME:TARGET}), and a capability in any letter case, with or without
+     * {@code CAP_}.
+     */
     private static boolean matchesName(String text, String name) {
         return text.equals(name)
                 || text.startsWith(name + ":")
                 || text.toUpperCase(Locale.ROOT).replaceFirst("^CAP_", "").equals(name);
     }
 
-    /** The entries of a top-level section that have this name in the cluster. */
+    /** Returns the entries of a top-level section, such as {@code networks}, that are deployed under the given name. */
     private Stream<Yaml.Entry> objects(String section, String name) {
         return tree.get(section).stream()
                 .flatMap(objects ->

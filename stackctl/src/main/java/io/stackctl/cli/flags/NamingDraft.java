@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** A container's mutable hostname, hosts entries and DNS settings, which flags edit. */
+/** A container's mutable hostname, /etc/hosts entries and DNS settings, which flags edit. */
 final class NamingDraft {
     Optional<String> hostname;
     final Optional<String> domain;

@@ -4,7 +4,7 @@ import io.stackctl.spec.Naming;
 import java.util.List;
 import java.util.function.Function;
 
-/** The flags for DNS settings and hosts entries. */
+/** The flags for DNS settings and /etc/hosts entries. */
 final class NamingFlags {
     private NamingFlags() {}
 

@@ -129,7 +129,7 @@ final class ProcessFlags {
                 (draft, key) -> labels.of(draft).remove(key));
     }
 
-    /** Also updates the label in which a stack's service records its image as the user wrote it. */
+    /** Sets the image. For a service in a stack, also updates the label that records the image as the user wrote it. */
     private static void image(ServiceDraft draft, String text) throws FlagException {
         draft.container.image = reference(text);
         draft.labels.computeIfPresent(IMAGE_LABEL, (_, _) -> text);
@@ -150,7 +150,10 @@ final class ProcessFlags {
         draft.container.setVariable(inherited ? text + "=" + draft.userEnvironment.get(text) : text);
     }
 
-    /** A bare name takes its value from the user's environment, if it is set there. */
+    /**
+     * Reads variables from a file. A name without a value takes its value from the user's environment, if it is set
+     * there.
+     */
     private static void envFile(ServiceDraft draft, String path) throws FlagException {
         switch (EnvFile.parse(read(path))) {
             case EnvFile.Invalid(var line, var reason) ->

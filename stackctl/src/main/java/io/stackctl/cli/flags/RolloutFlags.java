@@ -10,7 +10,10 @@ import java.util.function.Function;
 final class RolloutFlags {
     private RolloutFlags() {}
 
-    /** {@code prefix} starts each flag's name; {@code operation} names the operation in help, with its article. */
+    /**
+     * {@code prefix} is {@code update} or {@code rollback}. {@code operation} is the phrase for the help text, such as
+     * "an update".
+     */
     static List<Flag> of(String prefix, String operation, Function<ServiceDraft, RolloutDraft> rollout) {
         String flagPrefix = "--" + prefix + "-";
         return List.of(

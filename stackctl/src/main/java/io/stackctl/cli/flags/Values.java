@@ -82,7 +82,7 @@ final class Values {
         return nanos;
     }
 
-    /** {@code STOP_FIRST} is written {@code stop-first}. */
+    /** Parses an enum constant from its command-line spelling, such as {@code stop-first} for {@code STOP_FIRST}. */
     static <E extends Enum<E>> E keyword(String text, List<E> constants) throws FlagException {
         for (var constant : constants) {
             if (keyword(constant).equals(text)) {

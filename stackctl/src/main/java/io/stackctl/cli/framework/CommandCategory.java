@@ -20,7 +20,7 @@ public enum CommandCategory {
         this.commands = commands;
     }
 
-    /** Such as {@code Common Commands}. */
+    /** Returns the section's heading, such as {@code Common Commands}. */
     public String title() {
         return title + " Commands";
     }

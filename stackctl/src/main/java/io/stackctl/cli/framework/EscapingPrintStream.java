@@ -17,7 +17,10 @@ final class EscapingPrintStream extends PrintStream {
         this.escape = escape;
     }
 
-    /** {@code println}, {@code append} and {@code printf} of a subclass all end up here. */
+    /**
+     * In a subclass of {@code PrintStream}, {@code println}, {@code append} and {@code printf} all call this method, so
+     * their text is escaped too.
+     */
     @Override
     public void print(@Nullable String text) {
         super.print(escape.apply(String.valueOf(text)));

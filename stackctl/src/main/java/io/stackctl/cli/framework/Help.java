@@ -96,7 +96,9 @@ public final class Help {
                 .toList();
     }
 
-    /** Long names line up, whether or not an option also has a short name. */
+    /**
+     * Adds a table of options, indented so that the long names line up, whether or not an option also has a short name.
+     */
     private void options(String heading, List<OptionSpec> options) {
         table(
                 heading,

@@ -22,7 +22,7 @@ public final class HelpText {
                 .strip();
     }
 
-    /** Returns the forms of the command line. A command that also has subcommands has two. */
+    /** Returns the usage lines. A command that has subcommands and also takes its own options or arguments has two. */
     public static List<String> usage(CommandSpec spec) {
         var name = spec.qualifiedName();
         var options = ownOptions(spec);

@@ -5,10 +5,10 @@ package io.stackctl.cli.framework;
  * subcommand of {@code stack} or {@code service}, the argument stays required, as in Docker.
  */
 public interface ProjectCommand {
-    /** Called before the command runs without its argument. Returns false if there is no project. */
+    /** Called if the argument was omitted, to set it to the project's stack. Returns false if there is no project. */
     boolean useProject() throws CommandException;
 
-    /** Describes the default in the help. */
+    /** Returns the help text that describes the argument's default value. */
     default String defaultText() {
         return "the stack of the Compose project in this directory";
     }

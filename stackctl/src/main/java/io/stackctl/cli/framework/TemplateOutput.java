@@ -5,13 +5,13 @@ import io.stackctl.template.TerminalText;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** The two cases in which a {@code --format} template relaxes the escaping of stdout. */
+/** Relaxes the escaping of control characters on stdout for some {@code --format} templates. */
 public final class TemplateOutput {
     private TemplateOutput() {}
 
     /**
-     * A script that extracts a value with {@code inspect --format} needs its exact text, and a template that contains
-     * color sequences is meant to print them.
+     * Turns escaping off if a script reads {@code inspect --format}, because it needs the exact value. Lets color
+     * sequences through if the template itself contains them.
      */
     public static CommandContext adjust(CommandContext context, List<String> arguments) {
         boolean inspect = arguments.contains("inspect");

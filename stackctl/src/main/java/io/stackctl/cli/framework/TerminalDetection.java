@@ -13,7 +13,10 @@ final class TerminalDetection {
 
     private TerminalDetection() {}
 
-    /** Reads the descriptor's target from /proc where that exists, because a first native call is slow. */
+    /**
+     * Reads the descriptor's target from /proc where that exists, because the JVM's first call to a native function
+     * such as isatty is slow.
+     */
     static boolean isTerminal(int descriptor) {
         try {
             String target = Files.readSymbolicLink(DESCRIPTORS.resolve(Integer.toString(descriptor)))

@@ -6,8 +6,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Recovers the user's original environment. The launcher restores what its shell changed, but overrides LC_ALL so that
- * the JVM decodes UTF-8, and passes the user's value in a separate variable.
+ * Recovers the user's original environment. The launcher script restores the variables that its shell changed, but
+ * overrides LC_ALL so that the JVM decodes UTF-8, and passes the user's value in a separate variable.
  */
 public final class UserEnvironment {
     private static final String LOCALE_VARIABLE = "LC_ALL";

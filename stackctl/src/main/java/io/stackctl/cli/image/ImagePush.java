@@ -60,7 +60,7 @@ public final class ImagePush {
         return push(stack, name, localImages, nodes, false);
     }
 
-    /** With {@code tag}, later deploys resolve the name to this image. */
+    /** Uploads an image. If {@code tag} is set, later deploys resolve {@code name} to this image. */
     public PushedImage push(String stack, String name, List<String> localImages, NodePlatforms nodes, boolean tag)
             throws CommandException, ClusterException, InterruptedException {
         try (var progress = new TransferLine(context, quiet);
@@ -105,7 +105,7 @@ public final class ImagePush {
                 StoredReference.of(name, ImageConfig.imageId(configs))
                         .orElseThrow(() -> new IOException("the engine reported an invalid image ID"))
                         .text(),
-                // In the managers' order, so that a plan is the same before and after the upload.
+                // Sort the platforms as the managers do, so that a plan is the same before and after the upload.
                 configs.stream()
                         .sorted(Comparator.comparing(ImageConfig::digest))
                         .map(ImageConfig::platform)

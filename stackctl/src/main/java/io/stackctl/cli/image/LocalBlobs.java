@@ -13,7 +13,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 
-/** The blobs of one image, which has a local image for each of its platforms. */
+/**
+ * Supplies the blobs (configs and layers) of an image to upload, from one image in the local engine for each platform.
+ */
 final class LocalBlobs implements ImageClient.Source, Closeable {
     private final String name;
     private final TransferLine progress;

@@ -63,7 +63,10 @@ public record LocalEngine(Map<String, String> environment) {
         }
     }
 
-    /** Java would search the PATH of this process, and not that of the command's environment. */
+    /**
+     * Looks up docker on the PATH in {@code environment}, because {@code ProcessBuilder} would search the PATH of this
+     * process instead.
+     */
     public String program() {
         return Arrays.stream(environment.getOrDefault("PATH", "").split(":"))
                 .filter(directory -> !directory.isEmpty())
@@ -74,7 +77,7 @@ public record LocalEngine(Map<String, String> environment) {
                 .orElse("docker");
     }
 
-    /** The directory for large temporary files. The usual /tmp is often in memory. */
+    /** Returns the directory for large temporary files. Prefers /var/tmp, because /tmp is often in memory. */
     Path temporaryDirectory() {
         var configured = environment.getOrDefault("TMPDIR", "");
         if (!configured.isEmpty()) {

@@ -47,8 +47,8 @@ final class LocalImage implements Closeable {
 
     /**
      * Adds to {@code images} each platform of the image that the nodes need or, if there is none, the platform that the
-     * engine selects by default. The containerd image store keeps several platforms under one name, and prefers the
-     * client's.
+     * engine selects by default. The containerd image store keeps several platforms under one name, and by default
+     * selects the client's platform.
      */
     static void find(
             LocalEngine engine, String name, NodePlatforms nodes, TransferLine progress, List<LocalImage> images)
@@ -61,7 +61,8 @@ final class LocalImage implements Closeable {
                 image.savedImage();
                 images.add(image);
             } catch (LocalEngine.Failed _) {
-                // The engine lacks this platform. Any other error recurs below, or shows as a missing platform.
+                // The engine lacks this platform. If the cause was something else, it either fails again when the
+                // default platform is read, or is reported as a missing platform.
             }
         }
         if (images.size() == initialCount) {
@@ -127,7 +128,10 @@ final class LocalImage implements Closeable {
         }
     }
 
-    /** The file is private and has no name once it is open, so nothing is left behind if the process is killed. */
+    /**
+     * The file is readable only by its owner and is unlinked once it is open, so nothing is left behind if the process
+     * is killed.
+     */
     private FileChannel temporaryFile() throws IOException {
         try {
             return FileChannel.open(

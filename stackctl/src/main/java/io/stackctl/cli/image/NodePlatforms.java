@@ -21,7 +21,7 @@ public record NodePlatforms(List<String> names) {
                 .toList());
     }
 
-    /** Nodes report the kernel's name of their architecture. */
+    /** Converts the kernel's architecture name, which nodes report, to Docker's spelling. */
     private static String name(Platform platform) {
         return platform.os() + "/"
                 + switch (platform.architecture()) {

@@ -20,7 +20,10 @@ import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-/** An archive that {@code docker save} wrote. Every engine and image store lists its files in {@code manifest.json}. */
+/**
+ * An archive that {@code docker save} wrote. Its files are located through {@code manifest.json}, which every engine
+ * version and image store writes.
+ */
 final class SavedImage implements Closeable {
     private static final int BUFFER_SIZE = 64 << 10;
     private static final byte[] GZIP_MAGIC = {0x1f, (byte) 0x8b};
@@ -91,7 +94,9 @@ final class SavedImage implements Closeable {
         return entry;
     }
 
-    /** Older engines write a layer that occurs twice as a link. */
+    /**
+     * Returns a file of the archive. Follows a symbolic link, because older engines write a repeated layer as a link.
+     */
     private TarArchiveEntry entry(String name) throws IOException {
         var entry = files.get(name);
         if (entry != null && entry.isSymbolicLink()) {

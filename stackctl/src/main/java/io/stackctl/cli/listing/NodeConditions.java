@@ -10,9 +10,12 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Warns about node conditions. The warnings are separate from the tables because scripts depend on their columns. */
+/**
+ * Warns about node conditions, which are lasting problems such as a full disk. The warnings are separate from the
+ * tables because scripts depend on their columns.
+ */
 public final class NodeConditions {
-    /** The number of warnings that one command prints. */
+    /** The maximum number of warnings that one command prints. */
     private static final int MAX_WARNINGS = 10;
 
     private NodeConditions() {}
@@ -22,7 +25,10 @@ public final class NodeConditions {
         return Cells.oneLine(condition.text()) + " (since " + condition.since().truncatedTo(ChronoUnit.SECONDS) + ")";
     }
 
-    /** The node's conditions, without those that may be outdated or that another one implies. */
+    /**
+     * Returns the node's conditions, or none if the node is down, because they may be outdated. Omits DISK_LOW if
+     * DISK_FULL is present.
+     */
     public static List<NodeCondition> current(Node node) {
         return node.conditions().stream()
                 .filter(_ -> node.status().state() != Node.State.DOWN)
@@ -49,8 +55,8 @@ public final class NodeConditions {
     }
 
     /**
-     * Warns about the nodes that run tasks of these services. A node with a full disk also counts if it may be the
-     * reason that a task is missing.
+     * Warns about the nodes that run tasks of these services. Also warns about a node with a full disk if that may be
+     * why a task was not scheduled.
      */
     public static List<String> warnings(List<Node> nodes, List<ServiceState> services) {
         var tasks = services.stream()

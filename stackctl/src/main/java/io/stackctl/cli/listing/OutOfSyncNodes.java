@@ -17,7 +17,10 @@ public final class OutOfSyncNodes {
         return Cells.oneLine(Lag.explain(node));
     }
 
-    /** Returns the node's status message for display. A stored {@link Lag} message is replaced by its explanation. */
+    /**
+     * Returns the node's status message for display. For an out-of-sync node, returns the explanation instead of the
+     * stored message.
+     */
     public static String statusMessage(Node node) {
         return Lag.of(node) == Lag.NONE ? node.status().message() : explain(node);
     }

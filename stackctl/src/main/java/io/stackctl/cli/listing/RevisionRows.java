@@ -72,7 +72,10 @@ public final class RevisionRows {
                 .toList();
     }
 
-    /** The author is what the client claimed, so the verified caller follows it. */
+    /**
+     * Formats {@code author (caller)}. The client supplies the author unverified, so the authenticated caller is shown
+     * too.
+     */
     public static String authorAndCaller(StackRevision revision) {
         return revision.caller().isEmpty()
                 ? revision.author()

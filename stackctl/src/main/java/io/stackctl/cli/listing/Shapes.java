@@ -149,8 +149,8 @@ public final class Shapes {
             .lists("Warnings");
 
     /**
-     * The shape of {@code stackctl info}: the swarm part of Docker's info, plus stackctl's own fields. The engine
-     * itself reports the rest.
+     * The shape of {@code stackctl info}: the swarm part of Docker's info, plus stackctl's own fields. The other fields
+     * of Docker's info describe the engine, and are omitted.
      */
     public static final Struct INFO = struct().texts("Name", "ServerVersion", "ClientVersion")
             .wholes("ProcessID")

@@ -232,7 +232,7 @@ public final class TaskRows {
                 .orElse(id.value());
     }
 
-    /** The state of a task on a node that is down is unknown. */
+    /** Formats the CURRENT STATE cell. The state is shown as unknown if the task's node or its engine is down. */
     private String state(Task task) {
         var down = task.node()
                 .flatMap(id -> Optional.ofNullable(nodes.get(id)))
@@ -248,7 +248,7 @@ public final class TaskRows {
                 + Cells.lowercaseAgo(task.status().at(), options.now());
     }
 
-    /** Never truncated, because a partial error message is useless. */
+    /** Formats the ERROR cell. It is never truncated, because a partial error message is useless. */
     private String error(Task task, List<Task> serviceTasks) {
         if (task.rests(options.now())) {
             return "\"next run in " + Durations.brief(Duration.between(options.now(), task.notBefore())) + "\"";

@@ -10,9 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
-/** Explains why a task that has neither an error nor a scheduling obstacle is still not running. */
+/** Explains why a task that has neither an error nor a scheduling problem is still not running. */
 public final class TaskWaits {
-    /** Shorter waits are part of every start. */
+    /** Shorter waits are not reported, because they are normal when a task starts. */
     private static final Duration MIN_REPORTED_WAIT = Duration.ofSeconds(10);
 
     /** Messages that only repeat the phase. */

@@ -31,7 +31,10 @@ public record Layout(String table, String quiet, String raw, SequencedMap<String
         return new Layout(table, quiet, raw, headers);
     }
 
-    /** Returns the header row. Fields without a header are empty, and methods return their argument. */
+    /**
+     * Returns the header row. Fields without a header are empty, and a template method such as {@code .Label "key"}
+     * uses its argument as the header.
+     */
     Value headerRow(SequencedMap<String, Value> row) {
         var fields = new LinkedHashMap<String, Value>();
         row.forEach((name, value) -> {

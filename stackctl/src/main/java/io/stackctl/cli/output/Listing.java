@@ -66,7 +66,7 @@ public final class Listing {
         return TabAligner.align(text.toString());
     }
 
-    /** A line break or tab in a value must not start a row or a column. */
+    /** Escapes line breaks and tabs in the values, which would otherwise start a new row or column. */
     private static Value.Struct singleLines(Value.Struct row) {
         var fields = new LinkedHashMap<>(row.fields());
         fields.replaceAll((_, value) -> singleLine(value));

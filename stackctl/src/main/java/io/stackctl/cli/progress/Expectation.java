@@ -9,8 +9,8 @@ import java.util.List;
 /**
  * The change that a command waits for.
  *
- * @param revision the cluster revision of the change; earlier statuses predate the deploy
- * @param stackRevision the stack revision that the deploy created or found
+ * @param revision the cluster revision of the change; a status with a lower revision does not reflect the deploy yet
+ * @param stackRevision the stack revision that the deploy created, or the existing one if nothing changed
  * @param changed whether the deploy changed anything
  * @param steps the steps of the deploy's plan
  * @param unchecked services whose registry could not be checked for a newer image

@@ -11,7 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Prints one JSON object per line for scripts: each changed state, each event and each remark. */
+/** Prints one JSON object per line for scripts: each changed state, each event and each informational message. */
 final class JsonProgress implements ProgressPrinter {
     private final PrintStream err;
     private final String stack;

@@ -80,7 +80,7 @@ final class LiveProgress implements ProgressPrinter {
         drawnLines = lines.size();
     }
 
-    /** Writes bytes, because the stream escapes control sequences in text. */
+    /** Writes the text as bytes, because the stream's print methods would escape its cursor and color sequences. */
     private void writeRaw(String text) {
         err.writeBytes(text.getBytes(StandardCharsets.UTF_8));
     }

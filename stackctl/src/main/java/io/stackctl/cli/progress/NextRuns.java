@@ -10,7 +10,9 @@ import java.util.List;
 public final class NextRuns {
     private NextRuns() {}
 
-    /** {@code demo_backup: next run in 3h (2030-01-01T03:00:00Z)}. */
+    /**
+     * Returns a line for each scheduled service, such as {@code demo_backup: next run in 3h (2030-01-01T03:00:00Z)}.
+     */
     public static List<String> notes(List<ServiceState> services, Instant now) {
         return services.stream()
                 .flatMap(service -> service

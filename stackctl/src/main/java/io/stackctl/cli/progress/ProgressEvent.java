@@ -4,7 +4,7 @@ import io.stackctl.cluster.Task;
 import java.util.Optional;
 
 /**
- * An event between two statuses of a stack that gets its own line of output.
+ * Something that happened between two status updates of a stack. Each event is printed on its own line.
  *
  * @param service the service's short name; empty if the event concerns the whole stack
  * @param brief the text without the failure reason, if the command's final message will report that reason

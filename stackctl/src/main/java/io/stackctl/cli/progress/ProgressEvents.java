@@ -34,7 +34,8 @@ public final class ProgressEvents {
     /**
      * Returns the events as a pure function of two statuses.
      *
-     * @param before empty for the first status, in which case only tasks that the deploy created count
+     * @param before empty for the first status, in which case events are reported only for tasks that the deploy
+     *     created
      */
     public static List<ProgressEvent> between(Optional<StackStatus> before, StackStatus after, Expectation expected) {
         var events = new ProgressEvents(before, after, expected);

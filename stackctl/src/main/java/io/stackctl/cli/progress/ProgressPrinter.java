@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Prints the progress of a wait on stderr. Called from one thread. */
+/** Prints progress on stderr while a command waits for a stack or service. Called from one thread. */
 public sealed interface ProgressPrinter
         permits LiveProgress, PlainProgress, JsonProgress, QuietProgress, GitHubProgress, ReportProgress {
     /** Shows a new state of the stack and the events since the previous state. */
@@ -17,7 +17,7 @@ public sealed interface ProgressPrinter
     /** Shows a task failure followed by the tail of the task's log. Every output mode shows it. */
     void failed(ProgressEvent failure, List<String> log, Instant now);
 
-    /** Shows a remark about the whole stack. */
+    /** Shows an informational message about the whole stack. */
     void remark(String text, Instant now);
 
     /** How often the output must be refreshed when nothing changes. */

@@ -23,7 +23,10 @@ final class ReportProgress implements ProgressPrinter {
     private Optional<StackView> last = Optional.empty();
     private boolean written;
 
-    /** {@code services} holds the short names from the compose files, for a deploy whose status never arrived. */
+    /**
+     * {@code services} holds the service names from the compose files, so that the report lists them even if no status
+     * ever arrives.
+     */
     ReportProgress(ProgressPrinter printer, String stack, List<String> services, Consumer<JUnitReport> target) {
         this.printer = printer;
         this.stack = stack;
@@ -56,7 +59,7 @@ final class ReportProgress implements ProgressPrinter {
         printer.remark(text, now);
     }
 
-    /** Writes the report only once, because an interrupt calls this from another thread. */
+    /** Writes the report only once, because the interrupt handler may also call this method, from another thread. */
     @Override
     public synchronized void onFinished(Optional<String> failure) {
         printer.onFinished(failure);

@@ -25,10 +25,10 @@ import java.util.regex.Pattern;
  * @param state the state in a few words, such as {@code update failed}
  * @param reason the cause of the state; empty if there is nothing to explain
  * @param failed the failed task whose log explains the state
- * @param since when the problem began, as far as the retained tasks show; empty if the state is no problem
+ * @param since when the problem began, as far as the retained tasks show; empty if there is no problem
  */
 public record ServiceHealth(Level level, String state, String reason, Optional<Task> failed, Optional<Instant> since) {
-    /** The end of a stored rollout message, which names the failed task but not its error. */
+    /** Matches the part of a rollout's status message that names the failed task but not its error. */
     private static final Pattern FAILED_TASK =
             Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
 
@@ -136,7 +136,8 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                 return withoutTask(level, state, message);
             }
             var id = match.group(1);
-            // A task that keeps restarting pushes the first failure out of the task history.
+            // Fall back to the newest failure, because repeated restarts may have pushed the named task out of the task
+            // history.
             var failed = newest(task -> task.id().value().equals(id))
                     .or(() -> newest(task -> task.phase().failure()));
             var cause =
@@ -145,7 +146,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     level, state, cause + TaskDescriptions.oneLine(message.substring(match.end())), failed);
         }
 
-        /** A task that stopped a rollout without failing or exiting has missed the progress deadline. */
+        /**
+         * Explains why the task stopped a rollout. If it neither failed nor exited, it must have missed the progress
+         * deadline.
+         */
         private String describeCause(Task task) {
             if (task.phase().failure() || task.phase() == Phase.COMPLETE) {
                 return failure(task);
@@ -231,7 +235,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             return Optional.empty();
         }
 
-        /** The end of the oldest retained task in the series of failures that led to the slot's current task. */
+        /**
+         * Returns when the slot's consecutive failures began: the time at which the oldest of those tasks that is still
+         * retained ended.
+         */
         private Instant firstFailure(Task current, Task last) {
             return service.tasks().stream()
                     .filter(task -> task.slot().equals(current.slot())
@@ -252,7 +259,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     other.slot().equals(task.slot()) && (other.phase().failure() || other.phase() == Phase.COMPLETE));
         }
 
-        /** Without this, a service would look healthy during the seconds between two crashes. */
+        /**
+         * Whether the task started only recently, after repeated failures. Without this check, a service would look
+         * healthy between two crashes.
+         */
         private boolean isCrashLooping(Task task) {
             return task.alive()
                     && task.attempts().consecutive() > 1
@@ -315,7 +325,10 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             return running();
         }
 
-        /** An error of a running task needs attention. A mere warning, such as an unenforced limit, does not. */
+        /**
+         * Reports the service as degraded if a running task has an error. With only a warning, such as an unenforced
+         * limit, it stays OK.
+         */
         private ServiceHealth running() {
             var taskWithError = newest(task -> TaskDescriptions.problem(task).isPresent()
                     && task.status().error().isPresent());

@@ -35,7 +35,9 @@ public record ServiceView(
         return mark == Mark.UNCHANGED ? state : count + " " + state + progressSuffix();
     }
 
-    /** Returns what the service still lacks, such as {@code web 3/3 (1 updated), task 2 on node-b: starting}. */
+    /**
+     * Describes what the service is still waiting for, such as {@code web 3/3 (1 updated), task 2 on node-b: starting}.
+     */
     String waitingFor() {
         return name + " " + count + progressSuffix() + (detail.isEmpty() ? "" : ", " + detail);
     }

@@ -111,7 +111,10 @@ final class ServiceViews {
         };
     }
 
-    /** A project's service keeps its old tasks, and has no new ones, while a dependency is being updated. */
+    /**
+     * Returns the dependency that this service's rollout is waiting for. In a compose project, a service gets no new
+     * tasks while one of its dependencies is being updated.
+     */
     private Optional<String> awaitedDependency() {
         if (!ProjectLifecycle.applies(service.spec())
                 || !(service.service().progress() instanceof Progress.Rolling rolling)
@@ -128,7 +131,7 @@ final class ServiceViews {
                         .findFirst());
     }
 
-    /** A changed service stays as it was until the pre-deploy commands have finished. */
+    /** Whether the service's update has not started yet because the deploy's pre-deploy commands are still running. */
     private boolean waitsForPreDeploy() {
         return !service.service().preDeploy()
                 && step.filter(PlanStep.Change.class::isInstance).isPresent()
@@ -171,7 +174,10 @@ final class ServiceViews {
         return replacesTasks() && replicas.outdated() > 0 ? replicas.updated() + " updated" : "";
     }
 
-    /** False for scaling, which is also a rollout but keeps the tasks of the earlier version. */
+    /**
+     * Whether an update is replacing the service's tasks. False for scaling, which is also a rollout but keeps the
+     * existing tasks.
+     */
     private boolean replacesTasks() {
         return switch (service.service().progress()) {
             case Progress.Rolling rolling -> rolling.direction() == Progress.Direction.FORWARD && plannedToReplace();
@@ -180,7 +186,10 @@ final class ServiceViews {
         };
     }
 
-    /** A command without a plan, such as {@code promote}, continues an update. */
+    /**
+     * Whether the plan replaces the tasks. Also true without a plan, because such commands ({@code promote}, for
+     * example) continue an update.
+     */
     private boolean plannedToReplace() {
         return !(step.orElse(null) instanceof PlanStep.Change change)
                 || change.effect() instanceof Effect.TasksReplaced;

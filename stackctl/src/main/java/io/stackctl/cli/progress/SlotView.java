@@ -35,8 +35,8 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
     }
 
     /**
-     * Returns the service's desired slots in order. If very many have no task yet, only the first of those are
-     * included.
+     * Returns the service's desired slots in order. If very many slots have no task yet, only a limited number of those
+     * empty slots are included.
      */
     static List<SlotView> of(StackStatus status, ServiceState service) {
         return of(status, service, slots(status, service));

@@ -59,7 +59,7 @@ public record StackView(String name, String revisions, List<ServiceView> service
                 .max()
                 .orElse(0);
         var lines = new ArrayList<String>();
-        // By itself, "timeout 10m" would read like an error.
+        // Without a revision before it, "timeout 10m" would read like an error.
         var timeoutLabel = revisions.isEmpty() ? "waiting up to " : "timeout ";
         lines.add((name
                 + (revisions.isEmpty() ? "" : "  " + revisions)

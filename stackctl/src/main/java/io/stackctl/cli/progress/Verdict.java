@@ -89,7 +89,7 @@ public sealed interface Verdict {
                         && step.subject().id().equals(service.service().id().value()));
     }
 
-    /** A pre-deploy command failed, and the stack had no revision to return to. */
+    /** Whether a pre-deploy command failed and the stack had no revision to roll back to. */
     private static boolean failedBeforeRollout(StackStatus status, Expectation expected) {
         return status.rollbackReason().isEmpty()
                 && !expected.rollback()
@@ -110,8 +110,8 @@ public sealed interface Verdict {
     }
 
     /**
-     * No rollout is in progress, but every slot must still be serving, because the deploy may not have started a
-     * rollout at all.
+     * Returns the outcome when no rollout is in progress. It still checks that every slot is serving, because the
+     * deploy may not have started a rollout at all.
      */
     private static Verdict settled(StackStatus status) {
         Optional<String> failed = Optional.empty();

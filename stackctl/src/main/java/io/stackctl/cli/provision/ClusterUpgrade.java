@@ -16,8 +16,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Upgrades one node at a time, and only while the whole cluster is healthy. Workers go first and the leader last, so a bad
- * package fails where it does the least harm, and before the log format changes.
+ * Upgrades one node at a time, and only while the whole cluster is healthy. Workers go first and the leader last, so a
+ * bad package fails where it does the least harm, and before the managers switch to a newer Raft log format.
  *
  * @param timeout how long the cluster may take to become healthy after each node
  */
@@ -37,7 +37,10 @@ public record ClusterUpgrade(
         }
     }
 
-    /** {@code addresses} add to or replace the logins in the nodes' labels. Returns false after a dry run. */
+    /**
+     * Runs the upgrade. Nodes are reached through {@code addresses} or, failing that, through the SSH login in their
+     * labels. Returns false after a dry run.
+     */
     public boolean run(List<HostAddress.Ssh> addresses, Backup backup)
             throws CommandException, ClusterException, InterruptedException {
         packages.check();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** A server and what was found on it before any change. */
+/** An SSH connection to a host, and the facts collected from that host before any change. */
 record Host(Server server, HostFacts facts) {
     /** The node label that tells {@code cluster upgrade} how to log in. */
     static final String SSH_LABEL = "stackctl.ssh";

@@ -38,7 +38,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
         return has("systemd");
     }
 
-    /** {@code deb} or {@code rpm}. */
+    /** Returns {@code deb} or {@code rpm}. */
     String packageFormat() {
         return text("packages");
     }
@@ -89,7 +89,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
         return text("installed");
     }
 
-    /** Whether a daemon was installed from the archive or the image. */
+    /** Whether stackd was installed from the release archive or the container image instead of a package. */
     boolean isUnpackaged() {
         return has("unpackaged");
     }

@@ -3,9 +3,9 @@ package io.stackctl.cli.provision;
 import io.stackctl.cli.framework.CommandException;
 import java.util.List;
 
-/** Checks whether a host can be installed, and whether it can become a node. */
+/** Checks whether stackctl can be installed on a host, and whether the host can become a node. */
 final class HostRequirements {
-    /** The default ports between nodes. */
+    /** The default ports for traffic between nodes. */
     static final List<String> PORTS = List.of("2377/tcp", "4789/udp", "4788/udp");
 
     private static final String MIN_GLIBC = "2.28";
@@ -13,8 +13,8 @@ final class HostRequirements {
     private static final String MIN_NFTABLES = "1.0";
 
     /**
-     * Debian and Ubuntu releases with an older glibc have nftables 0.9. The glibc version is checked instead of the
-     * available nftables package, because a new host may have no package lists yet.
+     * Debian and Ubuntu releases with an older glibc ship nftables 0.9, which is too old. The glibc version is checked
+     * instead of the available nftables package, because a new host may have no package lists yet.
      */
     private static final String GLIBC_WITH_NFTABLES = "2.35";
 

@@ -18,7 +18,9 @@ final class Limits {
     /** The delay before the first message that an installation is still running. */
     static final Duration NOTICE_DELAY = Duration.ofSeconds(30);
 
-    /** Concurrent installations, which share the client's uplink. */
+    /**
+     * The maximum number of concurrent installations. It is limited because their uploads share the client's bandwidth.
+     */
     static final int MAX_PARALLEL_INSTALLS = 8;
 
     /** How much of a step's output is read. */
@@ -27,7 +29,10 @@ final class Limits {
     /** The disk space needed for the engine, the package and its temporary copy. */
     static final int MIN_FREE_MEBIBYTES = 2048;
 
-    /** The largest difference from the client's clock. Certificates and schedules depend on the clocks. */
+    /**
+     * The largest allowed difference between a host's clock and the client's. Certificates and schedules depend on the
+     * clocks.
+     */
     static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
     private Limits() {}

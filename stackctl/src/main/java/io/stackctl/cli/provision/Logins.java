@@ -42,7 +42,10 @@ public final class Logins implements AutoCloseable {
         return parsed;
     }
 
-    /** Logs in to one host at a time, because ssh may prompt. A host that fails is left out and added to the problems. */
+    /**
+     * Collects the facts of each host. Logs in to one host at a time, because ssh may prompt the user. A host that
+     * fails is left out and added to the problems.
+     */
     List<Host> inspect(List<HostAddress.Ssh> addresses, Problems problems) throws InterruptedException {
         var hosts = new ArrayList<Host>();
         for (var address : addresses) {

@@ -11,11 +11,14 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Chooses the address that each host advertises, and checks that the hosts reach each other there. */
+/** Chooses the address that each host advertises, and checks that the hosts reach each other at those addresses. */
 final class NodeAddresses {
     private static final int PORT = 2377;
 
-    /** Clouds route between the subnets of a private network, which is usually a /16. */
+    /**
+     * Addresses that share this prefix count as one network, because clouds route between the subnets of a private
+     * network, which is usually a /16.
+     */
     private static final int ROUTED_PREFIX = 16;
 
     private static final List<Subnet> PRIVATE_RANGES = Stream.of(
@@ -70,7 +73,10 @@ final class NodeAddresses {
                 .isPresent();
     }
 
-    /** Returns the hosts' addresses on each private network that they share. Dedicated interfaces come first. */
+    /**
+     * Returns the hosts' addresses on each private network that they share. Networks on an interface other than that of
+     * the default route come first.
+     */
     private static List<List<String>> privateNetworks(List<Host> hosts) {
         var first = hosts.getFirst().facts();
         return first.addresses().stream()
@@ -122,7 +128,10 @@ final class NodeAddresses {
                         + "; check ip -4 address there, and specify --interface"));
     }
 
-    /** A host without a daemon refuses the connection, which shows that no firewall drops it. */
+    /**
+     * Probes every address from every host. For a new host, a refused connection counts as reachable: no daemon listens
+     * there yet, and a firewall would have dropped the packets.
+     */
     private static List<String> connectivityProblems(List<Host> hosts, List<String> addresses, List<String> managers)
             throws CommandException, InterruptedException {
         var problems = new ArrayList<String>();

@@ -20,8 +20,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 
 /**
- * Turns hosts into nodes: checks all of them, shows the plan, installs them at the same time, and joins them one by one.
- * Each run starts from what it finds on the hosts, so an interrupted run can be repeated.
+ * Turns hosts into nodes: checks all of them, shows the plan, installs stackctl on them in parallel, and joins them one
+ * by one. Each run starts from what it finds on the hosts, so an interrupted run can be repeated.
  *
  * @param device the interface for traffic between nodes; empty to choose one
  */
@@ -38,7 +38,7 @@ public record NodeSetup(
         }
     }
 
-    /** Creates a cluster of managers and its context. Returns false after a dry run. */
+    /** Creates a cluster in which every host is a manager, and a CLI context for it. Returns false after a dry run. */
     public boolean create(String name, List<HostAddress.Ssh> addresses)
             throws CommandException, ClusterException, InterruptedException {
         var contexts = context.contexts();

@@ -42,7 +42,7 @@ public final class PackageOptions {
 
     private final Map<Path, PackageFile> verified = new HashMap<>();
 
-    /** Fails if there is no package at all, before the user is asked to log in anywhere. */
+    /** Fails if there is no package at all, so that the user is not prompted for SSH logins in vain. */
     void check() throws CommandException {
         if (candidates().isEmpty()) {
             throw CommandException.error(

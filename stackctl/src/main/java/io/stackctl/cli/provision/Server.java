@@ -17,7 +17,7 @@ interface Server {
     /** Runs a step of {@code host.sh} and returns what it printed. The arguments must not be secret. */
     String run(List<String> step) throws CommandException, InterruptedException;
 
-    /** Stores the file for the step {@code install_node}. */
+    /** Uploads the package that the {@code install_node} step of {@code host.sh} installs. */
     void upload(Path file) throws CommandException, InterruptedException;
 
     /** Connects to the host's daemon. */

@@ -50,7 +50,7 @@ final class SshServer implements Server {
     }
 
     private void logIn() throws CommandException, InterruptedException {
-        // A shell profile may print other lines.
+        // Check every line for UID 0, because a shell profile may print other lines.
         sudo = execute(List.of("id", "-u"), InputStream::nullInputStream)
                 .lines()
                 .noneMatch("0"::equals);
@@ -96,7 +96,10 @@ final class SshServer implements Server {
         InputStream open() throws IOException;
     }
 
-    /** Output goes to files, because the process that holds the shared connection may inherit a pipe and keep it open. */
+    /**
+     * Runs a remote command. Its output goes to files, because ssh's background ControlMaster process may inherit a
+     * pipe and keep it open.
+     */
     private String execute(List<String> arguments, Input input) throws CommandException, InterruptedException {
         try (var source = input.open()) {
             var process = new ProcessBuilder(command(arguments))
@@ -176,7 +179,7 @@ final class SshServer implements Server {
             }
             Files.delete(directory);
         } catch (IOException _) {
-            // An idle connection closes by itself.
+            // Cleanup is best effort: an idle shared connection closes by itself.
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

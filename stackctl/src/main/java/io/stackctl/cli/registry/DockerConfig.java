@@ -64,7 +64,10 @@ final class DockerConfig {
         return new DockerConfig(root);
     }
 
-    /** Parses JSON as YAML. Parse errors are not reported, because they could quote passwords. */
+    /**
+     * Parses a JSON object with the YAML reader, since JSON is valid YAML. Parse errors are not reported, because they
+     * could quote passwords.
+     */
     static Optional<Yaml.Mapping> json(byte[] bytes) {
         var document = YamlReader.read(0, "json", bytes);
         return document.problems().isEmpty() ? document.root().flatMap(DockerConfig::mapping) : Optional.empty();

@@ -45,7 +45,10 @@ public final class ArchiveOutput {
         }
     }
 
-    /** A print stream hides errors, and a backup that was not written must not exit with 0. */
+    /**
+     * Wraps a {@code PrintStream}, which swallows errors, so that a failed write throws and the command does not exit
+     * with code 0.
+     */
     private static OutputStream failOnError(PrintStream out) {
         return new OutputStream() {
             @Override

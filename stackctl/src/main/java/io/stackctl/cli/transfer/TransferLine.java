@@ -5,7 +5,10 @@ import io.stackctl.text.ByteSizes;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Prints how many bytes are copied to stderr: one updating line on a terminal, otherwise a line every few seconds. */
+/**
+ * Reports on stderr how many bytes have been copied: one updating line on a terminal, otherwise a line every few
+ * seconds.
+ */
 public final class TransferLine implements AutoCloseable {
     private static final Duration LIVE_INTERVAL = Duration.ofMillis(200);
     private static final Duration PLAIN_INTERVAL = Duration.ofSeconds(5);
@@ -26,7 +29,7 @@ public final class TransferLine implements AutoCloseable {
                 && !context.environment().getOrDefault("TERM", "dumb").equals("dumb");
     }
 
-    /** Prints the title of a step, whose rate is measured from now. */
+    /** Prints the title of a step, and restarts the measurement of the transfer rate. */
     public void step(String text) {
         startedAt = System.nanoTime();
         lastPrintedAt = startedAt;

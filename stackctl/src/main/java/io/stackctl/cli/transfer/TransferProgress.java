@@ -11,7 +11,7 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
     private boolean started;
     private boolean committed;
 
-    /** {@code size}: the total if only the client knows it, otherwise 0. */
+    /** {@code size} is the total number of bytes if only the client knows it, as for an imported file; otherwise 0. */
     public TransferProgress(CommandContext context, boolean quiet, long size) {
         this.line = new TransferLine(context, quiet);
         this.size = size;

@@ -53,7 +53,7 @@ public final class UsageSamples implements AutoCloseable {
         return nodes;
     }
 
-    /** Starts collecting from the nodes that are not being followed yet. */
+    /** Starts collecting samples from each of these nodes that has no stream yet. */
     public void follow(Set<NodeId> nodeIds) {
         for (var id : nodeIds) {
             if (!nodes.containsKey(id)) {
@@ -73,7 +73,7 @@ public final class UsageSamples implements AutoCloseable {
         return Optional.ofNullable(tasks.get(task));
     }
 
-    /** Returns whether every node has either sent two samples or failed. */
+    /** Returns whether every node has either failed or sent the two samples that are needed to compute CPU usage. */
     boolean isComplete() {
         return nodes.values().stream().allMatch(node -> {
             synchronized (node) {

@@ -60,7 +60,10 @@ public record AwaitedService(String id, String name, String verb) implements Awa
         return "stackctl service ps " + name;
     }
 
-    /** A new service has no previous spec, and neither has a service that was being rolled back. */
+    /**
+     * Suggests a rollback only after an update or scaling. After a creation or a rollback, there is no previous spec to
+     * return to.
+     */
     @Override
     public Optional<String> rollbackCommand(ClusterClient client) {
         return UPDATE.equals(verb) || SCALING.equals(verb)

@@ -16,7 +16,7 @@ public final class Countdown {
         return Duration.ofNanos(System.nanoTime() - started);
     }
 
-    /** Never negative; empty without a limit. */
+    /** Returns the time left, which is never negative; empty if there is no time limit. */
     public Optional<Duration> remaining() {
         return timeout.map(total -> total.minus(elapsed()))
                 .map(remaining -> remaining.isNegative() ? Duration.ZERO : remaining);

@@ -93,8 +93,8 @@ public final class DeployWait {
     }
 
     /**
-     * A project's unhealthy task fails the release only at the timeout, so the timeout restarts once to wait for the
-     * rollback.
+     * Whether a compose project is being rolled back automatically. In a project, an unhealthy task fails the deploy
+     * only when the timeout expires, so the caller restarts the timeout once to wait for that rollback.
      */
     private boolean isProjectRollingBack() {
         return last.filter(status -> status.phase() == StackPhase.ROLLING
@@ -165,7 +165,10 @@ public final class DeployWait {
         return finish(code, awaited.operation() + outcome + failures.explain(reason, tasks), hints);
     }
 
-    /** Empty if the task's service is gone. A task that never ran has an error but no log. */
+    /**
+     * Suggests the command that shows the task's log, or its error if it never ran and so has no log. Returns empty if
+     * its service is gone.
+     */
     private static Optional<String> troubleshootingHint(Task failed, StackStatus status) {
         boolean ran = failed.status().container().isPresent() && failed.phase() != Phase.REJECTED;
         return status.services().stream()
@@ -199,7 +202,10 @@ public final class DeployWait {
         return ExitCode.SUCCESS;
     }
 
-    /** Warns about nodes whose clients may not reach the deployed version, or whose tasks may not work. */
+    /**
+     * Warns about out-of-sync nodes, which may not route traffic to the deployed version, and about node conditions
+     * that may break tasks.
+     */
     private void warnAboutNodes() {
         last.ifPresent(status -> {
             OutOfSyncNodes.warnings(status.nodes()).forEach(context::printNotice);
@@ -217,7 +223,7 @@ public final class DeployWait {
         return ExitCode.SUCCESS;
     }
 
-    /** Prints a progress remark, which {@code --progress quiet} suppresses. */
+    /** Prints an informational message, which {@code --progress quiet} suppresses. */
     private void printRemark(String text) {
         printer.remark(text, context.clock().instant());
     }

@@ -14,21 +14,30 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Counts the task failures of a wait by service and cause, so that each cause is reported once. */
+/** Counts the tasks that fail while a command waits, by service and cause, so that each cause is reported once. */
 final class TaskFailures {
-    /** How the status message of a rollout names the task that stopped it. */
+    /** Matches the part of a rollout's status message that names the task that stopped the rollout. */
     private static final Pattern FAILED_TASK =
             Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
 
-    /** The IDs of tasks and containers, which make otherwise identical errors differ. */
+    /**
+     * Matches task and container IDs. They are removed before grouping, because they make otherwise identical errors
+     * differ.
+     */
     private static final Pattern ID = Pattern.compile("\\b([0-9a-f]{64}|[0-9a-z]{25})\\b");
 
     private final Map<GroupKey, Group> groups = new LinkedHashMap<>();
 
-    /** By task ID. A rollback may remove a failed task, with its service, before the wait ends. */
+    /**
+     * The group of each failed task, by task ID. It is recorded because a rollback may remove the task, with its
+     * service, before the wait ends.
+     */
     private final Map<String, GroupKey> keysByTask = new HashMap<>();
 
-    /** By task ID. A task loses its error when a rollback stops it. */
+    /**
+     * The tasks that were seen unhealthy, by task ID. They are recorded because a task's error is cleared when a
+     * rollback stops it.
+     */
     private final Map<String, Task> unhealthy = new HashMap<>();
 
     private record GroupKey(ServiceId service, String cause) {
@@ -39,14 +48,17 @@ final class TaskFailures {
         }
     }
 
-    /** Identical failures. {@code service} is the name in progress output, which is empty for a single service. */
+    /**
+     * Identical failures. {@code service} is the name that the progress output shows; it is empty if the command waits
+     * for a single service.
+     */
     record Group(String service, Task first, int count) {
-        /** Such as {@code 3 tasks failed: exit 1}. */
+        /** Returns a summary such as {@code 3 tasks failed: exit 1}. */
         String text() {
             if (first.status().unhealthy()) {
                 return "a task is still " + TaskDescriptions.cause(first);
             }
-            // A task that stopped a rollout without having ended missed the progress deadline.
+            // If a task stopped a rollout but neither failed nor exited, it must have missed the progress deadline.
             if (!first.phase().failure() && first.phase() != Phase.COMPLETE) {
                 return "a task was not serving within x-progress-deadline"
                         + first.obstacle()
@@ -113,8 +125,8 @@ final class TaskFailures {
                 .or(() -> Optional.ofNullable(unhealthy.get(id)).map(task -> new Group("", task, 1)))
                 .or(() -> tasks.stream()
                         .filter(task -> task.id().value().equals(id))
-                        // Skip a live task that is a restart: the message names it only in place of a failed task that
-                        // is no longer retained.
+                        // Skip a live task that replaced a failed task. It is not the cause: the message names it only
+                        // because the failed task is no longer in the task history.
                         .filter(task -> !task.alive() || task.attempts().early() == 0)
                         .findFirst()
                         .map(task -> new Group("", task, 1)));

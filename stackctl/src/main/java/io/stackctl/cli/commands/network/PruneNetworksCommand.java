@@ -66,7 +66,7 @@ public final class PruneNetworksCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** With several limits, the earliest applies, which removes the least. */
+    /** If there are several {@code until} filters, returns the earliest time, which removes the fewest networks. */
     private Instant until(Filters filters) throws CommandException {
         var until = Instant.MAX;
         for (var value : filters.values("until")) {

@@ -98,8 +98,8 @@ final class DrainWait {
     }
 
     /**
-     * Describes the node's remaining tasks if the replacement of each is waiting for a volume; empty while any task can
-     * still move.
+     * Returns a line for each remaining task of the node if none of them can move, because their replacements are all
+     * waiting for a volume. Returns an empty list while any task can still move.
      */
     private List<String> pinnedTasks(NodeId node) throws ClusterException, InterruptedException {
         var lines = new ArrayList<String>();

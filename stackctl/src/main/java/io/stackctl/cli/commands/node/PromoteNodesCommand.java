@@ -24,7 +24,7 @@ public final class PromoteNodesCommand implements Callable<Integer> {
     @Parameters(arity = "1..*", paramLabel = "NODE", description = "Node IDs or hostnames")
     private List<String> nodes = new ArrayList<>();
 
-    /** Has no effect; accepted because earlier releases accepted it. */
+    /** Has no effect; accepted because earlier versions of stackctl accepted it. */
     @Option(names = "--force", hidden = true)
     private boolean force;
 

@@ -3,19 +3,21 @@ package io.stackctl.cli.commands.service;
 import io.stackctl.cli.framework.CommandException;
 import java.util.List;
 
-/** The command that follows the target of {@code exec} and {@code run}. */
+/** Parses the command that follows the target (a service, task or image) of {@code exec} and {@code run}. */
 final class ContainerArguments {
     private static final String END_OF_OPTIONS = "--";
 
     private ContainerArguments() {}
 
-    /** Option parsing stops at the target, so the parser does not consume a {@code --} that follows it. */
+    /** Removes a leading {@code --}. The option parser leaves it in place, because it stops at the target. */
     static List<String> withoutSeparator(List<String> arguments) {
         boolean separated = !arguments.isEmpty() && arguments.getFirst().equals(END_OF_OPTIONS);
         return separated ? arguments.subList(1, arguments.size()) : arguments;
     }
 
-    /** For {@code exec}, which has no entrypoint: the first argument must name a program. */
+    /**
+     * Returns the command for {@code exec}. It runs without an entrypoint, so the first argument must name a program.
+     */
     static List<String> program(String target, List<String> arguments) throws CommandException {
         var command = withoutSeparator(arguments);
         if (command.isEmpty()) {

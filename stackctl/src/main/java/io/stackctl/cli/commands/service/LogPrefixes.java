@@ -31,7 +31,10 @@ final class LogPrefixes {
         this.options = options;
     }
 
-    /** Fetches the task list again for a new task. A task that cannot be found is shown by its IDs. */
+    /**
+     * Returns the line's prefix, and fetches the task list again if the line is from an unknown task. A task that
+     * cannot be found is shown by its IDs.
+     */
     String prefixFor(LoggedLine line) throws ClusterException, InterruptedException {
         if (!byTask.containsKey(line.taskId()) && unknown.add(line.taskId())) {
             cacheNames(client.tasks(Optional.empty(), List.of()));

@@ -202,7 +202,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
             return bytes;
         }
         var text = new String(bytes, StandardCharsets.UTF_8);
-        // A container with a terminal ends its lines with CR LF.
+        // A container with a terminal ends its lines with CR LF. Restore the LF, so that the CR is not escaped.
         var line = text.endsWith("\n") ? text : text + "\n";
         var safe = raw ? TerminalText.escapeCommands(line) : TerminalText.escapeKeepingColours(line);
         return safe.equals(line) ? bytes : safe.getBytes(StandardCharsets.UTF_8);

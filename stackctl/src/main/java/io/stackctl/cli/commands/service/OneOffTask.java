@@ -28,12 +28,15 @@ final class OneOffTask {
         return fromService(NewService.of(name, image), name, overrides);
     }
 
-    /** Returns the newest task. A task that was lost before it was allowed to start has a replacement. */
+    /**
+     * Returns the newest task. There can be several, because a task that is lost before it is allowed to start gets
+     * replaced.
+     */
     static Optional<Task> current(List<Task> tasks) {
         return tasks.stream().max(Comparator.comparing(Task::born));
     }
 
-    /** Whether the task has finished for good. */
+    /** Whether the task has ended and will not be replaced. */
     static boolean isFinished(Task task) {
         return !task.alive() && !(task.phase() == Phase.ORPHANED && task.wanted());
     }

@@ -161,7 +161,10 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                 .withTag();
     }
 
-    /** Resolves only a new image, because a service's image is already pinned to a digest. */
+    /**
+     * Builds the request. It asks for digest resolution only if {@code newImage} is set, because a service's image is
+     * already pinned to a digest.
+     */
     private Requests.Service request(ServiceSpec spec, boolean newImage) throws CommandException, InterruptedException {
         var credentials = registryAuth
                 ? RegistryCredentials.of(context, List.of(spec.container().image()))
@@ -169,7 +172,9 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
         return new Requests.Service(spec, newImage, false, credentials);
     }
 
-    /** Cleans up the service even if following it fails. */
+    /**
+     * Streams the task's output, and removes the one-off service (unless {@code --rm=false}) even if streaming fails.
+     */
     private int followAndCleanUp(ClusterClient client, String id)
             throws CommandException, ClusterException, InterruptedException {
         try {

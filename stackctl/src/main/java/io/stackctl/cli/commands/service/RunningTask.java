@@ -47,7 +47,7 @@ public final class RunningTask {
                         name + " has no running container; to see why, run: stackctl service ps --no-trunc SERVICE"));
     }
 
-    /** A name takes precedence over an ID prefix, which must be unique. */
+    /** Finds tasks by name or, if none has that name, by a unique ID prefix. */
     private static List<Task> tasks(List<ServiceState> services, String name) throws CommandException {
         var byName = tasks(services, (service, task) -> TaskNames.matches(name, service, task));
         if (!byName.isEmpty() || name.length() < MIN_ID_PREFIX_LENGTH) {

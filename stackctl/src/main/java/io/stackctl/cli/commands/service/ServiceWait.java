@@ -22,7 +22,7 @@ final class ServiceWait {
         this.options = options;
     }
 
-    /** {@code verb} names the operation in progress messages. */
+    /** {@code verb} is what the progress output calls the operation, such as {@code creation}. */
     ExitCode run(String verb, ServiceChangeResult changed) throws ClusterException, InterruptedException {
         return run(verb, changed, Expectation.of(changed));
     }

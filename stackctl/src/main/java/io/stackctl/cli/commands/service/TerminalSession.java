@@ -57,7 +57,7 @@ final class TerminalSession {
         }
     }
 
-    /** Connection errors are reported by the thread that reads the output. */
+    /** Ignores connection errors, because the thread that reads the output reports them. */
     private void copyInput(InputStream input) {
         var buffer = new byte[BUFFER_SIZE];
         try {

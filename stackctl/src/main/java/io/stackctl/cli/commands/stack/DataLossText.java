@@ -8,7 +8,7 @@ import io.stackctl.template.TerminalText;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The section of a plan or a deploy's output that names the data which services lose. */
+/** Formats the section of a plan, or of a deploy's output, that lists the data that services can no longer reach. */
 final class DataLossText {
     static final String HEADING = "Data that services can no longer reach";
 

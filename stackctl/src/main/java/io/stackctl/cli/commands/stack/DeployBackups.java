@@ -14,7 +14,9 @@ import java.util.Optional;
 final class DeployBackups {
     private DeployBackups() {}
 
-    /** Backs up the stack as it runs now, and returns the request with the backup's ID in its message. */
+    /**
+     * Backs up the stack as it runs now, and returns the request with the backup's ID appended to its history message.
+     */
     static Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, VolumeClient.Progress progress)
             throws ClusterException, InterruptedException {
         try {
@@ -60,7 +62,10 @@ final class DeployBackups {
         }
     }
 
-    /** Empty for {@link BackupPolicy#OFF}, and for an invalid label that was set manually. */
+    /**
+     * Parses a backup label. Returns empty for {@link BackupPolicy#OFF}, and for an invalid label that was set
+     * manually.
+     */
     private static Optional<BackupPolicy> policy(String label) {
         try {
             return Optional.of(BackupPolicy.parse(label));

@@ -123,7 +123,10 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         this.context = context;
     }
 
-    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
+    /**
+     * Exists for {@code FastParser}, because a reflective method call costs less startup time than reflective field
+     * access.
+     */
     StackInput input() {
         return input;
     }
@@ -241,7 +244,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
         }
     }
 
-    /** Ensures that the report is written even if the deploy is interrupted. */
+    /** Returns an interrupt handler that prints {@code text} and writes the deploy report, if one was requested. */
     private Interruption interruption(ProgressPrinter printer, String text) {
         return new Interruption(() -> {
             context.terminal().err().println("\n" + text);

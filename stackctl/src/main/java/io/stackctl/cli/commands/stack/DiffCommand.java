@@ -66,7 +66,10 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
         this.context = context;
     }
 
-    /** Used by {@code FastParser}, for which reflective method calls are faster than field access. */
+    /**
+     * Exists for {@code FastParser}, because a reflective method call costs less startup time than reflective field
+     * access.
+     */
     StackInput input() {
         return input;
     }

@@ -3,7 +3,9 @@ package io.stackctl.cli.commands.stack;
 import io.stackctl.plan.FieldChange;
 import java.util.List;
 
-/** Hides the free-text fields of a plan, where users may put passwords, regardless of their names or values. */
+/**
+ * Hides the values of a plan's free-text fields, where users may put passwords, whether or not they look like secrets.
+ */
 final class FreeTextFields {
     /** Matched against the first word of a field's path. */
     private static final List<String> FREE_TEXT_ATTRIBUTES = List.of(
@@ -20,7 +22,7 @@ final class FreeTextFields {
             "logging.options",
             "driver_opts");
 
-    /** The CLI sets this label itself, to the image name. */
+    /** This label is not hidden, because the CLI sets it to the image name. */
     private static final String IMAGE_LABEL = "deploy.labels com.docker.stack.image";
 
     private FreeTextFields() {}

@@ -40,7 +40,7 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
         this.context = context;
     }
 
-    /** A setter, because a reflective method call starts faster than reflective field access. */
+    /** This is a setter because a reflective method call costs less startup time than reflective field access. */
     @Parameters(paramLabel = "STACK", description = "Name of the stack")
     void setStack(String name) {
         stack = name;

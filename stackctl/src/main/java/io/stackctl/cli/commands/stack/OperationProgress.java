@@ -17,8 +17,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 
 /**
- * Reports the result of an operation on stacks and services, and waits for it. A service that belongs to a stack is
- * awaited with its whole stack.
+ * Reports the result of an operation on stacks and services, and waits for it. If a service belongs to a stack, waits
+ * for the whole stack.
  */
 final class OperationProgress {
     private OperationProgress() {}
@@ -41,7 +41,7 @@ final class OperationProgress {
         context.terminal().flush();
     }
 
-    /** {@code verb} names the operation in progress messages. */
+    /** Returns the stacks and services to wait for. {@code verb} is what the progress output calls the operation. */
     static List<Target> targets(OperationResult result, String verb) {
         return targets(result, verb, true);
     }

@@ -14,11 +14,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops projects in the reverse order of their dependencies before they are removed. A removal deletes all DNS names at
- * once, so a service could otherwise not reach its database while it shuts down.
+ * Stops the services of a compose project in reverse dependency order before its stack is removed. A removal deletes
+ * all DNS names at once, so a service could otherwise not reach its database while it shuts down.
  */
 record OrderedStop(CommandContext context, ClusterClient client, WaitOptions options) {
-    /** A stop that fails or times out does not prevent the removal, which must also work in safe mode and in quarantine. */
+    /**
+     * A stop that fails or times out does not prevent the removal, which must also work when the cluster is in safe
+     * mode or the stack is quarantined.
+     */
     void run(List<String> stacks, StackLock lock) throws ClusterException, InterruptedException {
         var ordered = new ArrayList<String>();
         for (var stack : stacks) {

@@ -47,7 +47,10 @@ public final class PlanPrinter {
                         .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    /** For a comment on a pull request. Without {@code showValues}, it shows that a free-text field changed but not its content. */
+    /**
+     * Renders the plan as Markdown, for a comment on a pull request. Without {@code showValues}, it shows that a
+     * free-text field changed but not its content.
+     */
     static String markdown(Preview preview, List<String> notes, boolean showValues) {
         var lines = new PlanPrinter(preview, notes, showValues ? UnaryOperator.identity() : FreeTextFields::hide)
                 .print(List.of()).stream()
@@ -60,7 +63,7 @@ public final class PlanPrinter {
                         : "\n#### " + DataLossText.HEADING + "\n\n" + Markdown.codeBlock("diff", losses));
     }
 
-    /** {@code dataLoss}: the lines that precede the summary. */
+    /** Returns the lines of the plan. The {@code dataLoss} lines are inserted before the summary. */
     private List<String> print(List<String> dataLoss) {
         if (plan.to() == plan.from()) {
             lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchangedMessage(unchecked));

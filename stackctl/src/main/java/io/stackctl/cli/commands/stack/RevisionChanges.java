@@ -34,7 +34,7 @@ public final class RevisionChanges {
 
     /**
      * Returns the changes by revision number, each relative to the previous retained revision. The oldest revision has
-     * no baseline.
+     * nothing to be compared with, so it gets a placeholder line.
      */
     public static Map<Long, List<String>> of(ClusterClient client, Stack stack)
             throws ClusterException, InterruptedException {

@@ -6,7 +6,10 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The lines of a plan that state which Docker API each service gets through the engine's socket. */
+/**
+ * Builds a plan's notes on services that mount the Docker socket. Each note states whether the service gets the
+ * cluster's Docker API or the node's own Docker Engine.
+ */
 public final class SocketNotes {
     private SocketNotes() {}
 

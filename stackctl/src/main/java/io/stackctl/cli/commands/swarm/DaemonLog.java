@@ -33,7 +33,7 @@ record DaemonLog(Path file, long offset) {
 
     private List<String> lines() {
         try (var log = new RandomAccessFile(file.toFile(), "r")) {
-            // A daemon that starts with a large log rotates it.
+            // The daemon rotates a large log at startup, so if the file has shrunk, read it from the beginning.
             long start = log.length() < offset ? 0 : offset;
             log.seek(Math.max(start, log.length() - Limits.DAEMON_LOG_BYTES));
             var bytes = new byte[(int) (log.length() - log.getFilePointer())];

@@ -101,7 +101,8 @@ final class DaemonStart {
     }
 
     /**
-     * Waits for a status response, because the daemon listens before it has rejoined its cluster, which can still fail.
+     * Waits for a status response. A successful connection is not enough: the daemon starts listening before it rejoins
+     * its cluster, and rejoining can still fail.
      */
     private ClusterClient awaitStatus() throws CommandException, ClusterException, InterruptedException {
         var client = context.connect();

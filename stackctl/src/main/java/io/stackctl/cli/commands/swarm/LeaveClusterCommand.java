@@ -8,7 +8,10 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code stackctl swarm leave}. The daemon checks what would be lost and refuses with Docker's messages. */
+/**
+ * {@code stackctl swarm leave}. The daemon decides whether the node can leave safely; if not, it refuses with the same
+ * messages as Docker.
+ */
 @Command(
         description = "Leave the swarm",
         footerHeading = "%nExamples:%n",

@@ -122,7 +122,8 @@ public final class RestoreClusterCommand implements Callable<Integer> {
                             new DisasterRecoveryClient.Restore(source.access().passphrase(), advertise, listen, node),
                             source);
         } catch (ClusterException failure) {
-            // An older daemon ignores the repository, and complains about an empty file.
+            // An older daemon ignores the repository and reports an empty backup file, so add an upgrade hint if its
+            // version differs.
             var build = new Build(status.version(), status.commit());
             throw build.matches(Build.CURRENT)
                     ? failure

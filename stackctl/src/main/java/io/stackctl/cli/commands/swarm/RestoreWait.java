@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Waits until a cluster that was restored from a repository has its volumes and runs its services. */
+/**
+ * After a cluster is restored from a backup repository, waits until its volumes are restored and its services are
+ * running.
+ */
 final class RestoreWait {
     static final String FOLLOW_HINT =
             "The restore continues in the cluster. Follow it with: stackctl backup status, and stackctl service ls";

@@ -75,7 +75,10 @@ final class RotationWait {
         }
     }
 
-    /** The digest as in join tokens. {@code pem} must be exactly the text that managers return. */
+    /**
+     * Returns the certificate's digest, computed as for join tokens. {@code pem} must be exactly the text that managers
+     * return.
+     */
     private static String digest(String pem) {
         try {
             var digest = MessageDigest.getInstance("SHA-256").digest(pem.getBytes(StandardCharsets.UTF_8));

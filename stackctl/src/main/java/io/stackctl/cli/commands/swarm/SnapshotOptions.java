@@ -5,8 +5,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * Docker's Raft snapshot flags, accepted only with our fixed values: snapshots are triggered by the growth of the log,
- * and only the newest is kept.
+ * Docker's Raft snapshot flags, accepted only with the fixed values that stackctl uses: snapshots are triggered by the
+ * growth of the log, and only the newest is kept.
  */
 final class SnapshotOptions {
     private static final int INTERVAL = 10_000;

@@ -1,4 +1,4 @@
-/** Commands for the cluster itself: init, join, leave, locks, certificates, backup and recovery. */
+/** Commands for the cluster itself: init, join, leave, autolock, certificates, backup and recovery. */
 @NullMarked
 package io.stackctl.cli.commands.swarm;
 

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  stackctl inspect --format '{{.Status.ContainerStatus.ContainerID}}' $(stackctl service ps -q web)"
         })
 public final class InspectCommand implements Callable<Integer> {
-    /** Listed in the order in which a name is looked up. */
+    /** The object types, in the order in which they are searched for a name. */
     public enum Type {
         SERVICE,
         TASK,

@@ -70,7 +70,7 @@ public final class VersionCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** A template that needs only the CLI's version must not wait for the daemon. */
+    /** Whether the output includes the daemon's version. If it does not, the command avoids waiting for the daemon. */
     private static boolean wantsDaemon(Output output) {
         return !(output instanceof Output.Template(var text)) || text.contains(DAEMON) || text.contains("json");
     }
@@ -111,7 +111,7 @@ public final class VersionCommand implements Callable<Integer> {
     }
 
     /**
-     * {@code format} is the highest state format that the program reads (it reads all earlier formats too), or 0 if
+     * {@code format} is the highest Raft log format that the program reads (it reads all earlier formats too), or 0 if
      * unknown.
      */
     private static SequencedMap<String, Value> row(

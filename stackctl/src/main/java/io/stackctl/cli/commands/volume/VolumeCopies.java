@@ -35,7 +35,7 @@ final class VolumeCopies {
                         || copy.hostname().equals(node)
                         || copy.nodeId().equals(node))
                 .toList();
-        // A short prefix is more likely the name of a node that has no copy.
+        // Match only long ID prefixes, because a short string is more likely the hostname of a node that has no copy.
         return exact.isEmpty() && node.length() >= SHORT_ID_LENGTH
                 ? copies.stream().filter(copy -> copy.nodeId().startsWith(node)).toList()
                 : exact;

@@ -25,7 +25,7 @@ public final class VolumeRemoval {
         this.client = client;
     }
 
-    /** The volumes that the stacks own. External volumes, and those that other services mount, are left out. */
+    /** Selects the volumes that the stacks own. External volumes, and those that other services mount, are left out. */
     public static VolumeRemoval ofStacks(CommandContext context, ClusterClient client, List<String> stacks)
             throws ClusterException, InterruptedException {
         var listed = client.volumes().list(List.of(), true);
@@ -86,7 +86,7 @@ public final class VolumeRemoval {
         var errors = new ArrayList<>(earlierErrors);
         for (var volume : entries.stream().map(Entry::volume).distinct().toList()) {
             int errorCount = errors.size();
-            // Delete current copies first: if one is in use, the old ones are kept too.
+            // Delete current copies first: if one is in use and cannot be deleted, the outdated copies are kept too.
             for (var entry : entries.stream()
                     .filter(candidate -> candidate.volume().equals(volume))
                     .sorted(Comparator.comparing(candidate -> !candidate.copy().isCurrent()))

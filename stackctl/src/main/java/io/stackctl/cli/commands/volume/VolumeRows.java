@@ -41,7 +41,7 @@ public final class VolumeRows {
             "LastBackup",
             "LAST BACKUP");
 
-    /** For a cluster that backs up volumes. */
+    /** The layout with a LAST BACKUP column, for a cluster that backs up volumes. */
     static final Layout WITH_BACKUPS =
             new Layout(LAYOUT.table() + "\t{{.LastBackup}}", LAYOUT.quiet(), LAYOUT.raw(), LAYOUT.headers());
 
@@ -57,7 +57,10 @@ public final class VolumeRows {
         return filters;
     }
 
-    /** {@code oncePerVolume} keeps only the first matching copy, for a list of names. */
+    /**
+     * {@code oncePerVolume} keeps only the first matching copy of each volume, so that a list of names has no
+     * duplicates.
+     */
     public static List<Value.Struct> of(
             List<VolumeState> volumes, Filters filters, boolean oncePerVolume, Map<String, String> backupAges) {
         return volumes.stream()
