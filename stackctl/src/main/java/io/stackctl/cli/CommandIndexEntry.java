@@ -41,7 +41,9 @@ record CommandIndexEntry(int count, Optional<String> type, List<Part> parts) {
         }
     }
 
-    /** Returns the entry for the command that the line names; empty if there is none or the command needs picocli. */
+    /**
+     * Returns the entry for the command that the arguments name; empty if there is none or the command needs picocli.
+     */
     static Optional<CommandIndexEntry> of(Path indexFile, String... arguments) {
         if (arguments.length == 0) {
             return Optional.empty();

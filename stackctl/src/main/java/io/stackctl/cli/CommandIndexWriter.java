@@ -42,7 +42,7 @@ final class CommandIndexWriter {
     /** The class of the command. */
     static final String TYPE = "type";
 
-    /** Replaces all other lines of a command that picocli must parse. */
+    /** Marks a command that only picocli can parse. Its entry has no other indented lines. */
     static final String PARSER = "parser";
 
     /** The path prefix for fields of the global options. */
@@ -106,7 +106,7 @@ final class CommandIndexWriter {
         return lines;
     }
 
-    /** Empty for a command that needs picocli. */
+    /** Returns the index lines for the command's options and parameters, or empty if the command needs picocli. */
     private static Optional<List<String>> parts(CommandContext context, CommandSpec command) {
         var object = command.userObject();
         boolean hasDefaultOrRequired = command.args().stream()
@@ -127,8 +127,8 @@ final class CommandIndexWriter {
         }
         for (var argument : command.positionalParameters()) {
             boolean list = argument.type() == List.class;
-            // A ProjectCommand without its argument must fall back to picocli, because only that path looks up the
-            // project.
+            // A ProjectCommand without its argument must fall back to picocli, because FastParser does not look up the
+            // project that supplies the default.
             int minArity =
                     object instanceof ProjectCommand ? 1 : argument.arity().min();
             boolean single = argument.type() == String.class
@@ -143,7 +143,7 @@ final class CommandIndexWriter {
         return Optional.of(parts);
     }
 
-    /** Empty for an option whose value has to be converted. */
+    /** Returns the option's kind, or empty if its value has to be converted. */
     private static Optional<String> kind(ArgSpec option) {
         if (option.type() == boolean.class) {
             return Optional.of(FLAG);

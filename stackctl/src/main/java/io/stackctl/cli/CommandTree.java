@@ -14,8 +14,8 @@ import picocli.CommandLine.Model.OptionSpec;
 
 /**
  * Builds the picocli command tree. A run builds only the commands on its own path, because inspecting a command's class
- * takes longer than many commands do. If the arguments name no command at some level, as with help, the whole level is
- * built.
+ * takes longer than running many of the commands. If the arguments name no command at some level, as with help, the
+ * whole level is built.
  */
 public final class CommandTree {
     /** Global options that take the next argument as their value. */

@@ -40,7 +40,8 @@ final class CompleteCommand implements Callable<Integer> {
         // The arguments of "help" are completed like a command name.
         var command = !before.isEmpty() && before.getFirst().equals(HELP) ? before.subList(1, before.size()) : before;
         var line = Stackctl.line(context, command.toArray(String[]::new));
-        // The line may select a cluster; parsing it stores that choice in the context.
+        // The typed arguments may select a cluster. Parsing them stores that choice in the context, so names are looked
+        // up in that cluster.
         for (var candidate : Completion.of(line, command, words.getLast(), new ClusterNames(context)::lookUp)) {
             context.printLine(candidate.word() + "\t" + candidate.description());
         }

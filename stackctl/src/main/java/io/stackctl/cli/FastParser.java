@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 /**
- * A fast parser for command lines that contain only known, unclustered options and a valid number of arguments. All
- * other lines, including invalid ones, fall back to picocli, which gives the same result for a simple line but is
- * slower.
+ * A fast parser for command lines that contain only known options, no combined short flags such as {@code -it}, and a
+ * valid number of arguments. All other lines, including invalid ones, fall back to picocli, which gives the same result
+ * for a simple line but is slower.
  */
 final class FastParser {
     /** The system property that names the file written by {@link CommandIndexWriter} for this build. */

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Discards JDK log messages, which do not belong in a command's output. When a logger is first requested, the JDK scans
- * the class path until it has found two logger finders. The first two jars both declare this class, which avoids
- * scanning the rest.
+ * the class path until it has found two logger finders. The first two jars both register this class as a logger finder,
+ * which avoids scanning the rest.
  */
 public final class NoLogger extends System.LoggerFinder implements System.Logger {
     @Override

@@ -39,7 +39,10 @@ public final class Stackctl implements Callable<Integer> {
     private static final String LONG_VERSION = "--version";
     static final List<String> VERSION_FLAGS = List.of(SHORT_VERSION, LONG_VERSION);
 
-    /** Extra JVM options added by the launcher. Some of them take effect only during an orderly JVM shutdown. */
+    /**
+     * The environment variable with extra JVM options for the launcher. Some options take effect only during an orderly
+     * JVM shutdown, so the JVM is not halted if it is set.
+     */
     private static final String JAVA_OPTIONS = "STACKCTL_JAVA_OPTIONS";
 
     private final CommandContext context;

@@ -3,8 +3,8 @@ package io.stackctl.wire;
 import io.grpc.Metadata;
 
 /**
- * The headers with which a request accepts a stale read from a single manager, and with which the response reports its
- * age.
+ * The headers with which a request accepts a stale read from a single manager, and with which the response reports how
+ * old the data is.
  */
 public final class StaleRead {
     /** Request header, with any value: the receiving manager responds from its own state, even without a quorum. */

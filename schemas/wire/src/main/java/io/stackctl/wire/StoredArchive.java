@@ -24,13 +24,13 @@ import javax.crypto.spec.ChaCha20ParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * An archive whose contents are the layers of a stored image. The archive's cluster config holds only the manifest,
- * followed by the image's config.
+ * An archive whose file contents are kept as image layers in the managers' image store. The config object that
+ * represents the archive in the cluster holds only the archive's manifest, followed by the image's JSON config.
  *
  * <p>The image store does not encrypt, so each layer is encrypted with ChaCha20. The key is derived from the digests of
- * the layer's files, which only the manifest has. Layers are not compressed, so that every client produces the same
- * bytes: an upload can then resume, skip unchanged layers, and repair a restored cluster, and a key never encrypts two
- * different plaintexts. The manifest's digests authenticate the files.
+ * the layer's files, which are recorded only in the manifest. Layers are not compressed, so that every client produces
+ * the same bytes: an upload can then resume, skip unchanged layers, and repair a restored cluster, and a key never
+ * encrypts two different plaintexts. The manifest's digests authenticate the files.
  */
 public final class StoredArchive {
     /**
@@ -116,7 +116,7 @@ public final class StoredArchive {
         return groups;
     }
 
-    /** The content of the cluster's config. */
+    /** Returns the content of the config object that represents this archive in the cluster. */
     public byte[] content() {
         return (manifest.text() + new String(json(), StandardCharsets.US_ASCII)).getBytes(StandardCharsets.US_ASCII);
     }
@@ -129,7 +129,9 @@ public final class StoredArchive {
         return new ImageConfig(ImageConfig.digestOf(json()), PLATFORM, layers);
     }
 
-    /** The image's config. It includes the manifest's digest, so that the image's ID covers names and modes too. */
+    /**
+     * The image's config. It includes the manifest's digest, so that the image's ID also covers file names and modes.
+     */
     public byte[] json() {
         return "{\"os\":\"%s\",\"architecture\":\"%s\",\"manifest\":\"%s\",\"rootfs\":{\"diff_ids\":[%s]}}"
                 .formatted(
@@ -177,7 +179,7 @@ public final class StoredArchive {
             @Override
             @SuppressWarnings("ThreadPriorityCheck")
             public int read(byte[] bytes, int offset, int length) throws IOException {
-                // Virtual threads are not preempted, and reading a file does not yield.
+                // Virtual threads are not preempted, and reading a file does not yield, so let other threads run here.
                 Thread.yield();
                 int count = source.read(bytes, offset, length);
                 try {

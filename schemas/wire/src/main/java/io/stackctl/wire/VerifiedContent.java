@@ -8,7 +8,10 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.zip.ZipException;
 
-/** Reads one file of an archive from a stream, and fails before the last bytes if they do not match the manifest. */
+/**
+ * Reads one file of an archive from a stream, and throws instead of returning the last bytes if the file does not match
+ * the manifest.
+ */
 final class VerifiedContent extends InputStream {
     private final InputStream source;
     private final ArchiveEntry.Regular file;
@@ -16,7 +19,7 @@ final class VerifiedContent extends InputStream {
     private int remaining;
     private boolean verified;
 
-    /** Thrown if the content is not that of the manifest. */
+    /** Thrown if the content does not match the manifest. */
     static final class Mismatch extends IOException {
         private static final long serialVersionUID = 1;
 

@@ -11,7 +11,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Chooses the outcome of each bound path. A wrong guess would upload data or lose it, so an ambiguous case is rejected.
+ * Decides how each bind mount source is deployed: as an upload, a volume or a path on the node. A wrong guess would
+ * upload data or lose it, so an ambiguous case is rejected.
  */
 final class BindClassifier {
     private final WorkTree project;
@@ -27,7 +28,10 @@ final class BindClassifier {
         this.project = project;
     }
 
-    /** Call this for a path before the directories that contain it, so that their uploads leave out its data. */
+    /**
+     * Classifies a path by its contents. Classify nested paths before their parent directories, so that a parent's
+     * upload leaves out a nested path that became a volume.
+     */
     Outcome classify(BindSource source) throws BindProblem {
         var choice = source.choice();
         var outcome = choice.isPresent() ? classifyExplicit(source, choice.get()) : infer(source);
@@ -40,7 +44,7 @@ final class BindClassifier {
     /**
      * What earlier deploys did with a path that already has a volume.
      *
-     * @param volumeRoot the path that the volume stands for: the classified path, or a directory that contains it
+     * @param volumeRoot the path that the volume replaces: the classified path, or a directory that contains it
      * @param boundDirectly whether the compose file binds the classified path itself
      * @param synced whether the volume currently receives project files
      * @param pathMounted whether tasks currently mount the classified path from that volume
@@ -49,8 +53,8 @@ final class BindClassifier {
     record History(BindSource volumeRoot, boolean boundDirectly, boolean synced, boolean pathMounted, boolean volumeInUse) {}
 
     /**
-     * Decides only which files are sent to the volume that already holds the path. Call this too for a path before the
-     * directories that contain it.
+     * Classifies a path that already has a volume, and decides which files are sent to that volume. Classify nested
+     * paths before their parent directories.
      */
     Outcome classify(BindSource source, History history) throws BindProblem {
         boolean isVolumeRoot = source.path().equals(history.volumeRoot().path());
@@ -87,8 +91,8 @@ final class BindClassifier {
         if (source.origin() == Origin.HOME) {
             return new Outcome.Volume("as in an earlier deploy");
         }
-        // After `rm`, nothing records that the path was an upload, so files that would not be synced to the volume
-        // become an upload again.
+        // After `stackctl rm`, nothing records that the path was an upload, so files that would not be synced to the
+        // volume become an upload again.
         boolean readOnlyPart = !isVolumeRoot && !source.writable() && !history.pathMounted();
         if (readOnlyPart && !directory && (!inData || !history.volumeInUse())) {
             return upload(source);
@@ -111,7 +115,7 @@ final class BindClassifier {
             return new Outcome.Volume(ignored ? "ignored by git" : "its contents are ignored by git");
         }
         if (tree.isEmpty()) {
-            // An empty archive deletes the project's last files.
+            // If the volume is synced, send an empty archive, which deletes the project files that remain in it.
             return history.synced() ? Outcome.Volume.with(tree) : new Outcome.Volume("empty here");
         }
         var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
@@ -207,7 +211,10 @@ final class BindClassifier {
         return directory && source.writable() && canSync ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
     }
 
-    /** A writable directory gets the same outcome on every client, whether or not that client has the path. */
+    /**
+     * Classifies an absolute path. A writable directory gets the same outcome on every client, whether or not that
+     * client has the path.
+     */
     private static Outcome classifyAbsolute(BindSource source) {
         var path = source.path();
         if (PathHints.isNamedLikeFile(path)) {
@@ -219,7 +226,8 @@ final class BindClassifier {
         if (source.writable()) {
             return source.isCreatedIfMissing() ? new Outcome.NodeDirectory() : new Outcome.NodePath(false);
         }
-        // An empty directory on the node would silently replace the files that the client has at this path.
+        // If the client has files at this path, do not create it on the node: tasks would silently get an empty
+        // directory instead.
         return new Outcome.NodePath(isMissingOrEmpty(path));
     }
 
@@ -256,7 +264,7 @@ final class BindClassifier {
         if (targets.stream().allMatch(PathHints::isConfigurationTarget)) {
             return Optional.empty();
         }
-        // Even if Git tracks its files: one committed file must not cause local data to be uploaded.
+        // Warn even if Git tracks files in the directory: one committed file must not cause local data to be uploaded.
         if (PathHints.isNamedLikeData(path)) {
             return Optional.of("it has files, is writable, and is named like a data directory");
         }

@@ -6,7 +6,7 @@ import io.stackctl.template.TerminalText;
 import io.stackctl.text.ByteSizes;
 import java.util.stream.Collectors;
 
-/** Describes the outcome of a bind in one line of the plan. */
+/** Describes how a bind mount is deployed, as one line of the deploy plan. */
 final class BindListing {
     private static final int MAX_LISTED = 3;
     private static final String CARRIED_OVER =
@@ -14,7 +14,7 @@ final class BindListing {
 
     private BindListing() {}
 
-    /** {@code replacesCopies}: whether the current tasks have writable copies of the path. */
+    /** {@code replacesCopies} is true if each current task has its own writable copy of the uploaded files. */
     static String line(String service, Mount mount, Resolved bind, BindNames names, boolean replacesCopies) {
         var text = switch (bind.outcome()) {
             case Outcome.Upload(var tree) ->

@@ -5,7 +5,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Derives object names from bound paths. Volumes are found by these names in every later deploy, so they must never change. */
+/**
+ * Derives config and volume names from the source paths of bind mounts. Every later deploy finds the volumes by these
+ * names, so the naming scheme must never change.
+ */
 record BindNames(String stack) {
     /** Docker's limit for a config name. */
     private static final int MAX_LENGTH = 64;

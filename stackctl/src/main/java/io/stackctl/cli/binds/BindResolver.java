@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the storage of each bound path. A path stays in the volume that already holds it; only a new path is classified by its contents. */
+/**
+ * Decides where the data of each bind mount source is stored. A path stays in the volume that already holds it; only a
+ * new path is classified by its contents.
+ */
 final class BindResolver {
     private final BindSources paths;
     private final BindNames names;
@@ -21,9 +24,9 @@ final class BindResolver {
     private final TreeMap<Path, BindSource> existingVolumes = new TreeMap<>();
 
     /**
-     * A path and its outcome.
+     * A bind mount source and how it is deployed.
      *
-     * @param volumeRoot for a volume, the path that the volume stands for: the source, or a directory that contains it
+     * @param volumeRoot for a volume, the path that the volume replaces: the source, or a directory that contains it
      */
     record Resolved(BindSource source, Outcome outcome, BindSource volumeRoot) {
         Optional<String> subpath() {
@@ -72,8 +75,8 @@ final class BindResolver {
     }
 
     /**
-     * Whether the volume is to be mounted inside the outer bind. A volume that no task currently mounts is not added to
-     * an upload.
+     * Whether to mount the volume inside the bind mount of its parent directory, {@code outer}. If that directory is an
+     * upload, the volume is mounted only if a task already mounts it.
      */
     private boolean exposes(BindSource outer, BindSource volume) {
         return deployed.isMounted(names.volume(volume))
@@ -116,8 +119,8 @@ final class BindResolver {
     }
 
     /**
-     * An older cluster cannot mount part of a volume, and a separate volume for the path would hide the data that the
-     * outer volume has there.
+     * Rejects a path inside an existing volume if the path would become a volume too. An older cluster cannot mount a
+     * subpath of a volume, and a separate volume would hide the data that the existing volume has at that path.
      */
     private Resolved resolveWithoutSubpathSupport(BindSource source, BindSource volume) throws BindProblem {
         var outcome = classifier.classify(source);
@@ -150,7 +153,7 @@ final class BindResolver {
         }
     }
 
-    /** Returns warnings about data that the outcomes may lose or hide. */
+    /** Returns warnings about data that this deploy may lose or hide. */
     List<String> warnings(SortedMap<Path, Resolved> resolved, List<BindSource> bound) {
         var warnings = new ArrayList<String>();
         for (var bind : resolved.values()) {
@@ -164,7 +167,8 @@ final class BindResolver {
             }
             var name = names.volume(source);
             if (!bound.contains(source) && !deployed.isMounted(name)) {
-                // Without running services, either volume may have the path's current data.
+                // Without running services, the path's current data may be in its own volume or in the volume of a
+                // parent directory.
                 existingVolumes.values().stream()
                         .filter(outer -> outer.contains(source))
                         .max(Comparator.comparing(BindSource::path))

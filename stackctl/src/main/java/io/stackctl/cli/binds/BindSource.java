@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A path with all mounts that bind it. They share one outcome, so that a service that reads a directory sees what
- * another writes.
+ * A source path with all bind mounts of it. They are all deployed the same way, so that a service that reads a
+ * directory sees what another writes.
  *
- * @param name the path for messages and object names: relative to the project directory or to {@code ~}, if the compose
- *     file wrote it that way
+ * @param name the path as used in messages and in config and volume names: relative to the project directory or to
+ *     {@code ~}, if the compose file wrote it that way
  */
 record BindSource(Path path, String name, Origin origin, List<Mount> mounts) {
     /** What the path in the compose file is relative to. */

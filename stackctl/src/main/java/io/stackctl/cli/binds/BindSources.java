@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param realDirectory the same directory with symlinks resolved
  */
 record BindSources(Path directory, Path realDirectory) {
-    /** Returns the sources with each path before the directories that contain it. */
+    /** Returns the bind mount sources, with nested paths before their parent directories. */
     List<BindSource> of(ComposeFile file, Path root) {
         var mounts = new TreeMap<Path, List<Mount>>(Comparator.reverseOrder());
         file.services().values().stream()
@@ -31,8 +31,8 @@ record BindSources(Path directory, Path realDirectory) {
     }
 
     /**
-     * The source that has this name, without mounts. The location of the home directory is derived from a bound path
-     * that starts with {@code ~}.
+     * Returns the source with this {@link BindSource#name} and an empty list of mounts. The location of the home
+     * directory is derived from a bound path that starts with {@code ~}.
      */
     Optional<BindSource> named(String name, List<BindSource> bound) {
         if (!isPath("/" + name) || name.startsWith("/")) {
@@ -55,7 +55,7 @@ record BindSources(Path directory, Path realDirectory) {
         return mount.source().orElseThrow().value();
     }
 
-    /** Windows paths and invalid paths are left for the node to validate. */
+    /** Returns false for Windows paths and invalid paths, which are left for the node to validate. */
     static boolean isPath(String text) {
         return text.startsWith("/") && text.indexOf(0) < 0;
     }
@@ -69,7 +69,8 @@ record BindSources(Path directory, Path realDirectory) {
         if (path.startsWith(directory)) {
             return realDirectory.resolve(directory.relativize(path));
         }
-        // The shell's $PWD keeps the links through which the project directory was entered.
+        // A path built from $PWD may reach the project directory through symlinks, so look for an ancestor that
+        // resolves to it.
         for (var ancestor = path;
                 ancestor != null && realDirectory.getNameCount() > 0;
                 ancestor = ancestor.getParent()) {

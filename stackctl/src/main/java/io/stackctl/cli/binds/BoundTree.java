@@ -30,7 +30,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** The files of a bound path that would be uploaded. Their contents are read only when they are packed. */
+/** The files of a bind mount source that would be uploaded. Their contents are read only when they are packed. */
 final class BoundTree {
     static final String TOO_LARGE_HINT =
             "copy the files into the image, list them in .gitignore, or use `x-bind: data` and `stackctl volume import`";
@@ -80,7 +80,9 @@ final class BoundTree {
         return tree;
     }
 
-    /** Combines the trees of paths in one directory. Outer paths come first. */
+    /**
+     * Merges the trees of several paths under {@code directory}. In {@code trees}, parent directories must come first.
+     */
     static BoundTree union(BindSource directory, List<BoundTree> trees) {
         var union = new BoundTree(directory, trees.getFirst().rules);
         for (var tree : trees) {
@@ -113,7 +115,10 @@ final class BoundTree {
         tree.files.forEach((name, file) -> files.put(relocate.apply(name), file));
     }
 
-    /** {@code keepsLinks} is false below a link that was replaced with its target, where relative links would mean something else. */
+    /**
+     * {@code keepsLinks} is false inside a symlink that was replaced with its target, because relative symlinks there
+     * would resolve to different paths.
+     */
     private void add(String name, Path path, boolean keepsLinks) throws BindProblem {
         if (entries.size() + files.size() >= ArchiveLimits.ENTRIES) {
             throw BindProblem.invalid(
@@ -257,7 +262,9 @@ final class BoundTree {
                 ArchiveCodec.version(manifest), Bytes.of(ArchiveCodec.pack(manifest, contents)), Optional.empty());
     }
 
-    /** Like {@link #pack}, but leaves the contents to the image store, and never holds them in memory. */
+    /**
+     * Like {@link #pack}, but the file contents are sent separately to the image store, and are never held in memory.
+     */
     Archive packLarge(Map<String, Boolean> mountPoints) throws BindProblem {
         var all = new TreeMap<>(entries);
         long remaining = ArchiveLimits.STORED_BYTES;
@@ -297,7 +304,10 @@ final class BoundTree {
         }
     }
 
-    /** Returns whether the path is now a directory. An empty file adds nothing to the archive's contents. */
+    /**
+     * Adds the path and its parents if they are missing, and returns whether the path is a directory. A file mount
+     * point is empty, so it needs only a manifest entry.
+     */
     private static boolean addMountPoint(Map<String, ArchiveEntry> all, String path, boolean directory) {
         if (!all.containsKey(path) && addMountPoint(all, path.substring(0, path.lastIndexOf('/')), true)) {
             all.put(
@@ -313,7 +323,10 @@ final class BoundTree {
         return new ArchiveEntry.Regular(path, mode, content.length, ArchiveCodec.digest(content));
     }
 
-    /** Git does not record write permissions, so those of a tracked path only reflect the checkout's umask. */
+    /**
+     * Returns the mode to archive. For a path that Git tracks, clears the group and other write bits: Git does not
+     * record them, so they only reflect the checkout's umask.
+     */
     private int mode(Path path) throws IOException {
         int mode = (int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & MODE_BITS;
         return rules.tracks().test(path) ? mode & ~SHARED_WRITE_BITS : mode;

@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The outcomes that earlier deploys chose for a stack's binds. They are derived from the volumes themselves, so they
- * last as long as the data does.
+ * How earlier deploys stored a stack's bind mounts. This is derived from the volumes themselves, so it is known for as
+ * long as the data exists.
  *
- * @param volumes the labels of each volume in the cluster, by name; they are empty if its node is down
+ * @param volumes the labels of each volume in the cluster, by name; a volume's labels are empty if its node is down
  * @param services the stack's current services
  * @param supportsSync whether every manager supports {@link ArchiveConfigs#SYNC_FORMAT}
  */
@@ -23,8 +23,8 @@ public record DeployedBinds(Map<String, Map<String, String>> volumes, List<Servi
     public static final DeployedBinds NONE = new DeployedBinds(Map.of(), List.of(), true);
 
     /**
-     * The bound paths that have a volume, as {@link BindSource#name} spells them. {@code bound} lists the paths that
-     * the compose file binds.
+     * Returns the bind mount sources that have a volume, in the format of {@link BindSource#name}. {@code bound} lists
+     * the paths that the compose file binds.
      */
     SortedSet<String> pathsWithVolume(BindNames names, List<String> bound) {
         var all = new TreeSet<String>();

@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
 
-/** A bound path whose contents go to the image store. They are read from the project's files again while they are sent. */
+/**
+ * A bind mount source whose contents are uploaded to the managers' image store. The contents are not buffered, but read
+ * from the project's files again during the upload.
+ */
 public record LargeUpload(String name, StoredArchive archive, StoredArchive.Sources sources) {
     /** Sends the layers that the managers lack. */
     public void send(CommandContext context, ClusterClient client, String stack, boolean quiet)

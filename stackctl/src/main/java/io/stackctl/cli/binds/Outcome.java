@@ -2,7 +2,7 @@ package io.stackctl.cli.binds;
 
 import java.util.Optional;
 
-/** What becomes of a bound path. */
+/** How the source path of a bind mount is deployed. */
 sealed interface Outcome {
     /** The files become part of the revision. */
     record Upload(BoundTree tree) implements Outcome {}

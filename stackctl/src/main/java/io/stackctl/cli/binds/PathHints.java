@@ -32,7 +32,7 @@ final class PathHints {
 
     private PathHints() {}
 
-    /** Whether every node has its own instance of the path, and any of them will do. */
+    /** Whether this is a system path, such as /proc, that a task can use on whichever node it runs. */
     static boolean isSystem(Path path) {
         return SYSTEM.matcher(path.toString()).matches();
     }
@@ -66,7 +66,8 @@ final class PathHints {
         if (!DATABASE.matcher(name(file)).matches()) {
             return STATE_FILES.contains(name(file));
         }
-        // DNS zones end in .db too. An empty file is a database that was not initialized yet.
+        // DNS zone files end in .db too, so check for the SQLite header. An empty file is a database that was not
+        // initialized yet.
         try (var in = Files.newInputStream(file)) {
             return SQLITE.startsWith(new String(in.readNBytes(SQLITE.length()), StandardCharsets.US_ASCII));
         } catch (IOException _) {

@@ -25,7 +25,7 @@ import java.util.TreeSet;
 
 /** Rewrites a stack so that the binds of its project work on nodes that do not have the project's directory. */
 public final class ProjectBinds {
-    /** What the name of an uploaded path's config starts with, after the stack's prefix. */
+    /** The name prefix for configs that hold uploaded files. It follows the stack's prefix. */
     public static final String CONFIG_PREFIX = "files.";
 
     private final ComposeFile file;
@@ -64,7 +64,7 @@ public final class ProjectBinds {
     /**
      * Resolves the binds of a file that was read as a project. Any other file is left as it is.
      *
-     * @param stack the conversion of the file
+     * @param stack the stack spec that was converted from the file
      * @param directory the directory of the first compose file
      */
     public static Result resolve(ComposeFile file, StackSpec stack, Path directory, DeployedBinds deployed) {
@@ -174,7 +174,9 @@ public final class ProjectBinds {
         return configs;
     }
 
-    /** A volume has one archive, with the files of all bound paths in it. */
+    /**
+     * Returns the files to pack for a bind. All bound paths in one volume share one archive, so their files are merged.
+     */
     private Optional<BoundTree> files(Resolved bind) {
         if (bind.outcome() instanceof Outcome.Upload(var tree)) {
             return Optional.of(tree);

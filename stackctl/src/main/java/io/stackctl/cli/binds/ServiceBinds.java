@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Replaces the binds of one service with their outcomes. */
+/** Replaces each bind mount of one service with the upload, volume or node path that was chosen for it. */
 final class ServiceBinds {
     private final ServiceSpec spec;
     private final List<Mount> declaredMounts;
@@ -33,7 +33,10 @@ final class ServiceBinds {
     /** The target of every mount, and whether it is a directory. */
     private final TreeMap<Path, Boolean> targets = new TreeMap<>();
 
-    /** The owner of the project's files in each volume that has any, by the volume's path. All services must agree on it. */
+    /**
+     * For each volume that receives project files, the USER[:GROUP] that owns those files, keyed by the volume's source
+     * path. All services must use the same owner.
+     */
     private final Map<Path, String> syncedOwners;
 
     /** {@code declaredMounts} are the service's mounts in the compose file. */
@@ -86,7 +89,10 @@ final class ServiceBinds {
         return Path.of(mount.target()).normalize();
     }
 
-    /** The first writer with a user other than root owns a volume's project files. Call this for every service before {@link #rewrite}. */
+    /**
+     * Records this service's user as the owner of the project files in the volumes that it writes to. The first
+     * non-root user wins. Call this for every service before {@link #rewrite}.
+     */
     void claimSyncedFiles() {
         for (var mount : spec.container().mounts()) {
             find(mount)
@@ -104,7 +110,10 @@ final class ServiceBinds {
                 .toList();
     }
 
-    /** {@code mountPoints} receives the paths that each read-only upload must contain, as {@link BoundTree#pack} takes them. */
+    /**
+     * Returns the spec with its bind mounts replaced. {@code mountPoints} receives the paths that each read-only upload
+     * must contain, as {@link BoundTree#pack} takes them.
+     */
     ServiceSpec rewrite(Map<Path, Map<String, Boolean>> mountPoints) {
         for (var mount : spec.container().mounts()) {
             find(mount).ifPresentOrElse(bind -> replace((MountSpec.Bind) mount, bind), () -> mounts.add(mount));
@@ -154,7 +163,10 @@ final class ServiceBinds {
         }
     }
 
-    /** A bind of {@code .} shows what other services write to {@code ./data}, so the volume is mounted there too. */
+    /**
+     * Mounts the volumes of nested paths inside this bind. For example, a bind of {@code .} must show what other
+     * services write to the volume for {@code ./data}.
+     */
     private void addInnerVolumes(MountSpec.Bind mount, Resolved bind) {
         var outer = bind.source();
         var innerTargets = new ArrayList<>(targetsBelow(target(mount)).keySet());
@@ -184,7 +196,10 @@ final class ServiceBinds {
                         && other.volumeRoot().path().equals(inner.volumeRoot().path()));
     }
 
-    /** A path in a data directory ties the service to the same node. */
+    /**
+     * Adds an ordinary bind mount. If the path is inside a data directory on a node, a label pins the service to that
+     * node.
+     */
     private void addNodePath(MountSpec.Bind mount, BindSource source, boolean create) {
         var directories = resolved.values().stream()
                 .filter(other -> other.outcome() instanceof Outcome.NodeDirectory)
@@ -200,7 +215,10 @@ final class ServiceBinds {
         mounts.add(new MountSpec.Bind(path, mount.target(), mount.readOnly(), mount.propagation(), create));
     }
 
-    /** The engine initializes a volume without project files from the image, which gives it the owner that the program expects. */
+    /**
+     * Adds a volume mount. If the volume receives no project files, the engine initializes it from the image, which
+     * gives it the owner that the program expects.
+     */
     private void addVolume(Resolved bind, String target, boolean readOnly) {
         var source = bind.volumeRoot();
         var owner = syncedOwners.get(source.path());
@@ -245,7 +263,10 @@ final class ServiceBinds {
                 mode);
     }
 
-    /** Returns the default owner for a user or group name, which only the image could resolve. */
+    /**
+     * Returns the ID if it is numeric. Otherwise returns the default owner, because a user or group name can be
+     * resolved only inside the image.
+     */
     private static String numericId(String id) {
         return id.matches("[0-9]{1,9}") ? id : Defaults.FILE_OWNER;
     }

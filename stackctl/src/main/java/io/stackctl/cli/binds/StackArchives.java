@@ -6,7 +6,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Packs the uploads of a stack. While they exceed what one deploy can carry, the largest moves to the image store. */
+/**
+ * Packs the uploads of a stack. As long as their total size exceeds the limit for one deploy, the largest one is
+ * repacked so that its contents go to the image store.
+ */
 final class StackArchives {
     private final boolean supportsLargeUploads;
     private final SortedMap<String, PackedUpload> packed = new TreeMap<>();
@@ -19,7 +22,7 @@ final class StackArchives {
         this.supportsLargeUploads = supportsLargeUploads;
     }
 
-    /** By the name of the config. */
+    /** Returns the packed uploads by config name. */
     SortedMap<String, PackedUpload> all() {
         return packed;
     }

@@ -34,7 +34,10 @@ final class WorkTree {
         this.excluded = excluded;
     }
 
-    /** The Git work tree that contains the absolute directory, or else the directory itself. */
+    /**
+     * Returns the Git work tree that contains the directory, which must be absolute. Outside a repository, the
+     * directory itself is the root.
+     */
     static WorkTree containing(Path directory) {
         for (var root = directory; root != null; root = root.getParent()) {
             var git = root.resolve(GIT);
@@ -97,7 +100,7 @@ final class WorkTree {
         if (parentIgnored) {
             return true;
         }
-        // The last matching line of the nearest file decides.
+        // The last matching line of the nearest .gitignore file decides.
         for (var base = parent; base != null && base.startsWith(root); base = base.getParent()) {
             var names = List.of(base.relativize(path).toString().split("/", -1));
             for (var pattern : patterns.computeIfAbsent(base, this::patternsOf).reversed()) {

@@ -1,4 +1,4 @@
-/** Decides what becomes of a project's binds on a cluster: uploaded files, volumes, or paths on the node. */
+/** Decides how a project's bind mounts are deployed on a cluster: as uploaded files, volumes, or paths on the node. */
 @NullMarked
 package io.stackctl.cli.binds;
 

@@ -13,8 +13,8 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
 /**
- * Translates {@code build} into the options of {@code docker build}. Secret values are passed in environment variables,
- * not on the command line.
+ * Translates a compose {@code build} section into the options of {@code docker build}. Secret values are passed in
+ * environment variables, not on the command line.
  */
 final class BuildArguments {
     /**
@@ -93,13 +93,14 @@ final class BuildArguments {
                             + csvField("src=" + secret.file().get().value()));
             return;
         }
-        // The value may come from .env, which the Docker CLI does not read.
+        // The value may come from .env, which the Docker CLI does not read, so pass it in a generated environment
+        // variable.
         var variable = "STACKCTL_BUILD_SECRET_" + variables.size();
         variables.put(variable, secret.content().map(Located::value).orElse(""));
         add("secret", csvField("id=" + id) + ",type=env,env=" + variable);
     }
 
-    /** The option's value is a line of CSV. */
+    /** Quotes a field if needed, because docker parses the value of {@code --secret} as CSV. */
     private static String csvField(String text) {
         return text.contains(",") || text.contains("\"") ? "\"" + text.replace("\"", "\"\"") + "\"" : text;
     }
@@ -120,7 +121,7 @@ final class BuildArguments {
         }
     }
 
-    /** A single argument, so that no value can be taken for an option. */
+    /** Adds the option and its value as one argument, so that docker cannot mistake the value for an option. */
     private void add(String option, String value) {
         options.add("--" + option + "=" + value);
     }

@@ -37,7 +37,10 @@ final class BuildPlan {
                 .forEach(spec -> images.put(spec.name(), spec.container().image()));
     }
 
-    /** Returns each image once, after those of the services that it depends on, which may be its base images. */
+    /**
+     * Returns each image once, in build order: a service's image comes after the images of its dependencies, which may
+     * be its base images.
+     */
     static List<BuildTarget> of(ComposeFile file, StackSpec stack, List<Node> nodes) throws CommandException {
         var plan = new BuildPlan(file, stack, nodes);
         for (var service : file.services().values()) {
@@ -89,7 +92,10 @@ final class BuildPlan {
                 build.contexts());
     }
 
-    /** Fails before the first build, which may take minutes. */
+    /**
+     * Checks that the build context and Dockerfile exist, so that a missing one is reported before the slow builds
+     * start.
+     */
     private static void checkFiles(Build build) throws CommandException {
         if (Build.isRemote(build.context().value())) {
             return;
@@ -107,7 +113,10 @@ final class BuildPlan {
         }
     }
 
-    /** Nodes that are down or drained count too, so that maintenance does not change the image. */
+    /**
+     * Returns the platforms to build for. Nodes that are down or drained count too, so that maintenance does not change
+     * the image.
+     */
     private List<String> platforms(Service service, Build build, String image) throws CommandException {
         var explicit = service.access().platform().map(Located::value).filter(platform -> platform.contains("/"));
         if (explicit.isPresent()) {

@@ -9,14 +9,17 @@ import java.util.List;
  *
  * @param service the first service whose {@code build} produces the image
  * @param image the image's name, with a tag
- * @param platforms as the builder names them; empty for the builder's own platform
+ * @param platforms the target platforms, such as {@code linux/amd64}; empty for the builder's own platform
  */
 record BuildTarget(Service service, Build build, String image, List<String> platforms) {
     BuildTarget {
         platforms = List.copyOf(platforms);
     }
 
-    /** The name in the user's engine. An engine's classic image store keeps only one platform under a name. */
+    /**
+     * Returns the image's name in the local Docker Engine. A multi-platform build gets one name per platform, because
+     * the classic image store keeps only one platform under a name.
+     */
     String localName(String platform) {
         return platforms.size() > 1 && platforms.contains(platform) ? image + "-" + platform.replace('/', '-') : image;
     }

@@ -88,7 +88,10 @@ final class DockerBuilder {
                 .toList();
     }
 
-    /** Returns the name of the engine's own builder, unless that is the selected builder. Other builders do not see the engine's images. */
+    /**
+     * Returns the name of the buildx builder that is built into the engine, or empty if it is already selected. Other
+     * builders do not see the engine's images.
+     */
     private Optional<String> engineBuilder(BuildTarget target) throws CommandException, InterruptedException {
         try {
             return !buildx || ENGINE_DRIVER.matcher(output("buildx", "inspect")).find()
@@ -177,8 +180,8 @@ final class DockerBuilder {
             useEngineImages(target, arguments);
         }
         var variables = new HashMap<>(buildArguments.variables());
-        // Attestations hold the time of the build, and would make every build a new image. A variable disables them,
-        // because older buildx versions lack the option.
+        // Attestations contain the build time, and would give every build a new digest. Disable them with an
+        // environment variable, because older buildx versions lack the command-line option.
         variables.put("BUILDX_NO_DEFAULT_ATTESTATIONS", "1");
         if (!buildx && (!build.secrets().isEmpty() || !build.options().ssh().isEmpty())) {
             variables.put("DOCKER_BUILDKIT", "1");
@@ -269,7 +272,8 @@ final class DockerBuilder {
         for (int count = reader.read(chunk); count >= 0; count = reader.read(chunk)) {
             tail.append(chunk, 0, count).delete(0, Math.max(0, tail.length() - TAIL_CHARACTERS));
             if (!quiet) {
-                // The legacy builder colors its output and redraws lines, which the terminal's stream would escape.
+                // The legacy builder colors its output and redraws lines, so strip those control codes; the terminal's
+                // stream would print them escaped.
                 context.terminal()
                         .err()
                         .print(TERMINAL_CODES

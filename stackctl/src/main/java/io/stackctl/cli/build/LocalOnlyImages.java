@@ -57,8 +57,8 @@ final class LocalOnlyImages {
     }
 
     /**
-     * By default the engine reports the image for the client's platform, but it may have the image for the nodes'
-     * platforms as well.
+     * Returns the platforms for which the engine has the image. By default the engine reports the image for the
+     * client's platform, but it may have the image for the nodes' platforms as well.
      */
     private List<Platform> platforms(LocalEngine engine, String image, String preferred) throws InterruptedException {
         var platforms = new ArrayList<>(List.of(NodePlatforms.parse(preferred)));
@@ -102,7 +102,7 @@ final class LocalOnlyImages {
      *
      * @param deployed the current services. An image that they pulled from a registry is omitted; otherwise a registry
      *     outage would replace it with an old local copy
-     * @param notices receives why a local copy is not used
+     * @param notices receives a message for each local copy that is not used, with the reason
      */
     SortedMap<String, String> unresolvable(
             Responses.Preview plan, List<ServiceSpec> deployed, Consumer<String> notices) {

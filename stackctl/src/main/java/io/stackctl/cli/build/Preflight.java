@@ -23,7 +23,7 @@ final class Preflight {
     private final boolean deploying;
     private boolean conclusive = true;
 
-    /** {@code deploying} adds the checks that a plan omits. */
+    /** If {@code deploying} is true, the managers also run the checks that they skip when they only compute a plan. */
     Preflight(ClusterClient client, boolean deploying) {
         this.client = client;
         this.deploying = deploying;
@@ -38,7 +38,7 @@ final class Preflight {
     /**
      * Fails if the deploy would be refused whether or not the pending images turn out to have changed.
      *
-     * @param pending the platforms of each image whose identity is not known yet
+     * @param pending the platforms of each image whose ID is not known yet
      * @return the plan, if the managers provided one
      */
     Optional<Responses.Preview> checkBeforeBuilds(Requests.Deploy request, Map<String, List<Platform>> pending)
@@ -47,7 +47,7 @@ final class Preflight {
         try {
             return check(changed);
         } catch (ClusterException refused) {
-            // Some rules apply only to services that change.
+            // Some rules apply only to services that change, so check again, assuming that the images are unchanged.
             var unchanged = withAssumedImages(request, pending, deployedServices(request));
             if (unchanged.stack().equals(changed.stack())) {
                 throw refused;
@@ -75,7 +75,8 @@ final class Preflight {
                         .orElse(service))
                 .toList();
         var assumed = request.withStack(request.stack().withServices(services));
-        // A reviewed plan names the real images, so it cannot be checked against assumed ones.
+        // If the request must match a reviewed plan, skip that comparison here: the plan names the real images, not the
+        // assumed ones.
         return request.settings().plan().isEmpty() ? assumed : assumed.asProbe();
     }
 
@@ -93,7 +94,10 @@ final class Preflight {
                 .orElse(service);
     }
 
-    /** Fails if the managers refuse the request. Other failures are left to the command's own request, if they still apply by then. */
+    /**
+     * Fails if the managers refuse the request. Returns empty for other failures; if they persist, the real deploy or
+     * plan request reports them.
+     */
     Optional<Responses.Preview> check(Requests.Deploy request) throws ClusterException, InterruptedException {
         try {
             return Optional.of(deploying ? client.revisions().checkDeploy(request) : client.plan(request));

@@ -23,12 +23,17 @@ import java.util.function.UnaryOperator;
 public final class ProjectImages {
     /** Where built images go. */
     public enum Delivery {
-        /** Nowhere. Services are pinned as for {@link #CLUSTER}, which is all that a plan needs. */
+        /**
+         * Images are not sent anywhere. Services are pinned as for {@link #CLUSTER}, which is all that a plan needs.
+         */
         NONE,
 
         CLUSTER,
 
-        /** To the registry that {@code image} names. An image without that key goes to the cluster. */
+        /**
+         * To the registry that {@code image} names. If a service has no {@code image} key, its image is uploaded to the
+         * cluster.
+         */
         REGISTRY
     }
 
@@ -100,7 +105,7 @@ public final class ProjectImages {
         return pinned(built, uploads, shouldUpload);
     }
 
-    /** An image of the user's engine, as {@link ImagePush} takes it. */
+    /** The arguments for uploading an image from the local Docker Engine with {@link ImagePush}. */
     private record Upload(String image, List<String> local, NodePlatforms nodes) {}
 
     private void printNotice(String notice) {
@@ -146,7 +151,10 @@ public final class ProjectImages {
         return pinned;
     }
 
-    /** A service without {@code build} may use the image that another service builds. */
+    /**
+     * Changes every service that uses the image, because a service without {@code build} may use the image that another
+     * service builds.
+     */
     private static Requests.Deploy pin(Requests.Deploy request, String image, UnaryOperator<ServiceSpec> change) {
         return request.withStack(request.stack()
                 .withServices(request.stack().services().stream()

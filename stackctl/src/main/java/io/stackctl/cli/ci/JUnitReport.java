@@ -50,7 +50,7 @@ public record JUnitReport(String stack, Duration duration, List<Case> cases) {
         }
         var problem = escape(testCase.problem().get());
         xml.append(">\n      <failure message=\"").append(problem).append("\">");
-        // GitLab shows only the element's text.
+        // GitLab shows only the element's text, so repeat the message there.
         xml.append(problem);
         testCase.lines().forEach(line -> xml.append("&#10;").append(escape(line)));
         xml.append("</failure>\n    </testcase>\n");

@@ -58,7 +58,7 @@ public final class WorkflowCommands {
         write("::" + token + "::");
     }
 
-    /** Writes bytes, because the stream escapes runner commands in text. */
+    /** Writes the line as raw bytes, because the stream's text methods would escape the workflow command. */
     private void write(String line) {
         out.writeBytes((TerminalText.escapeControls(line) + "\n").getBytes(StandardCharsets.UTF_8));
     }

@@ -37,11 +37,17 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Backups in restic repositories. The calls that open a repository may take hours, so they have no deadline and are not retried. */
+/**
+ * The client for backups in restic repositories. The calls that open a repository may take hours, so they have no
+ * deadline and are not retried.
+ */
 public final class BackupClient {
     private final Channel channel;
 
-    /** The location and credentials of a repository. {@code caCertificate} is PEM, or empty for the host's roots. */
+    /**
+     * The location and credentials of a repository. {@code caCertificate} is PEM, or empty to use the host's root
+     * certificates.
+     */
     public record Access(String location, String passphrase, Map<String, String> credentials, String caCertificate) {
         ResticAccess toMessage() {
             return ResticAccess.newBuilder()
@@ -59,10 +65,10 @@ public final class BackupClient {
         }
     }
 
-    /** Selects snapshots. An empty component selects all. */
+    /** Selects snapshots. An empty field matches every snapshot. */
     public record Selector(
             String target, String repository, String id, Optional<Instant> at, String cluster, String node) {
-        /** Reads the target as an ID instead. */
+        /** Returns a selector that treats {@code target} as a backup ID. */
         public Selector targetAsId() {
             return new Selector("", repository, target, at, cluster, node);
         }
@@ -155,7 +161,10 @@ public final class BackupClient {
         }
     }
 
-    /** Oldest first. {@code warnings} receives a warning for each repository that could not be read. */
+    /**
+     * Lists the matching snapshots, oldest first. {@code warnings} receives a warning for each repository that could
+     * not be read.
+     */
     public List<BackupSnapshot> list(Selector selector, Consumer<String> warnings)
             throws ClusterException, InterruptedException {
         var call = streamingStub().listBackups(selector.toMessage());

@@ -16,7 +16,7 @@ public final class BackupFeed implements AutoCloseable {
         this.call = call;
     }
 
-    /** Returns the backup's label. Call it once, before reading the content. */
+    /** Returns the metadata that describes the backup's contents. Call it once, before reading the content. */
     public DisasterRecoveryClient.Label label() throws ClusterException, InterruptedException {
         try {
             var first = call.read();

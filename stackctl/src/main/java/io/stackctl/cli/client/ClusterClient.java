@@ -50,8 +50,8 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 
 /**
- * The commands' client for a manager. Calls have a deadline and are retried with the same request ID while the cluster
- * has no leader. Failures throw {@link ClusterException} with a message for the user.
+ * The client through which CLI commands call a manager. Calls have a deadline and are retried with the same request ID
+ * while the cluster has no leader. Failures throw {@link ClusterException} with a message for the user.
  */
 public final class ClusterClient implements AutoCloseable {
     private final ManagedChannel connection;
@@ -270,7 +270,8 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /**
-     * Watches a stack until the feed is closed. With {@code includeRemoving}, the feed follows a removal to its end.
+     * Watches a stack until the feed is closed. With {@code includeRemoving}, the feed keeps reporting on a stack that
+     * is being removed, until it is gone.
      */
     public StackFeed watch(String stack, boolean includeRemoving) {
         return new StackFeed(

@@ -86,7 +86,7 @@ public final class ContainerClient {
     /**
      * The resource usage of a node's tasks.
      *
-     * @param nanos the node's clock
+     * @param nanos the time of the measurement, by the node's clock
      */
     public record Usage(long nanos, Map<TaskId, TaskUsage> tasks) {}
 

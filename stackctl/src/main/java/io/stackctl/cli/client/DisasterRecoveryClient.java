@@ -76,8 +76,8 @@ public final class DisasterRecoveryClient {
     }
 
     /**
-     * Which backup of a repository to restore, and how. {@code nodes} is how many nodes must be ready before a volume
-     * is restored.
+     * Selects the backup to restore from a repository, and the restore options. {@code nodes} is how many nodes must be
+     * ready before a volume is restored.
      */
     public record RepositorySource(
             BackupClient.Access access,

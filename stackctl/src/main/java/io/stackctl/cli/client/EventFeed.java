@@ -28,7 +28,10 @@ public final class EventFeed implements AutoCloseable {
     private BlockingClientCall<?, EventMessage> call;
     private final Reconnection reconnection = new Reconnection();
 
-    /** Selects events. With neither bound, it selects all retained events; {@code follow} adds future events. */
+    /**
+     * Selects events. Without {@code since} and {@code until}, it selects all retained events; {@code follow} adds
+     * future events.
+     */
     public record Query(Optional<Instant> since, Optional<Instant> until, boolean follow) {}
 
     /** {@code missed} receives the number of events that were discarded before they could be delivered. */
@@ -75,7 +78,8 @@ public final class EventFeed implements AutoCloseable {
     private void reconnect(ClusterException failure) throws ClusterException, InterruptedException {
         reconnection.pauseAfter(failure);
         if (request.getOnlyNew()) {
-            // No event has arrived yet, but some may have occurred since the first request.
+            // No event has arrived yet, but some may have occurred since the first request, so ask for all events since
+            // that time.
             request = request.toBuilder()
                     .setOnlyNew(false)
                     .setSince(Nanos.of(requestedAt))

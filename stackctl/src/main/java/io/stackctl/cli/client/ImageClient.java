@@ -17,22 +17,24 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** The images that the managers store. An empty stack name refers to the images that every stack may use. */
+/**
+ * The client for the images that the managers store. An empty stack name refers to the images that every stack may use.
+ */
 public final class ImageClient {
     private final Channel channel;
 
     /**
      * An image to upload.
      *
-     * @param tag whether deploys resolve {@code name} to it from now on
-     * @param configs one for each platform
+     * @param tag whether deploys resolve {@code name} to this image from now on
+     * @param configs the image config of each platform
      * @param compress whether the connection is slow enough for compression to save time
      */
     public record Upload(String stack, String name, boolean tag, List<ImageConfig> configs, boolean compress) {}
 
     /** Provides the blobs that the cluster lacks, and receives the progress. */
     public interface Source {
-        /** Announces the blobs that are opened next. */
+        /** Called with the digests of the blobs that will be opened next. */
         void prepare(List<String> digests) throws IOException, InterruptedException;
 
         /** Returns a lower bound of the blob's size. */
@@ -80,7 +82,7 @@ public final class ImageClient {
                 .toList();
     }
 
-    /** With {@code force}, an image that is in use loses its tag. */
+    /** Removes a stored image. With {@code force}, an image that is in use is untagged instead. */
     public void remove(String stack, String image, boolean force) throws ClusterException, InterruptedException {
         var request = RemoveImageRequest.newBuilder()
                 .setRequestId(UUID.randomUUID().toString())

@@ -27,17 +27,23 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
-/** One push. After an interruption, it asks what the cluster has and continues from there, as long as that makes progress. */
+/**
+ * Uploads one image. After an interruption, it asks which blobs the cluster still lacks and resumes. It keeps retrying
+ * as long as the upload makes progress.
+ */
 final class ImageUpload {
     /**
-     * How long an upload may stall. To resume an upload, the manager first reads the part of the blob that it already
-     * has.
+     * How long an upload may stall. The timeout is long because, to resume an upload, the manager first reads the part
+     * of the blob that it already has.
      */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(5);
 
     private static final Duration REPLICATION_STALL_TIMEOUT = Duration.ofMinutes(2);
 
-    /** Ranks a complete blob above any number of bytes of an unfinished blob. */
+    /**
+     * The weight of a missing blob when measuring progress. It exceeds any blob's size, so that finishing a blob always
+     * counts as progress.
+     */
     private static final long BLOB_WEIGHT = 1L << 48;
 
     private final Channel channel;
@@ -125,7 +131,8 @@ final class ImageUpload {
             boolean open =
                     call.write(UploadBlobPart.newBuilder().setStart(start).build(), timeoutNanos, TimeUnit.NANOSECONDS);
             var buffer = new byte[BlobChunks.BYTES];
-            // If the manager has more bytes than the blob, sending none makes it verify and discard them.
+            // Skip the bytes that the manager already has. If it has more than the blob's size, nothing is sent, which
+            // makes it verify and discard its partial copy.
             for (long toSkip = offset, length = 1; open && toSkip > 0 && length > 0; toSkip -= length) {
                 length = content.readNBytes(buffer, 0, (int) Math.min(toSkip, buffer.length));
             }
@@ -142,7 +149,7 @@ final class ImageUpload {
                 call.halfClose();
             }
             while (call.read(timeoutNanos, TimeUnit.NANOSECONDS) != null) {
-                // The status follows the reply.
+                // Read past the reply to receive the final gRPC status.
             }
         } catch (StatusException failure) {
             throw Calls.toClusterException(failure);

@@ -70,7 +70,10 @@ public final class LogFeed implements AutoCloseable {
         }
     }
 
-    /** Stops following once no more output is expected. The feed delivers the remaining lines and then ends. */
+    /**
+     * Turns off follow mode; call it when no more output is expected. The feed delivers the remaining lines and then
+     * ends.
+     */
     public void finish() {
         call.cancel("no longer following", null);
         call = stub.logs(request.toBuilder()

@@ -23,8 +23,8 @@ import java.util.Optional;
 
 /**
  * Refuses a request with a field that a manager is too old to know, because that manager would ignore the field and
- * report success. It asks for the managers' versions first: inspecting a request loads the protobuf descriptors, which
- * takes much longer than a call.
+ * report success. It asks for the managers' versions first and inspects the request only if one is outdated, because
+ * inspecting loads the protobuf descriptors, which takes much longer than the extra call.
  */
 final class OlderClusterGuard implements ClientInterceptor {
     /** The name prefixes of read-only calls. */
@@ -64,7 +64,10 @@ final class OlderClusterGuard implements ClientInterceptor {
                 && READS.stream().noneMatch(name::startsWith);
     }
 
-    /** Reads without a quorum. If even that fails, returns empty and leaves it to the request to report why. */
+    /**
+     * Finds the manager with the lowest Raft log format, using a stale read that needs no quorum. Returns empty if that
+     * read fails; the actual request then reports the cause.
+     */
     private static Optional<Node> oldestManager(Channel channel, CallOptions options) {
         try {
             var reply = ControlGrpc.newBlockingStub(channel)

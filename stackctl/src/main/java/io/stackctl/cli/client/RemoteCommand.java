@@ -25,7 +25,7 @@ public final class RemoteCommand implements AutoCloseable {
     /**
      * The command to run.
      *
-     * @param user empty for the container's default, as is {@code directory}
+     * @param user empty for the container's default user; an empty {@code directory} also selects the default
      * @param size the size of its TTY; empty for no TTY
      * @param input whether stdin is kept open; otherwise the command reads end of file
      */

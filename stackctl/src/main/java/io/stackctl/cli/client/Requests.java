@@ -12,14 +12,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
-/** The requests to a manager that carry more than a few names. */
+/** Parameter objects for the manager requests that have many fields. */
 public final class Requests {
     private Requests() {}
 
     /**
      * A stack to deploy.
      *
-     * @param secrets the contents of the stack's own secrets, by their name in the cluster; {@code configs} likewise
+     * @param secrets the contents of the stack's non-external secrets, keyed by their full name in the cluster; {@code
+     *     configs} likewise
      * @param registryAuth credentials by registry host
      */
     public record Deploy(
@@ -65,8 +66,8 @@ public final class Requests {
         }
 
         /**
-         * Returns a copy for a plan that only shows which images the managers cannot resolve. It allows pending tasks
-         * and resets the settings, including the reviewed plan's ID.
+         * Returns a copy for a preliminary plan, used to find the images that the managers cannot resolve. The copy
+         * allows pending tasks and resets the settings, including the reviewed plan's ID.
          */
         public Deploy asProbe() {
             return new Deploy(
@@ -97,9 +98,10 @@ public final class Requests {
      * @param onFailure overrides each service's failure action
      * @param keep the number of revisions to retain; 0 for the default
      * @param canary how many tasks of each changed service get the new spec first; empty for all
-     * @param inheritsPorts whether the published ports are being released by their current owner, so that they need not
-     *     be free yet
-     * @param renewAnonymousVolumes whether services whose anonymous volumes are kept get new ones
+     * @param inheritsPorts whether the deploy takes over published ports that their current owner is about to free, so
+     *     that they may still be in use
+     * @param renewAnonymousVolumes whether services that normally reuse their anonymous volumes across tasks get new
+     *     ones
      * @param timeout how long the client waits for the deploy; empty if it does not wait, or waits indefinitely
      */
     public record DeploySettings(

@@ -173,9 +173,10 @@ public final class Responses {
      * @param externalCas the addresses of the external CAs
      * @param poolSubnets the number of subnets in the pools; 0 from older managers
      * @param usedSubnets the number of those subnets that are in use
-     * @param volumeFailover whether tasks leave their volumes behind when a node is lost; empty until all managers are
-     *     new enough to track volume locations
-     * @param logRotation empty until all managers are new enough to support the setting, as is {@code imageCleanup}
+     * @param volumeFailover whether the tasks of a lost node are restarted on another node without their volumes' data;
+     *     empty until all managers are new enough to track volume locations
+     * @param logRotation empty until all managers are new enough to support the setting; the same applies to {@code
+     *     imageCleanup}
      */
     public record SwarmSettings(
             List<String> addressPools,

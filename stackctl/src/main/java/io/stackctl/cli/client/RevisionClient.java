@@ -23,7 +23,7 @@ public final class RevisionClient {
         this.channel = channel;
     }
 
-    /** Returns the stack's current spec, including drift. */
+    /** Returns the stack's current spec, including manual changes since the last deploy. */
     public StackSpec describe(String stack) throws ClusterException, InterruptedException {
         var request = DescribeStackRequest.newBuilder().setName(stack).build();
         return Calls.withRetries(

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Streams the status of one stack or service, reconnecting for up to {@code Limits#RECONNECT_TIMEOUT} if the stream breaks. One
- * thread reads it, and flow control keeps the manager from sending ahead.
+ * Streams the status of one stack or service, reconnecting for up to {@code Limits#RECONNECT_TIMEOUT} if the stream
+ * breaks. One thread reads it, and flow control keeps the manager from sending faster than that thread reads.
  */
 public final class StackFeed implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;

@@ -72,7 +72,7 @@ public final class StackLock implements AutoCloseable {
         var retries = new RetryWindow(Limits.RECONNECT_TIMEOUT);
         Optional<LockHolder> holder = Optional.empty();
         while (!held) {
-            // The first response comes immediately, even if the client does not want to wait.
+            // The manager sends its first response immediately, so wait for it even if the lock timeout is zero.
             long remaining =
                     holder.isEmpty() ? Limits.CALL_TIMEOUT.toNanos() : Math.max(0, deadline - System.nanoTime());
             try {
@@ -117,7 +117,8 @@ public final class StackLock implements AutoCloseable {
     private ClusterException awaitFailure() throws InterruptedException {
         try {
             while (call.read() != null) {
-                // If another client now holds the lock, the next write reports it.
+                // Ignore replies. If another client now holds the lock, this client's next write fails and reports
+                // that.
             }
             return connectionClosed();
         } catch (StatusException failure) {

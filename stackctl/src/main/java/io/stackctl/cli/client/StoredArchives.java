@@ -12,7 +12,10 @@ import java.util.TreeSet;
 final class StoredArchives {
     private StoredArchives() {}
 
-    /** The archives of a stack. Unlike other configs, they get their versions from the client. */
+    /**
+     * Returns the stack's configs that hold archives of project files. Unlike other configs, their versions are
+     * computed by the client.
+     */
     static List<ConfigSpec> of(StackSpec stack) {
         return stack.configs().stream()
                 .filter(config ->
@@ -20,7 +23,10 @@ final class StoredArchives {
                 .toList();
     }
 
-    /** Returns the names of the unchanged archives. The caller holds the stack's lock, so the cluster keeps them. */
+    /**
+     * Returns the names of the unchanged archives. The caller holds the stack's lock, so they cannot be deleted before
+     * the deploy.
+     */
     static SortedSet<String> unchanged(StackSpec stack, RevisionClient revisions)
             throws ClusterException, InterruptedException {
         var names = new TreeSet<String>();

@@ -216,7 +216,7 @@ public final class SwarmClient {
             });
         } catch (ClusterException refused) {
             // A demotion closes the node's connections, which can lose the reply. The retry is then refused because the
-            // demotion succeeded.
+            // node is no longer a manager, which means that the demotion succeeded.
             boolean notManager = refused.reason() == ClusterException.Reason.NO_CLUSTER
                     || String.valueOf(refused.getMessage()).endsWith(" is not a manager");
             if (demotesItself && attempts.get() > 1 && notManager) {

@@ -29,7 +29,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Exchanges an OIDC token for a client certificate. As in a join, the token is sent only after the manager is verified against the CA digest. */
+/**
+ * Exchanges an OIDC token for a client certificate. As when a node joins a swarm, the token is sent only after the
+ * manager is verified against the CA digest.
+ */
 public final class TokenLogin {
     private TokenLogin() {}
 
@@ -45,7 +48,7 @@ public final class TokenLogin {
         }
     }
 
-    /** {@code rule} is empty to let the manager choose. */
+    /** {@code rule} names the trust rule to use, or is empty to let the manager choose one. */
     public static CertificateClient.IssuedCertificate exchange(HostAddress.Tcp host, String digest, String token, String rule)
             throws ClusterException, InterruptedException {
         TcpConnection.probe(host);
@@ -80,7 +83,7 @@ public final class TokenLogin {
                             .withDeadlineAfter(Limits.CALL_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                             .getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
         } catch (ClusterException failure) {
-            // Every version of a manager serves this call, and no worker does.
+            // Managers of every version implement this call, so this error means that the host is not a manager.
             throw failure.reason() == Reason.NO_CLUSTER
                     ? new ClusterException(
                             Reason.NO_CLUSTER, host + " is not a swarm manager; specify a manager's address")

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Adds, lists and removes trust rules. Calls behave as in {@link ClusterClient}. */
+/**
+ * Adds, lists and removes trust rules, which let CI jobs exchange an OIDC token for a client certificate. Calls behave
+ * as in {@link ClusterClient}.
+ */
 public final class TrustRuleClient {
     private final Channel channel;
 
@@ -23,7 +26,7 @@ public final class TrustRuleClient {
         this.channel = channel;
     }
 
-    /** Returns the digest of the root certificate. */
+    /** Adds the rule, and returns the digest of the cluster's root certificate. */
     public String add(TrustRule rule) throws ClusterException, InterruptedException {
         var request =
                 AddTrustRuleRequest.newBuilder().setRequestId(UUID.randomUUID().toString());

@@ -32,14 +32,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** The named volumes of all nodes. Where a node is optional, an empty string selects the volume's only node. */
+/**
+ * The client for the named volumes on all nodes. An optional node argument may be an empty string if only one node has
+ * the volume.
+ */
 public final class VolumeClient {
     /** Deleting a large volume takes minutes. */
     private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(11);
 
     private final Channel channel;
 
-    /** {@code warnings}: one for each node that did not report its volumes. */
+    /** {@code warnings} has one entry for each node that did not report its volumes. */
     public record Listing(List<VolumeState> volumes, List<String> warnings) {}
 
     /** Receives the progress of a transfer. */
@@ -166,7 +169,7 @@ public final class VolumeClient {
                 .setReplace(options.replace())
                 .setDetach(options.detach());
         var readFailure = new CompletableFuture<IOException>();
-        // On its own thread, so that a refusal is seen while the input blocks.
+        // Upload on a separate thread, so that this thread sees a rejection even while reading the input blocks.
         Thread.ofPlatform().daemon().name("volume-upload").start(() -> {
             try {
                 upload(call, ImportVolumePart.newBuilder().setStart(start).build(), archive);
@@ -205,7 +208,7 @@ public final class VolumeClient {
         }
     }
 
-    /** {@code useExisting} switches to the copy that the target already has. */
+    /** Moves a volume to another node. {@code useExisting} switches to the data that the target node already has. */
     public void move(String name, String from, String to, boolean useExisting, WriteOptions options, Progress progress)
             throws ClusterException, InterruptedException {
         streamProgress(

@@ -92,8 +92,8 @@ final class ContainerReader {
                 throw new SpecException("DNSConfig: invalid nameserver \"" + server + "\": must be an IP address");
             }
         }
-        // Inspect omits invalid nameservers that came from a compose file. A client that sends the valid ones back must
-        // not cause tasks to be replaced.
+        // Inspect omits invalid nameservers that came from a compose file. If a client sends back only the valid ones,
+        // keep the stored list, so that no task is replaced.
         return servers.equals(before.naming().validServers()) ? before.naming().servers() : servers;
     }
 

@@ -27,7 +27,7 @@ public final class NetworkReader {
             body.warn("Driver", "was ignored: cluster networks use the overlay driver");
         }
         var options = body.pairs("Options");
-        // The cluster assigns VXLAN IDs, but clients send back the options that they read.
+        // The cluster assigns VXLAN IDs, so ignore this option, which clients copy from an inspect response.
         options.remove("com.docker.network.driver.overlay.vxlanid_list");
         return new NetworkSpec(
                 body.text("Name"),
@@ -61,7 +61,7 @@ public final class NetworkReader {
         return pool.text("Subnet").contains(":");
     }
 
-    /** Ignores the gateway and range of an IPv6 subnet, because clients send back what they read. */
+    /** Ignores the gateway and range of an IPv6 subnet, because clients copy them from an inspect response. */
     private static Optional<NetworkSpec.Ipv6Pool> ipv6(RequestObject body) throws SpecException {
         var subnets = new ArrayList<Ipv6Subnet>();
         for (var pool : body.object("IPAM").objects("Config")) {

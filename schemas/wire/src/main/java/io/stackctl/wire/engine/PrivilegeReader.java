@@ -37,7 +37,10 @@ final class PrivilegeReader {
                 container.optionalText("Isolation").filter(isolation -> !isolation.equals("default")));
     }
 
-    /** Inspect shows these fields, which Docker does not have, so clients may send them back unchanged. */
+    /**
+     * Ignores a field that inspect shows but Docker does not have. Clients may send it back, so only a changed value
+     * causes a warning.
+     */
     private static void ignoreReadOnlyField(RequestObject container, String name, boolean unchanged) {
         container.discard(name);
         if (container.has(name) && !unchanged) {

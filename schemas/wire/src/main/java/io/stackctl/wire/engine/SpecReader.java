@@ -25,7 +25,9 @@ import java.util.TreeMap;
  * Fields that only stackctl knows keep their values.
  */
 public final class SpecReader {
-    /** The order that compose files produce, so that the same ports give the same spec through the Engine API. */
+    /**
+     * Sorts ports as the compose loader does, so that a compose file and an Engine API request produce the same spec.
+     */
     private static final Comparator<PortSpec> ORDER = Comparator.comparingInt(
                     (PortSpec port) -> port.published().orElse(0))
             .thenComparingInt(PortSpec::target)
@@ -176,7 +178,8 @@ public final class SpecReader {
         for (var platform : placement.objects("Platforms")) {
             platforms.add(new Platform(platform.text("OS"), platform.text("Architecture")));
         }
-        // If no platforms were requested, clients are shown the image's platforms and send those back.
+        // If no platforms were requested, inspect shows the image's platforms. A client that sends those back has not
+        // changed the requested platforms.
         boolean fromImage = platforms.equals(before.placement().imagePlatforms());
         return new Placement(
                 constraints,

@@ -24,20 +24,24 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * Makes inspect return a service spec as its client sent it, because Ansible and Terraform compare the two.
+ * Makes inspect return a service spec as its client sent it, because Ansible and Terraform compare what they sent with
+ * what inspect returns.
  *
  * <p>Only the differences from the normalized spec are stored. Each is a JSON array: a digest of the normalized value,
  * then the value that was sent, if any. A difference applies only while the digest matches, so later changes that do
  * not come through the Engine API are never hidden.
  */
 public final class SubmittedJson {
-    /** The Raft log format that stores a {@link SubmittedForm}. */
+    /** The minimum Raft log format version that can store a {@link SubmittedForm}. */
     public static final int FORMAT = 7;
 
     private static final int DIGEST_LENGTH = 16;
     private static final String PRIVILEGES = "/TaskTemplate/ContainerSpec/Privileges";
 
-    /** Docker normalizes the mode too, and the deprecated top-level networks are returned in the task template. */
+    /**
+     * The paths that are always returned in normalized form. Docker also normalizes the mode, and the deprecated
+     * top-level networks are returned in the task template.
+     */
     private static final Set<String> NORMALIZED = Set.of("/Mode", "/Networks");
 
     /** The fields that Docker returns even when they are zero, as {@code parent.field}. */
@@ -47,7 +51,7 @@ public final class SubmittedJson {
     /** The scalar fields for which Docker fills in no default. It fills in no default for objects either. */
     private static final Set<String> OPTIONAL_SCALARS = Set.of("StopGracePeriod", "Delay", "Monitor");
 
-    /** The objects that {@code insertDefaults} does not add. */
+    /** The objects that Docker does not add even if the inspect request sets {@code insertDefaults}. */
     private static final Set<String> NEVER_INSERTED = Set.of("Limits", "Reservations", "EndpointSpec");
 
     private static final Set<String> DICTIONARIES = Set.of("Labels", "Options", "DriverOpts");
@@ -57,7 +61,8 @@ public final class SubmittedJson {
     /** Returns how {@code request}, which was read as {@code spec}, differs from the normalized JSON of that spec. */
     public static SubmittedForm form(RequestObject request, ServiceSpec spec, KnownObjects known) {
         var differences = new TreeMap<String, String>();
-        // Marks the spec as submitted even if it has no differences: its defaults were sent, and must be returned.
+        // This placeholder marks the spec as submitted through the Engine API even if it has no differences. The client
+        // then sent the default values explicitly, so inspect must return them.
         differences.put("", "[]");
         compare(
                 "",
@@ -163,7 +168,8 @@ public final class SubmittedJson {
         for (int i = 0; i < normalized.size(); i++) {
             indexes.put(normalized.get(i), Value.of(i));
             if (normalized.get(i) instanceof Value.Struct(var fields, var _) && fields.containsKey("HostIP")) {
-                // Docker's clients do not know this field, and a port that is sent without it keeps its value.
+                // Docker's clients do not know HostIP, and a port that is sent without it keeps its stored HostIP, so
+                // also match the port without this field.
                 var port = new LinkedHashMap<>(fields);
                 port.remove("HostIP");
                 indexes.putIfAbsent(new Value.Struct(port), Value.of(i));
@@ -207,7 +213,7 @@ public final class SubmittedJson {
         return new Value.Struct(fields);
     }
 
-    /** The numbers in a list are indexes into {@code normalized}. */
+    /** Decodes a stored difference. The numbers in a list are indexes into {@code normalized}. */
     private static Value value(String name, JsonNode json, List<Value> normalized) {
         if (json.isArray()) {
             return new Value.Items(json.valueStream()

@@ -19,7 +19,7 @@ public final class Backoff {
         return after(attempts);
     }
 
-    /** Returns the delay after that many failed attempts, without counting one. */
+    /** Returns the delay after the given number of failed attempts. It does not increment the attempt counter. */
     public Duration after(int failures) {
         var delay = initialDelay.multipliedBy(1L << Math.clamp(failures - 1L, 0, 20));
         return delay.compareTo(maxDelay) < 0 ? delay : maxDelay;

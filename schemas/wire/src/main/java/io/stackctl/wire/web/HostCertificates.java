@@ -24,7 +24,7 @@ import javax.net.ssl.X509TrustManager;
  * update.
  */
 final class HostCertificates {
-    /** The bundles of Debian and Alpine, RHEL, SUSE, and macOS. */
+    /** The CA bundle paths of Debian and Alpine, RHEL, SUSE, and macOS. */
     static final List<Path> BUNDLES = List.of(
             Path.of("/etc/ssl/certs/ca-certificates.crt"),
             Path.of("/etc/pki/tls/certs/ca-bundle.crt"),

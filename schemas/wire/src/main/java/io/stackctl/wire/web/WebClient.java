@@ -30,7 +30,8 @@ public final class WebClient {
     private static final int TOO_MANY_REQUESTS = 429;
 
     static {
-        // By default, Java withholds Basic credentials from the proxy of an HTTPS request. Other clients send them.
+        // By default, Java withholds Basic credentials from the proxy of an HTTPS request. Enable them, as other HTTP
+        // clients do.
         System.getProperties().putIfAbsent("jdk.http.auth.tunneling.disabledSchemes", "");
     }
 
@@ -45,7 +46,7 @@ public final class WebClient {
      *
      * @param environment the source of {@code HTTPS_PROXY}, {@code NO_PROXY} and {@code SSL_CERT_FILE}
      * @param timeout for connecting, and for each read
-     * @param retryFor no attempt starts later than this after the first; the pauses between attempts double
+     * @param retryFor how long after the first attempt a retry may still start; the pauses between attempts double
      */
     public WebClient(Map<String, String> environment, Duration timeout, Duration retryFor, int maxBytes) {
         this(environment, HostCertificates.BUNDLES, timeout, retryFor, maxBytes);
@@ -99,7 +100,8 @@ public final class WebClient {
      * quotes neither the response nor any part of the URL, because even the host name can be a credential.
      */
     public Optional<Failed> post(URI url, String json) throws InterruptedException {
-        // A server can stretch its response beyond any read timeout. Interrupting a virtual thread closes its socket.
+        // A server can stretch its response beyond any read timeout. So send on a virtual thread, whose socket closes
+        // when it is interrupted at the deadline.
         var attempt = new FutureTask<>(() -> send(url, json.getBytes(StandardCharsets.UTF_8)));
         Thread.ofVirtual().name("post").start(attempt);
         try {
@@ -191,7 +193,7 @@ public final class WebClient {
                         : url.toURL().openConnection());
         proxy.ifPresent(connection::setAuthenticator);
         if (connection instanceof HttpsURLConnection secure) {
-            // Read each time, so that a daemon needs no restart after a CA was added.
+            // Reload the CA certificates for each request, so that a daemon needs no restart after a CA was added.
             secure.setSSLSocketFactory(HostCertificates.socketFactory(environment, bundles));
         }
         connection.setConnectTimeout((int) timeout.toMillis());

@@ -4,7 +4,9 @@ import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.client.connection.Limits;
 import java.util.Optional;
 
-/** Paces the attempts to reopen a broken stream, for up to {@link Limits#RECONNECT_TIMEOUT} per outage. */
+/**
+ * Applies a backoff to the attempts to reopen a broken stream, for up to {@link Limits#RECONNECT_TIMEOUT} per outage.
+ */
 public final class Reconnection {
     private Optional<RetryWindow> outage = Optional.empty();
 

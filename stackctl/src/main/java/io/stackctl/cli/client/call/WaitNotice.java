@@ -25,8 +25,7 @@ import java.util.stream.Collectors;
 
 /*
  * A manager holds a call that needs a quorum for several seconds and then rejects it, and the client retries. So the
- * wait is timed from the first unanswered call, and the cause comes from the manager's diagnosis, which needs no
- * quorum.
+ * wait is timed from the first unanswered call, and the cause is fetched with the Diagnose call, which needs no quorum.
  */
 /**
  * Tells a waiting user that the managers cannot make progress and which of them are not responding. Calls continue in
@@ -81,8 +80,8 @@ public final class WaitNotice implements ClientInterceptor {
 
     private synchronized void begin() {
         if (watcher.isEmpty()) {
-            // Not a virtual thread, because starting the first virtual thread takes longer than a short command's
-            // call.
+            // Not a virtual thread, because starting the first virtual thread takes longer than the entire RPC of a
+            // quick command.
             watcher =
                     Optional.of(Thread.ofPlatform().daemon().name("wait-notice").start(this::watch));
         }
@@ -127,8 +126,8 @@ public final class WaitNotice implements ClientInterceptor {
     }
 
     /**
-     * Whether the caller is an admin, as a diagnosis requires. Otherwise the audit log would record a denied request
-     * that the user never made.
+     * Whether the caller is an admin, as the Diagnose call requires. Without this check, the audit log would record a
+     * denied request that the user never made.
      */
     private boolean mayDiagnose() {
         try {

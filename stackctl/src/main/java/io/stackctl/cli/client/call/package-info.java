@@ -1,4 +1,4 @@
-/** What all calls share: retries, failover to another manager, and the translation of errors. */
+/** Code that all gRPC calls share: retries, failover to another manager, and the translation of errors. */
 @NullMarked
 package io.stackctl.cli.client.call;
 

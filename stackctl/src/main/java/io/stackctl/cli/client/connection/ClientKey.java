@@ -10,8 +10,8 @@ import java.security.Signature;
 import java.security.spec.ECGenParameterSpec;
 
 /*
- * A signing request (RFC 2986, section 4) has only a dozen DER fields, and the CLI starts faster without a library for
- * them.
+ * A signing request (RFC 2986, section 4) has only a dozen DER fields, so they are encoded here: the CLI starts faster
+ * without an ASN.1 library.
  */
 /** A locally generated key that never leaves this host, and its certificate signing request. */
 public final class ClientKey {

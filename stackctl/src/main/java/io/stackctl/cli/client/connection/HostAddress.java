@@ -50,7 +50,8 @@ public sealed interface HostAddress {
      *
      * @param host an IP address or hostname, without brackets
      * @param certificate the client certificate file; empty until one is specified
-     * @param managers the file that lists the other managers' addresses; empty if the host has no context
+     * @param managers the file that lists the other managers' addresses; empty unless the address comes from a CLI
+     *     context
      */
     record Tcp(String host, int port, Optional<Path> certificate, Optional<Path> managers) implements HostAddress {
         /** Docker's default port for cluster management traffic. */

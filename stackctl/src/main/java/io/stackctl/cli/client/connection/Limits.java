@@ -71,7 +71,7 @@ public final class Limits {
     /** How long a command waits before it reports why it is waiting. */
     public static final Duration WAIT_BEFORE_NOTICE = Duration.ofSeconds(3);
 
-    /** How long a command waits before it starts to look for that reason. */
+    /** How long a command waits before it asks the manager for the cause of the delay. */
     public static final Duration WAIT_BEFORE_DIAGNOSIS = Duration.ofSeconds(1);
 
     /** How long a broken stream keeps trying to reconnect. */
@@ -95,6 +95,6 @@ public final class Limits {
     /** The number of daemon log lines shown when the daemon fails to start. */
     public static final int DAEMON_LOG_LINES = 20;
 
-    /** The number of bytes read from the end of the daemon's log to find those lines. */
+    /** The number of bytes read from the end of the daemon's log to find the last {@link #DAEMON_LOG_LINES} lines. */
     public static final int DAEMON_LOG_BYTES = 64 << 10;
 }

@@ -65,8 +65,8 @@ public final class SshConnection implements AutoCloseable {
         try {
             var directory = Files.createTempDirectory("stackctl-ssh");
             var socket = directory.resolve("socket");
-            // Commands that follow a stream are ended with Ctrl-C, so close() does not run. Files are deleted in
-            // reverse order of registration.
+            // Commands that follow a stream are ended with Ctrl-C, so close() does not run and the files must be
+            // deleted on exit. Files are deleted in reverse order of registration.
             directory.toFile().deleteOnExit();
             socket.toFile().deleteOnExit();
             var server = ServerSocketChannel.open(StandardProtocolFamily.UNIX);

@@ -21,8 +21,8 @@ import javax.net.ssl.SSLException;
 /** Connects to a manager with mutual TLS 1.3, on the port that nodes use among themselves. */
 public final class TcpConnection {
     /**
-     * The name that every manager's certificate has in addition to its own. {@link ManagerTrust} does the real
-     * verification.
+     * The TLS server name, which every manager's certificate contains in addition to the manager's own name. {@link
+     * ManagerTrust} does the real verification.
      */
     private static final String ANY_MANAGER = "swarm-manager";
 

@@ -12,7 +12,7 @@ public final class TlsErrors {
 
     private TlsErrors() {}
 
-    /** Returns empty if the failure has another cause. */
+    /** Explains a TLS failure or an unimplemented call. Returns empty for any other failure. */
     public static Optional<ClusterException> of(Status status) {
         for (Throwable cause = status.getCause(); cause != null; cause = cause.getCause()) {
             if (cause instanceof ManagerTrust.UntrustedServerException untrusted) {

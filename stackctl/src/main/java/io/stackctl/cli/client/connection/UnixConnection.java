@@ -48,7 +48,10 @@ public final class UnixConnection {
         }
     }
 
-    /** In a directory that the user may not enter, a socket seems not to exist although its daemon is running. */
+    /**
+     * Whether the user lacks permission to use the socket. Check this first: a socket in a directory that the user may
+     * not enter seems not to exist, even though its daemon is running.
+     */
     private static boolean isAccessDenied(HostAddress.Unix host) {
         try {
             host.socket().getFileSystem().provider().checkAccess(host.socket(), AccessMode.READ, AccessMode.WRITE);

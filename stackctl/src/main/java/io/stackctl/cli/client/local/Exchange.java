@@ -117,7 +117,7 @@ final class Exchange {
         try {
             socket.write(frames);
         } catch (IOException _) {
-            // Reading fails too, after the remaining data.
+            // The reader reports the broken connection after it has consumed the remaining data.
         }
     }
 
@@ -153,7 +153,8 @@ final class Exchange {
                         frame.type() == FrameSocket.HEADERS && frame.has(END_STREAM));
             case FrameSocket.RESET -> response.end(reset(frame.body().getInt()));
             case FrameSocket.GO_AWAY -> {
-                // The call continues unless it arrived too late, in which case the daemon has not processed it.
+                // GOAWAY carries the last stream ID that the daemon will process. The call continues unless its stream
+                // ID is higher.
                 if (frame.body().getInt() < STREAM) {
                     response.end(Status.UNAVAILABLE.withDescription("the daemon is shutting down"));
                 }

@@ -35,7 +35,7 @@ final class FrameSocket implements AutoCloseable {
     private final TimeBudget timeout;
     private final ByteBuffer received = ByteBuffer.allocate(64 << 10).flip();
 
-    /** @param stream 0 for the connection itself */
+    /** @param stream the stream ID; 0 for the connection itself */
     record Frame(int type, int flags, int stream, ByteBuffer body) {
         boolean has(int flag) {
             return (flags & flag) != 0;

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * A channel to the daemon's Unix socket that opens a connection per call. Client-streaming calls, and the later calls
- * of a command that makes many, use a regular gRPC channel that is created on first use.
+ * A channel to the daemon's Unix socket that opens a connection per call. Client-streaming calls, and all calls after
+ * the first {@link #MAX_DIRECT_CALLS}, use a regular gRPC channel that is created on first use.
  */
 public final class LocalChannel extends ManagedChannel {
     /**

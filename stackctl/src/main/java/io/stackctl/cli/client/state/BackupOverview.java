@@ -19,7 +19,7 @@ public record BackupOverview(List<BackupRepository> repositories, List<BackupSta
      *
      * @param node the host name of the node that the data was on
      * @param error empty while the restore makes progress
-     * @param noBackup whether there is nothing to restore, so that only an operator can end the wait
+     * @param noBackup whether there is nothing to restore, so that the restore waits until an operator intervenes
      */
     public record Restore(String volume, String node, String error, boolean noBackup) {
         public boolean stalled() {
@@ -41,8 +41,8 @@ public record BackupOverview(List<BackupRepository> repositories, List<BackupSta
     }
 
     /**
-     * The last good backup of each volume that has a status: that of its least recently saved copy, in any repository.
-     * It is empty if a copy has none.
+     * Returns the time of the last successful backup of each volume that has a backup status, in any repository. If a
+     * volume exists on several nodes, the oldest of their times is used, or empty if one of them was never backed up.
      */
     public Map<String, Optional<Instant>> lastByVolume() {
         var copies = new HashMap<BackupStatus.Subject, Optional<Instant>>();

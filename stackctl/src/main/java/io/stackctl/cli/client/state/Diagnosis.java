@@ -45,7 +45,7 @@ public record Diagnosis(
      * The result of querying another manager.
      *
      * @param problem why it did not respond; empty if it did
-     * @param requestedAt the time on the querying manager's clock, as is {@code respondedAt}
+     * @param requestedAt the time of the request; this and {@code respondedAt} use the querying manager's clock
      */
     public record Peer(
             String node, String problem, Instant requestedAt, Instant respondedAt, Optional<Diagnosis> reply) {}

@@ -8,7 +8,7 @@ import java.util.List;
  *
  * @param stack empty if every stack may use it
  * @param tagged whether a deploy resolves {@code name} to this image
- * @param copies how many of the {@code managers} responded and have all of it
+ * @param copies how many of the {@code managers} responded and have the complete image
  * @param services the services whose current or retained specs use it
  */
 public record ImageState(

@@ -18,7 +18,8 @@ import java.util.SortedMap;
  * @param gateway the first node's gateway address; empty without a subnet
  * @param range the part of the subnet from which tasks get their addresses; empty for the whole subnet
  * @param used whether any service is attached
- * @param services empty unless requested, as is {@code nodes}, the nodes that run tasks on the network
+ * @param services the attached services. This list and {@code nodes}, the nodes that run tasks on the network, are
+ *     empty unless they were requested
  * @param servicesWithoutVirtualIp the names of services for which no virtual IP was available
  * @param ipv6 the IPv6 subnet; empty if the network has none
  */

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The results of the nodes' checks of their hosts.
+ * The results of the port and firewall checks that each node runs on its host.
  *
  * @param hosts the hosts that responded
  * @param dataPathRange the range of the node-to-node addresses; empty until they are allocated

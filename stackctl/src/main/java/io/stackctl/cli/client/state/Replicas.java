@@ -20,8 +20,8 @@ import java.util.function.Predicate;
  */
 public record Replicas(long running, long desired, long updated, long completed, long completions) {
     /**
-     * Counts the replicas when the tasks' specs are not available. Scaling raises a service's version and keeps its
-     * tasks, so an earlier version marks a task as outdated only during an unfinished rollout.
+     * Counts the replicas when the tasks' specs are not available. Scaling increments a service's version without
+     * replacing its tasks, so a task with an earlier version counts as outdated only during an unfinished rollout.
      */
     public static Replicas of(ServiceState service, List<Node> nodes) {
         var progress = service.service().progress();
@@ -32,7 +32,7 @@ public record Replicas(long running, long desired, long updated, long completed,
                 task -> finished || task.version().equals(service.service().version()));
     }
 
-    /** {@code isUpdated} selects the tasks that the current spec does not replace. */
+    /** {@code isUpdated} selects the tasks that already match the current spec. */
     public static Replicas of(ServiceState service, List<Node> nodes, Predicate<Task> isUpdated) {
         var down = nodes.stream()
                 .filter(node -> node.status().state() == Node.State.DOWN)

@@ -18,7 +18,8 @@ import java.util.SortedMap;
  * @param stackName the owning stack; empty for a standalone service
  * @param previous the previous spec, if the full service was requested and the manager still has that spec
  * @param addresses its virtual IPs by network ID, such as {@code 10.0.1.5/24}
- * @param quarantine its stack's quarantine, or its own if it is a standalone service
+ * @param quarantine present if the leader skips the service's stack, or the standalone service itself, because it
+ *     triggered a bug
  */
 public record ServiceState(
         Service service,

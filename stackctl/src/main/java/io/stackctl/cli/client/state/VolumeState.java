@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A named volume and its copies on the nodes.
+ * A named volume and its state on each node that has data for it.
  *
  * @param stack the stack that owns it; empty for none
  * @param services the services that mount it

@@ -22,8 +22,8 @@ public final class AccessOptions {
     private static final int MAX_FILE_BYTES = 64 << 10;
 
     /**
-     * The storage backends, by the prefix of a repository location. Variables that name a file are left out, because
-     * the nodes do not have that file.
+     * The storage backends, by the prefix of a repository location. Each lists the environment variables that restic
+     * reads for it. Variables that name a file are left out, because the nodes do not have that file.
      */
     private static final Map<String, Backend> BACKENDS = Map.of(
             "s3",
@@ -102,8 +102,8 @@ public final class AccessOptions {
     }
 
     /**
-     * Also accepts {@code export} and quotes, since restic's users keep these variables in shell files. Error messages
-     * never quote the file's content.
+     * Reads NAME=value lines from the credentials file. Also accepts {@code export} and quotes, since restic's users
+     * keep these variables in shell files. Error messages never quote the file's content.
      */
     private Map<String, String> fromFile() throws CommandException {
         var assignment = Pattern.compile("(?:export\\s+)?(\\w+)=([\"']?)(.*)\\2");

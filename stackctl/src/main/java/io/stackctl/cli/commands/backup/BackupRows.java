@@ -92,8 +92,8 @@ final class BackupRows {
     }
 
     /**
-     * Anyone with write access to the repository can set a snapshot's tags, and a line break in a tag must not add a
-     * line to the output of {@code --quiet} or a template.
+     * Anyone with write access to the repository can set a snapshot's tags, so values from tags are forced onto one
+     * line: a line break must not add a line to the output of {@code --quiet} or a template.
      */
     static Value.Struct of(BackupSnapshot snapshot) {
         return new RowBuilder()
@@ -135,7 +135,7 @@ final class BackupRows {
                 .row();
     }
 
-    /** A row of {@link #STATUSES}. */
+    /** Shows an unfinished restore as a row in the {@link #STATUSES} layout. */
     static Value.Struct of(BackupOverview.Restore restore) {
         var row = new RowBuilder();
         STATUSES.headers().keySet().forEach(field -> row.put(field, ""));

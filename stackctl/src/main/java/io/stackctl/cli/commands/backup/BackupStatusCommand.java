@@ -68,7 +68,7 @@ public final class BackupStatusCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** The target, and the volumes that its services mount. */
+    /** Returns the target's name, and the names of the volumes that its services mount. */
     private Set<String> names(ClusterClient client) throws ClusterException, InterruptedException {
         var names = new HashSet<>(Set.of(target));
         if (!target.isEmpty()) {

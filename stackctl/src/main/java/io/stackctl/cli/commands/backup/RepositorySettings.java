@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
-/** The options for a repository's mode and default policy. Those that are not given keep their values. */
+/** The options for a repository's mode and default policy. A setting whose option is not given keeps its value. */
 final class RepositorySettings {
     @Option(
             names = "--schedule",

@@ -81,7 +81,8 @@ public final class SelectorOptions {
             var instant = time instanceof LocalDateTime local
                     ? local.atZone(ZoneId.systemDefault()).toInstant()
                     : Instant.from(time);
-            // Listings show whole seconds, and a time that is copied from a listing must still select that backup.
+            // Listings show whole seconds, and a time that is copied from a listing must still select that backup, so
+            // round up to the end of the second.
             return Optional.of(
                     text.contains(".") ? instant : instant.plusSeconds(1).minusNanos(1));
         } catch (DateTimeException _) {

@@ -59,7 +59,10 @@ record SnapshotDetails(BackupOverview overview) {
                 .toList();
     }
 
-    /** Only admins receive the repository's location; other users get a placeholder. */
+    /**
+     * Returns the restic command that restores the snapshot. Only admins receive the repository's location; other users
+     * get a placeholder.
+     */
     private String command(BackupSnapshot snapshot) {
         var location = overview.repository(snapshot.repository())
                 .map(BackupRepository::location)

@@ -63,7 +63,7 @@ public final class ContentCommands {
                 List.of());
     }
 
-    /** picocli treats a footer as a format string. */
+    /** Escapes percent signs, because picocli treats a footer as a format string. */
     private static String[] escaped(String... lines) {
         return List.of(lines).stream().map(line -> line.replace("%", "%%")).toArray(String[]::new);
     }

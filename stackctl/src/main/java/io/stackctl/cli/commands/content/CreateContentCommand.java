@@ -75,7 +75,10 @@ public final class CreateContentCommand implements Callable<Integer> {
         return ExitCode.SUCCESS.number();
     }
 
-    /** Reads at most one byte more than any content may have, which is enough to reject it. */
+    /**
+     * Reads at most one byte more than the largest allowed secret or config, which is enough to detect an oversized
+     * file.
+     */
     private Bytes read() throws CommandException {
         boolean standardInput = file.equals("-");
         try (InputStream in = standardInput ? context.terminal().in() : Files.newInputStream(Path.of(file))) {

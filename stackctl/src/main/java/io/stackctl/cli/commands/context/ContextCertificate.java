@@ -79,7 +79,9 @@ public final class ContextCertificate {
         }
     }
 
-    /** Requests a certificate from the manager at the address. It is named after the user and the context. */
+    /**
+     * Requests a certificate from the manager at the address. The certificate is named after the user and the context.
+     */
     static String requestCertificate(CommandContext context, HostAddress manager, String name, Duration lifetime)
             throws ClusterException, InterruptedException {
         try (var client = context.connector().connect(manager)) {

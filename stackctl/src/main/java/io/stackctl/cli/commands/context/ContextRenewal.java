@@ -19,7 +19,7 @@ public final class ContextRenewal {
         this.context = context;
     }
 
-    /** Revokes the old certificate once the new one is saved. {@code after} is the updated context. */
+    /** Requests and saves a new certificate, then revokes the old one. {@code after} is the updated context. */
     void run(NamedContext before, NamedContext after, Duration lifetime)
             throws CommandException, ClusterException, InterruptedException {
         if (!(before.host() instanceof HostAddress.Tcp tcp) || tcp.certificate().isEmpty()) {
@@ -45,8 +45,8 @@ public final class ContextRenewal {
 
     /**
      * Prepares a replacement for the active context's certificate, which a root CA rotation will invalidate. The
-     * replacement expires at the same time. Empty if the CLI uses no certificate, or one that does not belong to a
-     * context.
+     * replacement expires at the same time as the current certificate. Returns empty if the CLI uses no certificate, or
+     * one that does not belong to a context.
      */
     public Optional<PendingRenewal> prepareForRotation() throws CommandException, ClusterException {
         var name = context.globals().certificate.isEmpty() ? context.contextName() : Optional.<String>empty();
@@ -66,7 +66,8 @@ public final class ContextRenewal {
 
     /**
      * Saves the certificate issued with the rotation. If the daemon is too old to issue one that way, requests it
-     * separately, and returns false if that fails, as it does once the rotation has invalidated the old certificate.
+     * separately. Returns false if that request fails, which happens once the rotation has invalidated the old
+     * certificate.
      */
     public boolean completeAfterRotation(PendingRenewal renewal, Optional<CertificateClient.IssuedCertificate> issued)
             throws CommandException, InterruptedException {

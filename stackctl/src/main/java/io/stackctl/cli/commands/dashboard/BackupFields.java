@@ -5,7 +5,7 @@ import io.stackctl.inspect.Fields;
 import io.stackctl.template.Value;
 import java.time.Instant;
 
-/** The part of the snapshot that describes backups. */
+/** Builds the backup fields of the dashboard's JSON snapshot of the cluster. */
 final class BackupFields {
     private BackupFields() {}
 

@@ -16,7 +16,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 
-/** Builds the JSON snapshot of the cluster that the page renders. */
+/** Builds the JSON snapshot of the cluster that the dashboard page renders. */
 final class ClusterSnapshot {
     private ClusterSnapshot() {}
 
@@ -56,8 +56,8 @@ final class ClusterSnapshot {
     }
 
     /**
-     * The cluster does not record when a manager stopped responding to the leader, so the outage is dated from when the
-     * dashboard first sees it.
+     * Returns when the node entered its current state. The cluster does not record when a manager stopped responding to
+     * the leader, so the outage is dated from when the dashboard first sees it.
      */
     private static Instant since(Node node, Responses.Nodes members, ProblemStartTimes starts, Instant now) {
         boolean isRecorded = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;

@@ -19,7 +19,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Fetches the cluster's state whenever it changes, once for all open pages. It is idle while nothing uses it. */
+/**
+ * Fetches the cluster's state whenever it changes, and shares it among all open dashboard pages. It is idle while it
+ * has no subscribers.
+ */
 final class ClusterWatch implements AutoCloseable {
     private final ClusterClient client;
     private final InstantSource clock;
@@ -103,7 +106,8 @@ final class ClusterWatch implements AutoCloseable {
                         fetch();
                         known = next;
                     }
-                    // Countdowns and the reachability of managers change without a new revision.
+                    // Countdowns and the reachability of managers change without a new revision, so publish even if
+                    // nothing was fetched.
                     publish(snapshot());
                 } catch (ClusterException failure) {
                     known = Revision.ZERO;
@@ -135,8 +139,8 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     /**
-     * Returns {@code fallback} if the client certificate does not permit the call. For calls whose data the page can
-     * omit.
+     * Returns {@code fallback} if the client certificate does not permit the call. Use it only for calls whose data the
+     * page can omit.
      */
     private static <T> T unlessRefused(Query<T> query, T fallback) throws ClusterException, InterruptedException {
         try {

@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
-/** Translates the page's actions to command lines. */
+/** Translates the actions of the dashboard page to stackctl command lines. */
 final class DashboardAction {
     private static final Predicate<String> NAME =
             Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,200}").asMatchPredicate();

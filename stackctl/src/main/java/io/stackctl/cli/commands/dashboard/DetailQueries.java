@@ -16,7 +16,10 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 
-/** Fetches what only some views need. Each query is separate, so that a refused call affects one part of a view. */
+/**
+ * Fetches the data that only some dashboard views need. Each query is separate, so that a refused call affects only one
+ * part of a view.
+ */
 final class DetailQueries {
     private final ClusterClient client;
     private final InstantSource clock;

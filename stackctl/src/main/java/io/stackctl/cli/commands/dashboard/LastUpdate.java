@@ -17,7 +17,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** Describes who made a service's last update and what it changed. During or after a rollback, that is the update that was undone. */
+/**
+ * Describes who made a service's last update and what it changed. During or after a rollback, it describes the update
+ * that was rolled back.
+ */
 final class LastUpdate {
     private final ClusterClient client;
     private final EventHistory events;
@@ -29,7 +32,7 @@ final class LastUpdate {
 
     private record Update(SpecKey key, Optional<ServiceSpec> before, ServiceSpec after) {}
 
-    /** Omits whatever the cluster no longer knows. */
+    /** Returns the author and the changes. Either is omitted if the cluster no longer has a record of it. */
     Value describe(String name) throws ClusterException, InterruptedException {
         var fields = new Fields();
         for (var service : client.services(Optional.empty(), List.of(name)).services()) {
@@ -62,7 +65,10 @@ final class LastUpdate {
                         .map(undone -> new Update(task.spec(), Optional.of(service.spec()), undone)));
     }
 
-    /** A deploy is recorded in its revision. A direct update is recorded only in its event. */
+    /**
+     * Adds who made the update. The author of a deploy comes from the stack revision; the author of a direct service
+     * update is recorded only in the cluster's events.
+     */
     private void addAuthor(Fields fields, ServiceState service, SpecKey key)
             throws ClusterException, InterruptedException {
         Optional<StackRevision> deploy = client.stacks().stream()

@@ -27,7 +27,7 @@ final class Limits {
     /** The number of log lines that are shown with a failure. */
     static final long EXCERPT_LINES = 8;
 
-    /** The longest wait for each of those lines. */
+    /** The longest wait for each log line that is shown with a failure. */
     static final Duration EXCERPT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The number of ended tasks that a service's page lists. */

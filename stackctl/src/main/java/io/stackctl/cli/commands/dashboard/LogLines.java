@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Describes the lines of one log for the page, with the names of their tasks. */
+/** Converts the lines of one log stream to JSON for the dashboard page, adding each task's name. */
 final class LogLines {
     private final ClusterClient client;
 
@@ -51,7 +51,7 @@ final class LogLines {
         var response = client.tasks(Optional.empty(), List.of(line.serviceId()));
         var tasks = new TaskFields(response, line.at());
         var fetched = new HashMap<String, String>();
-        // A task that is already gone keeps its ID, and is not looked up for every line.
+        // If the task is already gone, cache its ID as its name, so that it is not looked up again for every line.
         fetched.put(line.taskId(), line.taskId());
         for (var service : response.services()) {
             service.tasks().forEach(task -> fetched.put(task.id().value(), tasks.name(service, task)));

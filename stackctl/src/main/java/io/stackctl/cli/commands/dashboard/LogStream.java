@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Reads logs for a page. */
+/** Reads logs for a dashboard page. */
 final class LogStream {
     private final ClusterClient client;
 

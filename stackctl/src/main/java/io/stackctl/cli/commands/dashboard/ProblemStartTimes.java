@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Keeps the start time of each problem fixed while the problem lasts. The times in the cluster state move forward when
- * a node is edited or a failed task leaves the task history.
+ * Keeps the start time of each problem fixed while the problem lasts. This is needed because the times in the cluster
+ * state move forward when a node is edited or a failed task leaves the task history.
  */
 final class ProblemStartTimes {
     private Map<String, Instant> previous = new HashMap<>();

@@ -23,7 +23,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes services for the page: the columns of {@code service ls}, their health, and the available actions. */
+/**
+ * Describes services for the dashboard page: the columns of {@code service ls}, their health, and the available
+ * actions.
+ */
 final class ServiceFields {
     private static final Filters NO_FILTERS = Filters.parse(List.of());
 
@@ -110,7 +113,8 @@ final class ServiceFields {
 
     /**
      * Returns what a rollback of the service should undo: {@code release} if an unfinished deploy changed it, because
-     * the services of a release belong together; {@code service} if it has a previous spec; otherwise nothing.
+     * the services of one deploy must be rolled back together; {@code service} if it has a previous spec; otherwise an
+     * empty string.
      */
     private static String rollbackScope(Service service, Optional<Stack> stack) {
         if (service.preDeploy() || isRollingBack(service.progress())) {

@@ -21,7 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Describes tasks for the page. */
+/** Describes tasks for the dashboard page. */
 final class TaskFields {
     /** The display state of a task. The names are also CSS classes of the page. */
     private enum DisplayState {
@@ -77,8 +77,8 @@ final class TaskFields {
     }
 
     /**
-     * Compares the specs as well as the versions, because a change such as scaling raises the version and keeps the
-     * tasks.
+     * Compares the specs as well as the versions, because a change such as scaling increments the version without
+     * replacing the tasks.
      */
     boolean isOutdated(ServiceState service, Task task) {
         return !task.version().equals(service.service().version())

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps the last minutes of CPU and memory usage. Sampling costs the engines time, so it starts with the first query
- * and stops when no page has asked for {@link Limits#USAGE_WINDOW}.
+ * Keeps the last minutes of CPU and memory usage. Sampling puts load on the Docker Engines, so it starts with the first
+ * query and stops once {@link Limits#USAGE_WINDOW} has passed without a query.
  *
  * <p>Usage is summed under the keys {@code cluster}, {@code node/ID}, {@code stack/NAME}, {@code service/NAME} and
  * {@code task/ID}.
@@ -88,7 +88,7 @@ final class UsageHistory implements AutoCloseable {
     }
 
     private void run() {
-        // The sums need the current tasks even while every page is hidden.
+        // Subscribe, because summing usage needs the current task list even while no page is subscribed.
         watch.subscribe();
         try (var samples = new UsageSamples(client)) {
             for (long round = 1; continueSampling(); round++) {

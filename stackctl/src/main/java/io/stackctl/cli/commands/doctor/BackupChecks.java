@@ -29,7 +29,7 @@ final class BackupChecks {
         return findings;
     }
 
-    /** Any node may come to hold a volume, so each needs restic. */
+    /** Checks restic on every node, because a volume can be placed on any node. */
     static List<Finding> ofRestic(List<NodeHosts.Host> hosts) {
         var findings = new ArrayList<Finding>();
         for (var host : hosts) {

@@ -6,7 +6,7 @@ import io.stackctl.cluster.NodeCondition;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reports the conditions that the nodes' agents have found. */
+/** Reports node conditions: lasting problems, such as a full disk, that the nodes have found on their hosts. */
 final class ConditionChecks {
     private static final String REMEDY_SEPARATOR = "; ";
 

@@ -117,7 +117,10 @@ public final class ConnectivityChecks {
         return failures;
     }
 
-    /** If a packet arrived but its response did not, the return path is at fault. */
+    /**
+     * Reports packet loss and which direction is blocked. If a packet arrived but its response did not, the return path
+     * is at fault.
+     */
     private Finding packetLoss(PathFailures group) {
         var host = name(group.host());
         var others = names(group.others());

@@ -141,7 +141,10 @@ public final class DataDirectoryChecks {
                 : Finding.ok("certificate", text);
     }
 
-    /** Never advises leaving the swarm: a worker would lose its containers, and the last manager all cluster state. */
+    /**
+     * Never advises leaving the swarm: a worker would lose its containers, and if the last manager left, all cluster
+     * state would be lost.
+     */
     private static String renewalRemedy(boolean worker) {
         return worker
                 ? "get a token with `stackctl swarm join-token worker`, then run on this node: stackctl swarm "

@@ -4,7 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Recommends the settings that keep disks from filling up, which are off in an upgraded cluster. */
+/**
+ * Recommends log rotation and image cleanup, which keep disks from filling up. Both are off in a cluster that was
+ * upgraded from a version without them.
+ */
 public final class DiskGrowthChecks {
     private static final String CHECK = "disk growth";
 

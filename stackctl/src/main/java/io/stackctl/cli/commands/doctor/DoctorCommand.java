@@ -164,13 +164,15 @@ public final class DoctorCommand implements Callable<Integer> {
                     "cluster", "this node is a worker; run stackctl doctor on a manager to check the cluster"));
         }
         if (status.swarm().isEmpty() && !status.problem().isEmpty()) {
-            // A manager on standby cannot check the cluster, and its problem is already listed.
+            // This manager reports a problem instead of the swarm's settings, so it cannot check the cluster. The
+            // problem is already listed.
             return List.of();
         }
         try {
             var nodes = client.nodes();
             var checks = new ClusterChecks(nodes);
-            // An SSH client needs no route to the managers' addresses, which are often private.
+            // An SSH client needs no route to the managers' addresses, which are often private, so do not test their
+            // ports from this host.
             var findings = new ArrayList<>(
                     context.host() instanceof HostAddress.Ssh
                             ? checks.run()

@@ -17,7 +17,10 @@ public record Finding(Level level, String check, String text, String remedy) {
         FAIL
     }
 
-    /** The display name of the check. Scripts read {@link #check}, which therefore keeps its released values. */
+    /**
+     * The display name of the check. The values of {@link #check} cannot change because scripts depend on them, so
+     * unclear ones are translated here.
+     */
     String title() {
         return check.equals("ways") ? "manager connectivity" : check.replaceFirst("^way ", "connection from ");
     }

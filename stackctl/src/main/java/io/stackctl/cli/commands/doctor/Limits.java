@@ -15,10 +15,13 @@ final class Limits {
     /** The latency of a small write with fsync above which every cluster change is slow. */
     static final Duration FSYNC_LATENCY_WARN = Duration.ofMillis(50);
 
-    /** The number of writes that are timed. The second slowest counts. */
+    /** The number of writes that are timed. The check uses the second slowest. */
     static final int FSYNC_SAMPLES = 5;
 
-    /** The remaining certificate lifetime below which renewal must have been failing for a long time. */
+    /**
+     * The remaining certificate lifetime below which the check warns, because renewal must have been failing for a long
+     * time.
+     */
     static final Duration CERTIFICATE_WARN = Duration.ofDays(7);
 
     /** The maximum clock skew; the daemon warns at the same threshold. */

@@ -38,8 +38,8 @@ public final class ManagerChecks {
     }
 
     /**
-     * Asks every manager, because only the leader knows the quarantines until all managers support a Raft log format
-     * that stores them.
+     * Asks every manager, because quarantined stacks and services are known only to the leader until all managers
+     * support a Raft log format that stores them.
      */
     private List<Finding> quarantinesAndSafeMode() {
         var managers = new ArrayList<>(List.of(second));
@@ -112,8 +112,8 @@ public final class ManagerChecks {
     }
 
     /**
-     * These readings date from the start of each session, so they are skipped if every node is new enough to report
-     * clock skew as a node condition.
+     * Compares the clock readings taken when each node connected to the manager. They may be old, so they are skipped
+     * if every node is new enough to report clock skew as a node condition.
      */
     private void checkSessionClocks(Diagnosis manager, List<Finding> findings) {
         if (nodes.nodes().stream().allMatch(node -> node.description().formats() >= NodeCondition.FORMAT)) {

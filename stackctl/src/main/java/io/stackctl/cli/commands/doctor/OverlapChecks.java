@@ -70,7 +70,7 @@ public final class OverlapChecks {
             Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""))
                     .map(address -> new Subnet(address, NODE_RANGE_PREFIX))
                     .ifPresent(range -> subnets.forEach((name, subnet) -> {
-                        // An overlap with a route has its own finding.
+                        // Skip subnets that overlap one of the node's routes, which are reported separately.
                         if (range.overlaps(subnet)
                                 && node.description()
                                         .networks()

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds tasks that wait for their data, and warns if volume failover would start tasks on another node without their
+ * Finds tasks that wait for their volumes, and warns if volume failover would start tasks on another node without their
  * data.
  */
 public final class VolumeChecks {
@@ -17,7 +17,9 @@ public final class VolumeChecks {
 
     private VolumeChecks() {}
 
-    /** {@code failover}: the cluster's setting; empty if the managers are too old to support it. */
+    /**
+     * {@code failover} is the cluster's volume failover setting, or empty if the managers are too old to support it.
+     */
     public static List<Finding> of(Responses.Tasks tasks, Optional<Boolean> failover) {
         var waiting = new TreeMap<String, SortedSet<String>>();
         for (var service : tasks.services()) {

@@ -28,7 +28,7 @@ final class RemoteStreams {
         }
     }
 
-    /** Thrown when the remote side stops accepting input. Its output has the reason. */
+    /** Thrown when the remote side stops accepting input. Reading the remote command's output reveals the reason. */
     static final class InputClosed extends IOException {
         private static final long serialVersionUID = 1;
     }

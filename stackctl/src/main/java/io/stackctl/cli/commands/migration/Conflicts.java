@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Finds the ports and storage that the old and the new stack cannot use at the same time, since both run on the same
- * hosts. For example, two databases writing to one volume would corrupt it.
+ * Finds the ports and storage that a stack in the old Docker swarm and its imported copy cannot use at the same time,
+ * since both run on the same hosts. For example, two databases writing to one volume would corrupt it.
  */
 final class Conflicts {
     /** The engine's socket can be shared. */

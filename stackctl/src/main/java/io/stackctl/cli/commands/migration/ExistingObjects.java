@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The names of objects that already exist in the cluster. They are reused unchanged. */
+/**
+ * The names of the secrets, configs and networks that already exist in this cluster. An import reuses them unchanged.
+ */
 record ExistingObjects(Set<String> secrets, Set<String> configs, Set<String> networks) {
     static ExistingObjects in(ClusterClient client) throws ClusterException, InterruptedException {
         return new ExistingObjects(

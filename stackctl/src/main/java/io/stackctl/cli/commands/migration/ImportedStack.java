@@ -8,12 +8,12 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 
 /**
- * A stack of the old swarm, converted for this cluster. The lists contain only objects that the cluster does not have
- * yet.
+ * A stack of the old swarm, converted for this cluster. The collections contain only the secrets, configs and networks
+ * that the cluster does not have yet.
  *
  * @param configs the configs to copy, by name
  * @param secrets the old swarm's IDs of the secrets to copy, by name; their contents have not been read yet
- * @param shared the names of those secrets and configs that do not belong to the stack
+ * @param shared the names of the entries in {@code secrets} and {@code configs} that do not belong to the stack
  * @param sharedNetworks the networks that the stack uses but does not own
  * @param conflicts resources that the old and the new stack cannot use at the same time, such as a port
  * @param notes messages for the user, one line each

@@ -9,7 +9,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 
-/** Stops a stack's services in the old swarm in such a way that one command restarts them. */
+/**
+ * Stops a stack's services in the old swarm with a single update each, so that {@code docker service rollback} restarts
+ * them.
+ */
 final class OldServices {
     /** The label that marks a stopped service as migrated. */
     private static final String MIGRATED_LABEL = "io.stackctl.moved";
@@ -61,7 +64,7 @@ final class OldServices {
         }
     }
 
-    /** Returns the update flags that remove all of a service's tasks. A job has already run and needs none. */
+    /** Returns the update flags that remove all of a service's tasks. A job has already run, so it needs no flags. */
     private static List<String> stopFlags(JsonNode service) {
         var mode = service.path("Spec").path("Mode");
         if (mode.has("Replicated")) {

@@ -56,7 +56,10 @@ record OldSwarm(
                 byId(docker.inspectAll("config")));
     }
 
-    /** Adds the engines' predefined networks, which services reference by ID but which are not listed. */
+    /**
+     * Adds the engines' predefined networks, which services reference by ID but which the list of swarm-scoped networks
+     * omits.
+     */
     private static void addPredefined(
             DockerCli docker, Collection<JsonNode> services, SortedMap<String, JsonNode> networks)
             throws CommandException, InterruptedException {

@@ -60,7 +60,8 @@ final class SecretTask {
         command.addAll(List.of("--restart-condition", "none", "--log-driver", "none"));
         // Keeps the container running: cat waits forever for input on an unattached terminal.
         command.addAll(List.of("--tty", "--entrypoint", "cat"));
-        // As PID 1, cat ignores SIGTERM, so the secrets would stay mounted for the whole grace period.
+        // Stop with SIGKILL: as PID 1, cat ignores SIGTERM, so the secrets would stay mounted for the whole grace
+        // period.
         command.addAll(List.of("--stop-signal", "SIGKILL"));
         ids.forEach((secret, id) -> command.addAll(List.of("--secret", "source=" + secret + ",target=" + id)));
         command.add(image);

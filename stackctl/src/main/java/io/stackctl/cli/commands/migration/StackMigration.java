@@ -21,9 +21,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Migrates one stack. Everything is prepared while the old stack is running. The old stack is stopped after the new
- * stack has started if both can run together, and just before if they would conflict over a port or volume. If the new
- * stack fails, it is removed and the old stack is restarted.
+ * Migrates one stack. Everything is prepared while the old stack is running. If both stacks can run together, the old
+ * one is stopped after the new one has started. If they would conflict over a port or volume, the old one is stopped
+ * just before the new one starts. If the new stack fails, it is removed and the old stack is restarted.
  */
 final class StackMigration {
     private final CommandContext context;
@@ -135,7 +135,7 @@ final class StackMigration {
 
     /**
      * Undoes the migration: removes the stack from this cluster and restarts the old stack. Returns false, and changes
-     * nothing, if the two stacks only share their name.
+     * nothing, if this cluster's stack has the same name but was not imported.
      */
     boolean rollBack() throws CommandException, ClusterException, InterruptedException {
         try (var lock = lock()) {

@@ -29,7 +29,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Builds a stack from the old swarm's services that carry its label, and from the objects that they use. */
+/**
+ * Builds a stack from the old swarm's services that carry the stack's namespace label, and from the networks, secrets
+ * and configs that they use.
+ */
 final class StackReader {
     /** The engines' predefined networks. */
     private static final Set<String> PREDEFINED = Set.of("bridge", "host", "none");
