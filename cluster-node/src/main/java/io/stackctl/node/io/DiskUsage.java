@@ -75,7 +75,7 @@ public record DiskUsage(long bytes, long freeBytes, long inodes, long freeInodes
                 fields[Statvfs.FAVAIL]);
     }
 
-    /** The function, and the positions of the fields in its struct on 64-bit Linux. */
+    /** The C function {@code statvfs}, and the positions of the fields in its struct on 64-bit Linux. */
     private static final class Statvfs {
         static final int FRSIZE = 1;
         static final int BLOCKS = 2;

@@ -16,7 +16,10 @@ import java.util.concurrent.TimeUnit;
  * follows logs cannot wait for an idle source, so a line then waits only for a limited time, and an earlier line that
  * arrives later appears after it.
  */
-/** Merges the lines of several logs in timestamp order. A source that is far ahead of the reader blocks. */
+/**
+ * Merges the lines of several logs in timestamp order. A source that gets too far ahead of the reader is blocked until
+ * its lines have been read.
+ */
 public final class MergedLines implements AutoCloseable {
     private final int capacity;
     private final Optional<Duration> timeout;
@@ -48,7 +51,7 @@ public final class MergedLines implements AutoCloseable {
         return 1 + line.getText().size() / LogLimits.MIN_SPLIT_BYTES;
     }
 
-    /** Adds a source. Lines already read are not held back for it. */
+    /** Adds a source and returns its ID. Its lines may be older than lines that have already been read. */
     public synchronized int open() {
         lastSourceId++;
         sources.put(lastSourceId, new Source());
@@ -106,7 +109,10 @@ public final class MergedLines implements AutoCloseable {
         }
     }
 
-    /** Returns the nanoseconds until the earliest line may be read, or empty while that depends on a source. */
+    /**
+     * Returns the nanoseconds until the earliest line may be read, or empty if no line can be read until a source adds
+     * a line or ends.
+     */
     private Optional<Long> untilDue(long now) {
         if (!sources.isEmpty() && sources.values().stream().noneMatch(source -> source.lines.isEmpty())) {
             return Optional.of(0L);

@@ -34,7 +34,10 @@ public final class StatusTruncator implements ServerInterceptor {
                 headers);
     }
 
-    /** Drops the details first, because the description repeats whatever a person needs from them. */
+    /**
+     * Drops the structured details from the trailer before it shortens the description, because the description repeats
+     * what a user needs from them.
+     */
     static Status truncate(Status status, Metadata trailers, int maxBytes) {
         var description = status.getDescription() == null ? "" : status.getDescription();
         var problem = trailers.get(ProblemTrailer.KEY);
@@ -72,7 +75,8 @@ public final class StatusTruncator implements ServerInterceptor {
     }
 
     /**
-     * Returns the size of the text in {@code grpc-message}, where every byte other than printable ASCII takes three.
+     * Returns the size of the text in {@code grpc-message}, where every byte other than printable ASCII is
+     * percent-encoded as three bytes.
      */
     private static int encodedSize(String text) {
         int bytes = 0;

@@ -10,7 +10,7 @@ public final class AgentLimits {
     /** The number of lines that are read from the log of a failed hook. */
     public static final int HOOK_OUTPUT_LINES = 10;
 
-    /** The time that a process has to exit after {@code pre_stop} hooks that used up its stop grace period. */
+    /** The time that a process has to exit if its {@code pre_stop} hooks have used up its stop grace period. */
     public static final Duration GRACE_AFTER_HOOKS = Duration.ofSeconds(1);
 
     private AgentLimits() {}
@@ -18,10 +18,15 @@ public final class AgentLimits {
     /** Maximum unanswered heartbeats tracked per session. The leader responds to the newest. */
     public static final int MAX_UNACKNOWLEDGED_HEARTBEATS = 64;
 
-    /** A lease that was not renewed for this long may be blocking tasks, so they are checked when it is renewed. */
+    /**
+     * If the node's lease has not been renewed for this long, it may have kept tasks from starting, so the next renewal
+     * checks the tasks again.
+     */
     public static final Duration LEASE_STALE_AFTER = Duration.ofSeconds(3);
 
-    /** Minimum remaining time before a task with a lease would have to stop, for the task to be started. */
+    /**
+     * A task with a lease is started only if it can run for longer than this before the lease would force it to stop.
+     */
     public static final Duration MIN_LEASE_TO_START = Duration.ofSeconds(2);
 
     /**
@@ -37,21 +42,27 @@ public final class AgentLimits {
     public static final Duration EXPIRED_LEASE_STOP_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * On a returning node, how long a stale container may take to stop, beyond its stop grace period, before other
-     * tasks start alongside it.
+     * On a node that reconnects after an outage, how long a stale container may take to stop, beyond its stop grace
+     * period, before other tasks start alongside it.
      */
     public static final Duration STALE_TASK_TIMEOUT = Duration.ofSeconds(30);
 
-    /** How often a returning node checks that its engine still responds, while stale containers are stopping. */
+    /**
+     * How often a node that has reconnected after an outage checks that its engine still responds, while stale
+     * containers are stopping.
+     */
     public static final Duration STALE_TASK_POLL_INTERVAL = Duration.ofSeconds(5);
 
     /**
-     * How long an engine may be unresponsive before its tasks without a process are rescheduled. An engine upgrade
-     * takes no longer than this. Tasks whose processes are alive stay in place.
+     * How long an engine may be unresponsive before the tasks that have no running process are rescheduled. An engine
+     * upgrade takes no longer than this. Tasks whose processes are alive stay in place.
      */
     public static final Duration ENGINE_GRACE = Duration.ofSeconds(30);
 
-    /** Maximum characters and steps for rendering one template: about a second, and tens of megabytes. */
+    /**
+     * The budget for rendering one template, counted in characters and evaluation steps. It amounts to about a second,
+     * and tens of megabytes.
+     */
     public static final long MAX_TEMPLATE_WORK = 16 << 20;
 
     /** Maximum size of a secret or config rendered from a template. It stays in memory for the life of its task. */
@@ -60,19 +71,25 @@ public final class AgentLimits {
     /** Shortest interval between checks of a task that is not listening on its published port. */
     public static final Duration MIN_LISTEN_POLL_INTERVAL = Duration.ofMillis(10);
 
-    /** Longest interval between those checks, and therefore the longest that a warning outlives its cause. */
+    /**
+     * Longest interval between those checks, and therefore the longest that the "not listening" warning remains after
+     * the task starts to listen.
+     */
     public static final Duration MAX_LISTEN_POLL_INTERVAL = Duration.ofMinutes(1);
 
-    /** How long an application may take to listen before its task reports what it is waiting for. */
+    /** How long an application may take to listen on its port before its task reports what it is waiting for. */
     public static final Duration LISTEN_REPORT_DELAY = Duration.ofSeconds(3);
 
     /**
-     * How long a task without a health check is kept out of service while it is not listening. Even slow applications
-     * start sooner.
+     * How long a task without a health check is kept out of service while it is not listening. This is long enough even
+     * for slow applications to start.
      */
     public static final Duration LISTEN_TIMEOUT = Duration.ofSeconds(30);
 
-    /** Delay before the node sweeps for orphaned resources, after a change that leaves nothing behind. */
+    /**
+     * Delay before the node scans for orphaned resources after a change that is not expected to leave any. The delay
+     * batches the scans.
+     */
     public static final Duration SWEEP_DELAY = Duration.ofSeconds(10);
 
     /** Maximum containers being created or started concurrently on one engine. More would slow each one down. Shared fairly between stacks. */
@@ -81,7 +98,10 @@ public final class AgentLimits {
     /** How long a task waits for a permit to be created or started before its status reports the wait. */
     public static final Duration START_WAIT_REPORT_DELAY = Duration.ofSeconds(5);
 
-    /** How long after its stop grace period a container that cannot be stopped is abandoned, unless it may write data. */
+    /**
+     * How long after the stop grace period the agent gives up on a container that cannot be stopped. It does not give
+     * up on one that may write data.
+     */
     public static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
     /** How many times an engine call is attempted before the task fails with its error. */
@@ -115,8 +135,8 @@ public final class AgentLimits {
     public static final int MAX_SYNC_ERROR_LENGTH = 500;
 
     /**
-     * How long one pass creates missing networks before DNS and load balancing are updated. The remaining networks are
-     * left for the next pass.
+     * How long one pass of applying the desired node state may spend creating missing networks before DNS and load
+     * balancing are updated. The remaining networks are left for the next pass.
      */
     public static final Duration NETWORK_SETUP_PASS_TIMEOUT = Duration.ofSeconds(1);
 

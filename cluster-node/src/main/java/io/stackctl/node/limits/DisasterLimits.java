@@ -2,7 +2,7 @@ package io.stackctl.node.limits;
 
 import java.time.Duration;
 
-/** Limits for backup, restore and recovery. */
+/** Limits for disaster recovery: backup, restore, and recovery from a loss of quorum. */
 public final class DisasterLimits {
     private DisasterLimits() {}
 
@@ -52,8 +52,8 @@ public final class DisasterLimits {
     public static final Duration RECOVERY_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
     /**
-     * Stop grace period when a locked manager leaves, since it cannot read each container's own setting. This is
-     * Docker's default.
+     * Stop grace period for containers when a manager leaves the cluster while locked by autolock, since it cannot read
+     * each container's own setting. This is Docker's default.
      */
     public static final Duration LOCKED_LEAVE_GRACE = Duration.ofSeconds(10);
 }

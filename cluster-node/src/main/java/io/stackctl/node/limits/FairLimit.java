@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
 /**
- * A limit on concurrent work that one stack cannot use up. Any stack may fill the limit. Once it is full, a stack that
- * holds less than an eighth of it is still admitted, until twice the limit is in use. A released permit goes to the
- * waiting stack that holds the fewest. Thread-safe.
+ * A limit on concurrent work that is shared fairly, so that one stack cannot starve the others. Any stack may fill the
+ * limit. Once it is full, a stack that holds less than an eighth of it is still admitted, until twice the limit is in
+ * use. A released permit goes to the waiting stack that holds the fewest. Thread-safe.
  */
 public final class FairLimit {
     private static final int SHARES = 8;
@@ -47,7 +47,7 @@ public final class FairLimit {
         this.share = Math.max(1, limit / SHARES);
     }
 
-    /** The name under which a service's work counts. A standalone service is a stack of its own. */
+    /** Returns the stack that a service's permits count against. A standalone service counts as a stack of its own. */
     public static String stackOf(ServiceSpec spec) {
         return Namespace.of(spec).orElse(spec.name());
     }
@@ -85,7 +85,10 @@ public final class FairLimit {
         return acquire(stack, Duration.ofDays(1), () -> true).orElseThrow();
     }
 
-    /** Waits for a permit. Calls {@code keepWaiting} on this thread at each interval, and returns empty if it declines. */
+    /**
+     * Waits for a permit. Calls {@code keepWaiting} on this thread at each interval, and returns empty if that call
+     * returns false.
+     */
     public Optional<Permit> acquire(String stack, Duration interval, BooleanSupplier keepWaiting)
             throws InterruptedException {
         return acquire(stack, Priority.NORMAL, interval, keepWaiting);

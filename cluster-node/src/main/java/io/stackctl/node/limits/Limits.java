@@ -33,15 +33,18 @@ public final class Limits {
     /** Maximum message size in bytes. The largest message is a deploy with many large configs. */
     public static final int MAX_MESSAGE_BYTES = 64 << 20;
 
-    /** Number of heartbeats within the node-down timeout. A long timeout does not lengthen the interval. */
+    /**
+     * Minimum number of heartbeats within the node-down timeout. A longer timeout does not lengthen the heartbeat
+     * interval.
+     */
     public static final int HEARTBEATS_PER_DOWN_TIMEOUT = 5;
 
     /** Number of missed heartbeats after which a session counts as lost. */
     public static final int MAX_MISSED_HEARTBEATS = 3;
 
     /**
-     * The shortest silence after which an agent looks for another manager. At three heartbeats, it finds the next leader before that
-     * leader marks its node down.
+     * The minimum time without a response before an agent looks for another manager. This is three heartbeat intervals,
+     * so the agent finds the next leader before that leader marks its node down.
      */
     public static final Duration MIN_MANAGER_TIMEOUT = Duration.ofSeconds(3);
 }

@@ -25,8 +25,8 @@ public final class NodeLimits {
     public static final Duration FIND_LEADER_TIMEOUT = Duration.ofSeconds(5);
 
     /**
-     * Time that a new leader gives nodes whose daemon is running. After an outage of all managers or a restore, their
-     * reconnect backoff has grown long.
+     * Time that a new leader gives a node to reconnect if the node's daemon is known to be running. After an outage of
+     * all managers or a restore, the nodes' reconnect backoff has grown long.
      */
     public static final Duration RECONNECT_TIMEOUT = Duration.ofSeconds(15);
 
@@ -39,7 +39,10 @@ public final class NodeLimits {
     /** The longest heartbeat interval, in multiples of {@link Limits#HEARTBEAT_INTERVAL}. */
     private static final int MAX_HEARTBEAT_FACTOR = 4;
 
-    /** {@link Limits#HEARTBEAT_INTERVAL}, plus the same again for every 500 nodes, so that heartbeats do not occupy the leader. */
+    /**
+     * Returns the heartbeat interval: {@link Limits#HEARTBEAT_INTERVAL}, plus the same again for every 500 nodes, so
+     * that heartbeats do not overload the leader.
+     */
     public static Duration heartbeat(int nodes) {
         return Limits.HEARTBEAT_INTERVAL.multipliedBy(Math.min(MAX_HEARTBEAT_FACTOR, 1 + nodes / 500));
     }

@@ -6,11 +6,12 @@ import java.time.Duration;
 public final class PollIntervals {
     private PollIntervals() {}
 
-    /** How often the voters are checked when the state has not changed. */
+    /** How often the set of Raft voters is reconciled while the cluster state does not change. */
     public static final Duration VOTER = Duration.ofSeconds(1);
 
     /**
-     * How often a manager checks its state with a quorum in the background, so that it knows how stale the state is.
+     * How often a manager confirms in the background that its state is up to date with a quorum, so that it knows how
+     * stale the state is.
      */
     public static final Duration FRESHNESS_CHECK = Duration.ofSeconds(5);
 
@@ -23,13 +24,16 @@ public final class PollIntervals {
     /** Poll interval while waiting for another manager to become the leader. */
     public static final Duration RAFT = Duration.ofMillis(10);
 
-    /** Delay before a state change is applied to voters, connections and locks. */
+    /** Delay before a state change is applied to the Raft voters, connections and locks. */
     public static final Duration STATE_CHANGE_DELAY = Duration.ofMillis(25);
 
     /** How long a node's session pauses after a revision with no changes for the node. */
     public static final Duration IDLE = Duration.ofMillis(10);
 
-    /** How long a session pauses after an update, per node of the cluster. Limits all sessions together to 2,000 updates per second. */
+    /**
+     * How long a node's session pauses after sending an update; multiplied by the number of nodes in the cluster.
+     * Limits all sessions together to 2,000 updates per second.
+     */
     public static final Duration UPDATE_DELAY_PER_NODE = Duration.ofNanos(500_000);
 
     /** Like {@link #UPDATE_DELAY_PER_NODE}, but after a revision that needed no update, which is cheaper. */
@@ -38,7 +42,10 @@ public final class PollIntervals {
     /** How often a session that is queued to compute an update reports the delay to the control loop. */
     public static final Duration DELAY_REPORT_INTERVAL = Duration.ofSeconds(2);
 
-    /** Maximum head start that the node of a new task gets over the nodes that will route traffic to it. */
+    /**
+     * The longest that updates to other nodes are delayed, so that the node that runs a new task is updated before the
+     * nodes that will route traffic to it.
+     */
     public static final Duration HEAD_START = Duration.ofMillis(100);
 
     /** How often to check whether the kernel has gained WireGuard support. */

@@ -10,11 +10,11 @@ public final class SnapshotLimits {
     public static final Duration WRITE_TIMEOUT = Duration.ofMinutes(5);
 
     /**
-     * How long a manager may take to fetch a snapshot over a slow link. A dead link is detected earlier, by its
-     * silence.
+     * How long a manager may take to fetch a snapshot over a slow link. A dead link is detected earlier, because it
+     * delivers no data.
      */
     public static final Duration FETCH_TIMEOUT = Duration.ofDays(1);
 
-    /** Timeout for each chunk of a snapshot. A rate of 17 kB/s is sufficient. */
+    /** Timeout for each chunk of a snapshot. A link of 17 kB/s is fast enough to meet it. */
     public static final Duration CHUNK_TIMEOUT = Duration.ofMinutes(1);
 }

@@ -19,9 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * Each step is durable before the next begins: create a locked data key, re-encrypt the certificate's key with it,
- * replace data encrypted with older keys by snapshots, and delete the older keys. The remaining steps are derived from
- * the disk, so the daemon can be killed at any point.
+ * Each step is durable before the next begins: create a data key that is encrypted with the unlock key, re-encrypt the
+ * certificate's private key with it, take snapshots to replace the data that is encrypted with older keys, and delete
+ * the older keys. The remaining steps are derived from the disk, so the daemon can be killed at any point.
  */
 /** Applies the cluster's autolock setting to a manager's disk, and rotates its data keys. */
 final class AutolockKeeper implements AutoCloseable {
@@ -47,7 +47,10 @@ final class AutolockKeeper implements AutoCloseable {
     private Optional<UnlockKey> desiredKey = Optional.empty();
     private boolean applied;
 
-    /** {@code onLocked} runs when a key that was stored unencrypted is first locked, so that it can be replaced. */
+    /**
+     * {@code onLocked} runs when autolock first takes effect, so that the certificate's private key, which was stored
+     * unencrypted until then, can be replaced.
+     */
     AutolockKeeper(DataKeys keys, CertificateFiles certificates, ControlPlane manager, Store store, Runnable onLocked) {
         this.keys = keys;
         this.certificates = certificates;
@@ -107,7 +110,7 @@ final class AutolockKeeper implements AutoCloseable {
                                 ? MemberLimits.KEY_CLEANUP_INTERVAL
                                 : MemberLimits.CONNECTION_CHECK_INTERVAL);
                 last = state.revision();
-                // A starting manager replays old entries, whose lock settings must not be applied.
+                // A starting manager replays old entries, whose autolock settings must not be applied.
                 if (!isApplied(state) && store.awaitFresh()) {
                     apply(manager.state());
                 }
@@ -135,7 +138,9 @@ final class AutolockKeeper implements AutoCloseable {
         return desiredKey;
     }
 
-    /** Applies the lock setting of this state, which must be up to date. The change is on disk when this returns. */
+    /**
+     * Applies the autolock setting of this state, which must be up to date. The change is on disk when this returns.
+     */
     synchronized void apply(ClusterState state) {
         if (state.trust().isEmpty()) {
             return;

@@ -49,8 +49,8 @@ public final class ClusterInit {
     private static final Subnet DEFAULT_POOL = Subnet.parse("10.0.0.0/8").orElseThrow();
 
     /**
-     * Swarm mode allocates networks from the start of 10.0.0.0/8. The engine rejects overlapping networks, so two
-     * clusters with the same pool would conflict.
+     * The default pool if the engine is also in Docker's swarm mode, which allocates networks from the start of
+     * 10.0.0.0/8. The engine rejects overlapping networks, so two clusters with the same pool would conflict.
      */
     private static final Subnet SWARM_MODE_SAFE_POOL =
             Subnet.parse("10.128.0.0/9").orElseThrow();
@@ -190,8 +190,8 @@ public final class ClusterInit {
     }
 
     /**
-     * Never fails if no range is specified: if no candidate is free, the default is used and {@code doctor} reports the
-     * conflict.
+     * Returns the data path range. Never fails if the request specifies no range: if no candidate is free, the default
+     * is used and {@code doctor} reports the conflict.
      */
     static Subnet dataPathRange(InitClusterRequest request, List<Subnet> pools, HostNetworks hostNetworks)
             throws StatusException {

@@ -25,7 +25,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks whether this node is a cluster member, locked, departing or in no cluster, and switches between these states. */
+/**
+ * Tracks whether this node is a cluster member, locked by autolock, leaving its cluster or in no cluster, and switches
+ * between these states.
+ */
 public final class CurrentMembership implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CurrentMembership.class);
 
@@ -48,7 +51,10 @@ public final class CurrentMembership implements AutoCloseable {
     private volatile Optional<Membership> membership = Optional.empty();
     private volatile Optional<LockedNode> locked = Optional.empty();
 
-    /** A suspended node is treated like a locked node: it only enforces task leases. */
+    /**
+     * Present while another host has this node's identity. Such a suspended node is treated like a locked node: it only
+     * enforces task leases.
+     */
     private volatile Optional<Suspension> suspension = Optional.empty();
 
     /** Work that may change the membership. */
@@ -110,12 +116,14 @@ public final class CurrentMembership implements AutoCloseable {
         }
     }
 
-    /** The reason and the remedies, while another host has this node's identity. */
+    /**
+     * Returns why this node is suspended and how to fix it. Present only while another host has this node's identity.
+     */
     public Optional<String> suspension() {
         return suspension.map(Suspension::text);
     }
 
-    /** Opens once {@link #resume} has run. */
+    /** Returns a latch that is released once {@link #resume} has run. */
     public CountDownLatch ready() {
         return ready;
     }
@@ -184,7 +192,10 @@ public final class CurrentMembership implements AutoCloseable {
         return opened;
     }
 
-    /** A manager that is still creating its cluster has no certificate, so it cannot continue as an agent. */
+    /**
+     * Whether a manager with a full disk can go on standby, where it runs only as an agent. A manager that is still
+     * creating its cluster has no certificate, so it cannot continue as an agent.
+     */
     private boolean mayStandBy(Membership member) {
         return member.manager().isPresent() && member.credentials().isPresent() && standby.diskIsFull();
     }
@@ -264,7 +275,7 @@ public final class CurrentMembership implements AutoCloseable {
         }
     }
 
-    /** Containers keep running, as they do across a daemon restart. */
+    /** Closes the membership and opens it again. Containers keep running, as they do across a daemon restart. */
     private Membership reopen(Runnable close, NodeIdentity identity) throws StoreException {
         services.rejectAsStarting();
         close.run();

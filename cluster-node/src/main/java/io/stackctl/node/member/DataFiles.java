@@ -20,7 +20,7 @@ public final class DataFiles {
         return dataDirectory.resolve(Membership.AGENT).resolve("published-ports");
     }
 
-    /** The file with the advertised address, once the host has been seen to have it. */
+    /** The file that records the advertised address once the daemon has found that address on this host. */
     public static Path seenAddress(Path dataDirectory) {
         return dataDirectory.resolve(Membership.AGENT).resolve("seen-address");
     }
@@ -58,7 +58,7 @@ public final class DataFiles {
         }
     }
 
-    /** Removes the node's identity. The departure record goes last, so that an interrupted removal is resumed. */
+    /** Removes the node's identity. The departure record is deleted last, so that an interrupted removal is resumed. */
     static void deleteIdentity(Path dataDirectory) throws StoreException {
         try {
             NodeIdentity.delete(dataDirectory);

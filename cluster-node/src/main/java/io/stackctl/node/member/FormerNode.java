@@ -53,7 +53,8 @@ record FormerNode(
     }
 
     /**
-     * Stops and removes the node's containers and networks, and unmounts its secrets and the tasks' socket.
+     * Stops and removes the node's containers and networks, and unmounts its secrets and the Docker API socket for
+     * tasks.
      *
      * @param grace the stop grace period for containers
      * @return what could not be removed, with reasons

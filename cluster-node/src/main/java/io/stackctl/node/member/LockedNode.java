@@ -13,7 +13,10 @@ import java.time.InstantSource;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** A manager whose data has not been unlocked yet. It only enforces task leases. */
+/**
+ * A manager whose data is encrypted by autolock and has not been unlocked yet. It only stops the tasks whose leases
+ * expire.
+ */
 public record LockedNode(NodeIdentity identity, ContainerRuntime runtime, Optional<LockedLeases> leases)
         implements AutoCloseable {
     public static LockedNode of(NodeConfig config, Function<Owner, ContainerRuntime> engines, NodeIdentity identity)

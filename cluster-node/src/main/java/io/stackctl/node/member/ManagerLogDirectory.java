@@ -10,14 +10,17 @@ import io.stackctl.node.trust.CertificateFiles;
 import io.stackctl.node.trust.NodeCredentials;
 import java.io.IOException;
 
-/** Prepares the Raft directory, which belongs to one incarnation of a manager. */
+/**
+ * Prepares the Raft directory, which belongs to one incarnation of a manager, that is, one membership in the Raft
+ * group.
+ */
 final class ManagerLogDirectory {
     private ManagerLogDirectory() {}
 
     /**
      * Deletes the Raft directory unless the node continues as the same manager. A worker has no log. A promoted node
-     * starts with an empty log as a new voter, because it has forgotten its votes. This also applies if it never
-     * learned that it was a worker in between.
+     * starts with an empty log as a new voter, because it has forgotten its votes. This also applies to a manager that
+     * was demoted and promoted again, even if it never learned that it was a worker in between.
      *
      * @return the node's identity from now on
      */

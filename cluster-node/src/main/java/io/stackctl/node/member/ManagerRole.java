@@ -112,7 +112,7 @@ final class ManagerRole implements AutoCloseable {
     InitClusterReply initCluster(InitializeCluster request, NodeEndpoint endpoint)
             throws StatusException, InterruptedException {
         control.initializeCluster(request, LeaderLimits.FIRST_ELECTION_TIMEOUT);
-        // Lock before returning the unlock key, so that the key is required from then on even after a crash.
+        // Apply autolock before returning the unlock key, so that the key is required from then on even after a crash.
         autolock.apply(control.state());
         if (!endpoint.awaitOpen(LeaderLimits.FIRST_ELECTION_TIMEOUT)) {
             throw Status.FAILED_PRECONDITION
@@ -156,8 +156,8 @@ final class ManagerRole implements AutoCloseable {
     /** Continues the cluster with this node as the only manager. */
     RecoverClusterReply recover(RequestId id) throws StatusException, InterruptedException {
         var dropped = control.recover(id);
-        // Save the state now. The dropped managers may return before this daemon restarts, and it must then know that
-        // they were dropped.
+        // Save the state now. The managers that the recovery removed may come back before this daemon restarts, and it
+        // must then know that they were removed.
         store.saveSnapshot();
         return MembershipReplies.recovered(identity, dropped, control.state());
     }

@@ -28,7 +28,10 @@ record ManagerStandby(Path dataDirectory) {
         }
     }
 
-    /** Returns false if standby has ended for another reason. */
+    /**
+     * Waits until the disk has space. Returns false if {@code waiting} turns false first, because standby has ended for
+     * another reason.
+     */
     boolean awaitSpace(BooleanSupplier waiting) throws InterruptedException {
         while (waiting.getAsBoolean()) {
             Thread.sleep(MemberLimits.DISK_POLL_INTERVAL);

@@ -105,7 +105,10 @@ public final class Membership implements AutoCloseable {
     private final OwnCertificate certificate;
     private final Optional<ManagerRole> manager;
 
-    /** Why this node, although it is a manager, runs without its {@link #manager} components. */
+    /**
+     * Why this manager is on standby, that is, runs without its {@link #manager} components; see {@link
+     * ManagerStandby}.
+     */
     private final Optional<String> standby;
 
     private final KnownManagers managers;
@@ -325,7 +328,7 @@ public final class Membership implements AutoCloseable {
         return certificate.credentials();
     }
 
-    /** Describes standby or any problem with the node's certificate, and the remedy. */
+    /** Describes why this manager is on standby, or else any problem with the node's certificate, and the remedy. */
     public Optional<String> problem() {
         return standby.or(certificate::problem);
     }
@@ -394,7 +397,10 @@ public final class Membership implements AutoCloseable {
                 .recover(id);
     }
 
-    /** Whether the cluster is initialized. A manager without the first transaction was stopped during init. */
+    /**
+     * Whether the cluster is initialized. False if this manager was stopped during {@code swarm init}, before the
+     * cluster's first transaction was committed.
+     */
     public boolean isInitialized() {
         return manager.map(role -> role.state().settings().id().isPresent()).orElse(true);
     }

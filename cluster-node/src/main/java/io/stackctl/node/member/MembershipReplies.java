@@ -72,7 +72,7 @@ public final class MembershipReplies {
                 .build();
     }
 
-    /** Prefers the node's configured address, because the address in the state may predate a move. */
+    /** Prefers the node's configured address, because the address in the state may predate an address change. */
     private static String address(NodeIdentity identity, ClusterState state) {
         var recorded =
                 state.nodes().get(identity.node()).map(node -> node.status().address());

@@ -34,7 +34,7 @@ record Suspension(String reason) {
         }
     }
 
-    /** The reason and the remedies. */
+    /** Returns the message for the user: why the node is suspended and how to fix it. */
     String text() {
         return "This node is suspended: " + reason + ". If this host is a clone, run \"stackctl swarm leave --force\" "
                 + "and join it as a new node. If it is the original, stop the other host's daemon, then run "

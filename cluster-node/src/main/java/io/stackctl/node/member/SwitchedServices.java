@@ -100,7 +100,7 @@ public final class SwitchedServices extends HandlerRegistry {
         methods.clear();
     }
 
-    /** Rejects calls because the node's data is locked. */
+    /** Rejects calls because the node's data is locked by autolock. */
     public void rejectAsLocked() {
         reject();
         locked = true;

@@ -18,7 +18,7 @@ public enum Activity {
         this.description = description;
     }
 
-    /** Completes "internal error while". */
+    /** Returns the text that follows "internal error while" in error messages. */
     public String description() {
         return description;
     }

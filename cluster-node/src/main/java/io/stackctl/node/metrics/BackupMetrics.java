@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 
-/** The results of backups, with one series for each subject and repository. */
+/** The results of backups, with one series for each backed-up object and repository. */
 final class BackupMetrics {
     private BackupMetrics() {}
 

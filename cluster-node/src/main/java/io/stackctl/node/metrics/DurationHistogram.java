@@ -7,7 +7,10 @@ import java.util.stream.Stream;
 
 /** A thread-safe histogram of durations since the process started. */
 public final class DurationHistogram {
-    /** Bucket upper bounds in seconds. Healthy and unhealthy disks differ by a factor of ten. */
+    /**
+     * Bucket upper bounds in seconds. The range is wide because the write latencies of healthy and unhealthy disks
+     * differ by a factor of ten.
+     */
     private static final List<Double> BOUNDS = List.of(
             0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1.0, 2.5, 5.0, 10.0, Double.POSITIVE_INFINITY);
 

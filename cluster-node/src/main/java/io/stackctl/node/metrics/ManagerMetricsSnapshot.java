@@ -15,7 +15,7 @@ import java.util.Map;
  * @param queued the number of messages queued for the control loop
  * @param iterationTimes the duration of each control loop iteration
  * @param writeTimes the time until a quorum had each transaction on disk
- * @param bugs how many internal errors this manager has contained
+ * @param bugs how many internal errors this manager has caught without stopping
  */
 public record ManagerMetricsSnapshot(
         ClusterState state,

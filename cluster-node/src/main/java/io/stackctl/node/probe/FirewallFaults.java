@@ -16,7 +16,7 @@ public record FirewallFaults(
         List<String> droppingChains, Optional<Duration> closeWait, Optional<String> conntrackError) {
     public static final FirewallFaults NONE = new FirewallFaults(List.of(), Optional.empty(), Optional.empty());
 
-    /** The rule that lets all our traffic through such a chain. */
+    /** The nftables rule that lets all stackctl traffic through a third-party chain that would otherwise drop it. */
     public static final String ACCEPT_RULE = "ct mark and %s == %s accept"
             .formatted(ConnectionMark.text(ConnectionMark.MASK), ConnectionMark.text(ConnectionMark.OURS));
 

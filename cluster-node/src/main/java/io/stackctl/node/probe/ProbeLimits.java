@@ -25,10 +25,12 @@ public final class ProbeLimits {
     /** The timeout for the round trip of {@link #STREAM_BYTES}. */
     public static final Duration STREAM_TIMEOUT = Duration.ofSeconds(3);
 
-    /** Enough for many full-size packets, but a negligible load on the network. */
+    /**
+     * The number of bytes sent in a TCP probe: enough for many full-size packets, but a negligible load on the network.
+     */
     public static final int STREAM_BYTES = 64 << 10;
 
-    /** The timeout for the key exchange between two nodes. A lost first packet is resent after 5 s. */
+    /** The timeout for the WireGuard handshake between two nodes. A lost first packet is resent after 5 s. */
     public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(6);
 
     /** The largest packet size on any common underlay network. */
@@ -41,8 +43,8 @@ public final class ProbeLimits {
     public static final int MAX_TARGETS = 32;
 
     /**
-     * The maximum number of occupied ports in one report. Finding a port's process requires reading the open files of
-     * all processes.
+     * The maximum number of occupied ports in one report. The limit is low because finding a port's process requires
+     * reading the open files of all processes.
      */
     public static final int MAX_OCCUPIED_PORTS = 8;
 

@@ -55,7 +55,7 @@ public enum ProbeResult {
             Thread.currentThread().interrupt();
             return List.of();
         } finally {
-            // close() would block on a hanging DNS lookup.
+            // Not try-with-resources, because the executor's close() would block on a hanging DNS lookup.
             threads.shutdownNow();
         }
     }

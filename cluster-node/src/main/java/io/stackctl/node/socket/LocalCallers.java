@@ -27,8 +27,8 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * Names the user behind each call on the local socket. That is the peer's user, except that the daemon itself calls on
- * behalf of the Docker API's clients.
+ * Identifies the user behind each call on the local socket. That is the user of the connecting process, except that the
+ * daemon forwards the user's name when it calls itself on behalf of the Docker API's clients.
  */
 final class LocalCallers implements ServerInterceptor {
     static final Attributes.Key<LocalPeer> PEER = Attributes.Key.create("local-peer");

@@ -39,7 +39,10 @@ public final class LocalPeer {
         return cached;
     }
 
-    /** Java resolves a user ID only as the owner of a file. The process may have exited or changed its user since. */
+    /**
+     * Java has no UID-to-name lookup, so this reads the owner of {@code /proc/PID}. Returns the numeric ID if the
+     * process has exited or changed its user since it connected.
+     */
     private String userName() {
         try {
             var attributes = Files.readAttributes(Path.of("/proc", Long.toString(pid)), "unix:uid,owner");

@@ -117,7 +117,7 @@ public final class LocalServer implements AutoCloseable {
 
     @Override
     public void close() {
-        // Its only client, the Docker API, is closed first.
+        // The in-process server needs no graceful shutdown: its only client, the Docker API server, is already closed.
         inProcess.shutdownNow();
         server.shutdown();
         try {

@@ -8,8 +8,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.nio.file.attribute.UserPrincipalNotFoundException;
 
 /**
- * Grants access to the daemon's sockets to the group that may use the engine's socket, whose members already control
- * the host.
+ * Lets the {@code docker} group use the daemon's sockets. Its members can use the engine's socket, so they already
+ * control the host.
  */
 public final class SocketPermissions {
     private static final String GROUP = "docker";

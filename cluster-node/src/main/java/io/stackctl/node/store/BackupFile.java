@@ -17,7 +17,7 @@ import java.security.SecureRandom;
 
 /**
  * Reads and writes a cluster backup: a plaintext header, then the state, including all keys and secrets, encrypted with
- * a passphrase. Each file has its own salt, and the encrypted parts authenticate the whole header.
+ * a passphrase. Each file has its own salt, and each encrypted part authenticates the whole header.
  */
 public final class BackupFile {
     private static final int SALT_BYTES = 16;
@@ -29,7 +29,10 @@ public final class BackupFile {
     /** The contents of a backup. */
     public record Content(BackupLabel label, ClusterState state) {}
 
-    /** Writes the state, holding one part in memory at a time. Leaves the stream open. */
+    /**
+     * Writes the state, holding one encrypted part (see {@link StateParts}) in memory at a time. Leaves the stream
+     * open.
+     */
     public static void write(OutputStream stream, ClusterState state, BackupLabel label, Passphrase passphrase)
             throws IOException {
         write(stream, state, label, passphrase, DisasterLimits.BACKUP_KEY_ROUNDS);

@@ -54,7 +54,9 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
         return lines.getBytes(StandardCharsets.UTF_8);
     }
 
-    /** Returns the digest that binds the file's parts to its header. */
+    /**
+     * Returns the header's digest. Each encrypted part of the file authenticates it, so a modified header is detected.
+     */
     static Bytes binding(byte[] header) {
         try {
             return Bytes.of(MessageDigest.getInstance("SHA-256").digest(header));

@@ -122,7 +122,8 @@ final class ClusterStateMachine implements StateMachine {
     }
 
     /**
-     * Reuses the result that the leader already computed, unless the state has changed since, as after a leader change.
+     * Applies an entry that this manager proposed. Reuses the result of its dry run, unless the state has changed
+     * since, as after a leader change.
      */
     @SuppressWarnings("ReferenceEquality") // The result is valid only for the very same state instance.
     private ProposalOutcome applyOwn(TransactionDryRun.Passed dryRun, ByteBuffer data) throws DecodeException {
@@ -147,8 +148,8 @@ final class ClusterStateMachine implements StateMachine {
     }
 
     /**
-     * A late entry from a deposed leader is based on an older revision. An entry based on a newer revision means that
-     * entries are missing.
+     * Handles an entry that is not based on the current revision. An older base means a late entry from a deposed
+     * leader, which is skipped. An entry based on a newer revision means that entries are missing.
      */
     private static ProposalOutcome stale(Revision expected, Revision actual) throws DecodeException {
         if (expected.compareTo(actual) > 0) {
@@ -211,8 +212,8 @@ final class ClusterStateMachine implements StateMachine {
     }
 
     /**
-     * jraft's metadata file has no checksum. Its index decides what is read from the log, and a damaged peer name makes
-     * jraft hang.
+     * Validates jraft's snapshot metadata file, which has no checksum. Its index decides what is read from the log, and
+     * a damaged peer name makes jraft hang.
      */
     private static boolean matchesMetadata(SnapshotFile.Snapshot loaded, RaftOutter.@Nullable SnapshotMeta meta) {
         return meta != null

@@ -10,11 +10,12 @@ import java.util.Optional;
 
 /*
  * The lock guards the keys and their file, and makes encrypting an entry atomic with recording its index, so an older
- * key is dropped only when no entry can still use it. Readers of the log take no lock: encrypting a large entry is
- * slow, and Raft sends a peer no heartbeat while it reads for that peer. Each key change is a single replacement of the
- * file. A rotation adds a new key in front, encrypts all new data with it, replaces the data under older keys with a
- * snapshot, and then drops those keys. A manager killed at any point restarts with every key that its log and snapshots
- * need. Entries before the start of the log may remain on disk without their key; see LogEncryption.
+ * key is dropped only when no entry can still use it. Readers of the log take no lock: encrypting a large entry holds
+ * the lock and is slow, and Raft sends a peer no heartbeat while it reads entries for that peer. Each key change is a
+ * single replacement of the file. A rotation adds a new key in front, encrypts all new data with it, replaces the data
+ * under older keys with a snapshot, and then drops those keys. A manager killed at any point restarts with every key
+ * that its log and snapshots need. Entries before the start of the log may remain on disk without their key; see
+ * LogEncryption.
  */
 /**
  * The keys for a manager's data at rest: one that encrypts, and older keys for as long as they are needed to decrypt.
@@ -176,7 +177,7 @@ public final class DataKeys implements DataCiphers {
         activeUnlockKey = nextUnlockKey;
     }
 
-    /** Reloads the keys after other code has created the directory. */
+    /** Reloads the keys after the Raft directory was created without this instance, as by a restore. */
     public synchronized void reload() throws StoreException {
         clear();
         content = file.read();

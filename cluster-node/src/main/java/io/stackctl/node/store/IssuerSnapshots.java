@@ -13,14 +13,16 @@ import java.util.function.Consumer;
 /*
  * jraft reports success even when it took no snapshot, because it counts entries only after their whole batch has been
  * applied. It also takes one snapshot at a time, which may have started before the relevant entry. So this class checks
- * what was written, and retries until that is current.
+ * what was written, and retries until a snapshot has the current CA state.
  */
 /** Takes a snapshot as soon as the CA state from which this manager issues its certificate changes. */
 final class IssuerSnapshots {
     private final NodeId self;
     private final Consumer<Closure> snapshot;
     private Optional<IssuerState> desired = Optional.empty();
-    /** The contents of the last snapshot written. They count only after jraft confirms the snapshot. */
+    /**
+     * The CA state in the last snapshot written. It becomes {@link #committed} only after jraft confirms the snapshot.
+     */
     private Optional<IssuerState> written = Optional.empty();
 
     private Optional<IssuerState> committed = Optional.empty();
@@ -32,7 +34,7 @@ final class IssuerSnapshots {
         this.snapshot = snapshot;
     }
 
-    /** Records the contents of the newest snapshot. */
+    /** Records the CA state of a snapshot that was just loaded. */
     synchronized void loaded(ClusterState state) {
         written = IssuerState.of(state, self);
         committed = written;

@@ -7,10 +7,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * Two kinds of leader are refused. A manager that was abandoned when this manager recovered the cluster alone may
- * return with its old state, and would overwrite this log. Or another manager leads a cluster that includes this one,
- * while this log says that this manager is the only voter. This log is then an old copy, because no other leader can be
- * elected alongside a sole voter. The logs have diverged and Raft cannot merge them, so this manager discards its own.
+ * Two kinds of leader are refused. First, a manager that was removed when this manager recovered the cluster from a
+ * loss of quorum may return with its old state, and would overwrite this log. Second, another manager may lead a
+ * cluster that includes this manager, while this log says that this manager is the only voter. This log is then an old
+ * copy, because no other leader can be elected alongside a sole voter. The logs have diverged and Raft cannot merge
+ * them, so this manager discards its own.
  */
 /** Decides which leaders a manager accepts. */
 final class KnownLeaders implements LeaderFilter {
@@ -42,8 +43,8 @@ final class KnownLeaders implements LeaderFilter {
             return Optional.of("is the only voter");
         }
         if (term < ownTerm) {
-            // Raft responds with the newer term. The caller then either returns with an even newer term or was never
-            // the leader.
+            // Accept the call, so that Raft responds with this manager's newer term. The caller then either returns
+            // with an even newer term or was never the leader.
             return Optional.empty();
         }
         reportOutdatedLog(from);

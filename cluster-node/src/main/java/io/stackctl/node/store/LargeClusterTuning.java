@@ -25,7 +25,10 @@ final class LargeClusterTuning implements Runnable {
      */
     private static final List<Integer> NODE_THRESHOLDS = List.of(100, 200, 500, 750, 1_000, 1_500, 2_000);
 
-    /** The election timeout is at most 1/n of every lease, so that losing the leader stops no task. */
+    /**
+     * The election timeout is at most the shortest task lease divided by this number, so that no lease expires during a
+     * leader change.
+     */
     private static final int LEASE_DIVISOR = 8;
 
     private final Node node;
@@ -75,7 +78,10 @@ final class LargeClusterTuning implements Runnable {
                 .reduce(RaftLimits.ELECTION_TIMEOUT.multipliedBy(factor), BinaryOperator.minBy(Duration::compareTo));
     }
 
-    /** Otherwise followers first connect to each other for an election, in competition with every node's handshake. */
+    /**
+     * Keeps the connections to the other voters open. Otherwise followers would connect to each other only when an
+     * election starts, competing with the TLS handshakes of all reconnecting nodes.
+     */
     private void connectToVoters() {
         var self = Peer.of(node.getNodeId().getPeerId());
         for (var voter : quorum.voters()) {

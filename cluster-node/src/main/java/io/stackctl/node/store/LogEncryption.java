@@ -39,9 +39,9 @@ final class LogEncryption implements LogEntryCodecFactory {
 
     /**
      * Called before the storage opens, during which it reads entries. jraft advances the start of the log first and
-     * deletes the earlier entries later. A manager killed in between still has configuration entries there, and jraft
-     * reads them at the next start, when their key may be gone. They can be ignored, because the snapshot has their
-     * contents.
+     * deletes the earlier entries later. A manager killed in between still has configuration entries before the start
+     * of the log, and jraft reads them at the next start, when their key may be gone. They can be ignored, because the
+     * snapshot has their contents.
      */
     void beforeOpen() {
         lastWithoutKey = 0;

@@ -8,7 +8,8 @@ import java.util.Arrays;
 
 /**
  * Encodes a Raft log entry: a two-byte format number, then the transaction. Snapshots use the same numbers. A manager
- * writes a format only when all managers can read it, and stops at a format newer than it knows.
+ * writes a format only when all managers can read it, and stops with an error when it reads a format newer than it
+ * supports.
  */
 public final class LogFormat {
     private static final int CURRENT = 8;

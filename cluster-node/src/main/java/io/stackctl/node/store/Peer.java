@@ -13,7 +13,7 @@ public record Peer(NodeId node, int incarnation) {
     /** jraft requires a port in every peer name. This one has no meaning. */
     private static final int PORT = 1;
 
-    /** Compiled once, because every session looks up the voters whenever it wakes. */
+    /** Compiled once, because every agent session looks up the voters whenever it wakes. */
     private static final Pattern NODE = Pattern.compile("[A-Za-z0-9_-]+");
 
     public Peer {

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pending proposal. Applying it completes the outcome. Any other ending leaves the outcome unknown, because jraft
- * reports the same error for a proposal that never entered the log and for one that entered it before leadership was
- * lost.
+ * One pending proposal. Applying it completes the outcome. Any error from jraft leaves the outcome unknown, because
+ * jraft reports the same error for a proposal that never entered the log and for one that entered it before leadership
+ * was lost.
  */
 final class Proposal implements Closure {
     private static final Logger LOG = LoggerFactory.getLogger(Proposal.class);
@@ -32,9 +32,9 @@ final class Proposal implements Closure {
     }
 
     /**
-     * Waits for the outcome without a deadline while this manager is the leader. A disk can hang indefinitely, only the
-     * log can decide the proposal, and nothing else may be proposed until then. Giving up would leave the cluster
-     * without a leader until the next election, which a single manager never holds.
+     * Waits for the outcome without a deadline while this manager is the leader. A disk can hang indefinitely, but only
+     * the log can determine whether the proposal is committed, and nothing else may be proposed until then. Giving up
+     * would leave the cluster without a leader until the next election, which a single manager never holds.
      *
      * @param timeout the interval after which to check leadership and warn that the log is stalled
      */

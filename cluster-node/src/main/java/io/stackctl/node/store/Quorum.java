@@ -15,7 +15,10 @@ public interface Quorum {
     /** Returns the voters, plus the managers that would be voters again if a pending membership change failed. */
     List<Peer> possibleVoters();
 
-    /** Whether this manager permanently abandoned the other voter when it recovered the cluster alone. */
+    /**
+     * Whether this manager permanently removed the other voter when it recovered the cluster from a loss of quorum; see
+     * {@link #forceSingleVoter}.
+     */
     boolean hasAbandoned(Peer other);
 
     /**

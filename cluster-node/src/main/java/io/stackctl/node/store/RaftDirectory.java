@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /*
  *   lock        held by the process that uses the directory
- *   identity    the directory's format and owner, whether the log was ever opened, and the abandoned voters
+ *   identity    the directory's format and owner, whether the log was ever opened, and the voters removed by recovery
  *   key         the keys that encrypt the log and snapshots (see KeyFile); mode 0600
  *   log/        RocksDB
  *   meta/       term and vote
@@ -84,7 +84,10 @@ final class RaftDirectory implements AutoCloseable {
         return file;
     }
 
-    /** A log that has disappeared must not be mistaken for a new log, because it held acknowledged changes. */
+    /**
+     * Fails if the log was opened before and its files are now missing. A log that has disappeared must not be mistaken
+     * for a new log, because it held acknowledged changes.
+     */
     void checkComplete() throws StoreException {
         if (!identity.wasOpened()) {
             return;
@@ -130,7 +133,7 @@ final class RaftDirectory implements AutoCloseable {
         identity.markEmpty();
     }
 
-    /** Whether this voter abandoned the other voter when it recovered the cluster alone. */
+    /** Whether this voter permanently removed the other voter when it recovered the cluster from a loss of quorum. */
     boolean hasAbandoned(Peer other) {
         return identity.hasAbandoned(other.toString());
     }
@@ -162,8 +165,8 @@ final class RaftDirectory implements AutoCloseable {
     }
 
     /**
-     * Re-encrypts the snapshot headers with the newest key. In an idle cluster, no new snapshot would replace the last
-     * one.
+     * Re-encrypts the snapshot headers with the newest key. This is needed because in an idle cluster no new snapshot
+     * would replace the last one.
      */
     void resealSnapshots() throws IOException {
         var headerCodec = new SnapshotHeader(keys, SnapshotFile.NAME);

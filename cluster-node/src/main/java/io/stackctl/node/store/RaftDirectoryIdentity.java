@@ -79,7 +79,7 @@ final class RaftDirectoryIdentity {
         }
     }
 
-    /** Whether the cluster has moved on without this log. */
+    /** Whether this log is an old copy that has diverged from the cluster's log and must be discarded. */
     synchronized boolean isOutdated() {
         return outdated;
     }
@@ -100,7 +100,7 @@ final class RaftDirectoryIdentity {
         return abandoned.contains(other);
     }
 
-    /** Records that this voter continues without the given voters. */
+    /** Records the voters that this manager permanently removed when it recovered the cluster from a loss of quorum. */
     synchronized void abandon(Collection<String> others) throws IOException {
         if (abandoned.addAll(others)) {
             write();

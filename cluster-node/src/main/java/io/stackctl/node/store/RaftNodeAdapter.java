@@ -28,7 +28,7 @@ final class RaftNodeAdapter implements ClusterStateMachine.Raft {
         this.issuerSnapshots = new IssuerSnapshots(self.node(), snapshot);
     }
 
-    /** The log is then truncated up to the previous snapshot. */
+    /** Requests a snapshot. Once it is taken, the log is truncated up to the previous snapshot. */
     @Override
     public void takeSnapshot() {
         snapshot.accept(status -> {
@@ -53,7 +53,10 @@ final class RaftNodeAdapter implements ClusterStateMachine.Raft {
         issuerSnapshots.applied(state);
     }
 
-    /** Once this manager is a voter, its data must exist at every later start. */
+    /**
+     * Marks the directory as opened once this manager is a voter, so that every later start fails if its Raft data is
+     * missing.
+     */
     @Override
     public void votersChanged(List<Peer> voters) throws StoreException {
         if (voters.contains(self)) {

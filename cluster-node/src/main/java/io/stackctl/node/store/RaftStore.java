@@ -52,11 +52,11 @@ public final class RaftStore implements Store {
 
     /**
      * @param directory this voter's data directory; created at the first start and locked by one process at a time
-     * @param initialVoters the voters of a new cluster, including this one; empty for a joining manager. Ignored once a log
-     *     exists
+     * @param initialVoters the voters of a new cluster, including this one; empty for a joining manager. Ignored once a
+     *     log exists
      * @param channels the channels to the other managers
-     * @param sync what is synced to disk before it is acknowledged; everything, except in tests that validate the
-     *     durability tests
+     * @param sync what is synced to disk before it is acknowledged; everything, except when verifying that the
+     *     durability tests detect missing syncs
      * @param beforeWrite runs before entries are written to the log; does nothing except in tests of slow disks
      */
     record Settings(
@@ -193,7 +193,10 @@ public final class RaftStore implements Store {
         }
     }
 
-    /** A voter that is missing from its own voter list would wait forever. The likely cause is a damaged list. */
+    /**
+     * Fails the start if this voter is missing from its own voter list, because it would otherwise wait forever. The
+     * likely cause is a damaged list.
+     */
     private static void checkVoter(Node node, RaftDirectory directory) throws StoreException {
         var voters = ((NodeImpl) node).getCurrentConf();
         var self = node.getNodeId().getPeerId();
@@ -293,7 +296,10 @@ public final class RaftStore implements Store {
         return Optional.ofNullable(running).filter(RunningState::initialized);
     }
 
-    /** Returns the gRPC service that other managers call. It is served for as long as they may reach this manager. */
+    /**
+     * Returns the gRPC service that other managers call. It may stay registered before the store starts and after it
+     * closes, and rejects calls then.
+     */
     public BindableService service() {
         // The process may outlive a failure, and a store that has failed must not vote or acknowledge anything.
         return new RaftService(

@@ -14,8 +14,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 
 /**
- * Stores the state as one encrypted file: a {@link SnapshotHeader} header, then {@link StateParts} bound to the header's
- * format.
+ * Stores the state as one encrypted file: a {@link SnapshotHeader} header, then {@link StateParts}, which authenticate
+ * the header's format.
  */
 final class SnapshotFile {
     static final String NAME = "state";
@@ -57,8 +57,8 @@ final class SnapshotFile {
     }
 
     /**
-     * Binds the parts only to the format, because the rest of the header is re-encrypted when the file goes to another
-     * manager.
+     * The parts authenticate only the header's format number, because the rest of the header is re-encrypted when the
+     * file goes to another manager.
      */
     private static StateParts parts(SnapshotHeader.HeaderAndCipher sealed) {
         var format = Bytes.of(Arrays.copyOf(sealed.header().toArray(), Short.BYTES));

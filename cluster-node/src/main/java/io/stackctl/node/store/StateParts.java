@@ -21,7 +21,7 @@ import java.util.List;
  *   parts     4 bytes length, 1 byte kind, then the bytes encrypted with the file's own key
  *
  * The first part is HEAD (index of the last entry, revision, time), followed by CHANGES parts and an END part with the
- * number of changes. Each part authenticates the file's binding, its own number and its kind, so parts cannot be
+ * number of changes. Each part authenticates the file's header data, its own number and its kind, so parts cannot be
  * omitted or reordered. No other file has the same key, and a truncated file has no END.
  */
 /** Encodes a state as encrypted parts of bounded size, which form the body of snapshots and backups. */

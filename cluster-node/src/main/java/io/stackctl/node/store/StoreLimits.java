@@ -36,7 +36,10 @@ public final class StoreLimits {
     /** A snapshot is also taken after this many bytes of entries. */
     public static final long SNAPSHOT_AFTER_BYTES = 64L << 20;
 
-    /** Target size of the changes in one snapshot part. */
+    /**
+     * Target size of one part of a snapshot. A snapshot is encrypted in parts, each with a batch of the state's
+     * objects.
+     */
     public static final int SNAPSHOT_PART_BYTES = 256 << 10;
 
     /** Maximum size of a part when reading: the target size plus the largest change. */

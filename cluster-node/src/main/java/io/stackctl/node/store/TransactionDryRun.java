@@ -59,7 +59,10 @@ sealed interface TransactionDryRun {
         }
     }
 
-    /** The first entry of a new cluster is read only by the manager that writes it, and sets the format itself. */
+    /**
+     * Returns the log format for the entry: normally the cluster's current format. The first entry of a new cluster
+     * uses the format that it sets, because only the manager that writes it reads it.
+     */
     private static int format(ClusterState state, Transaction transaction) {
         return transaction.changes().stream()
                 .filter(_ -> state.settings().id().isEmpty())

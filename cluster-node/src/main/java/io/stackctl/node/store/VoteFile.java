@@ -71,7 +71,8 @@ final class VoteFile implements RaftMetaStorage {
             DurableFiles.replace(file, line.getBytes(StandardCharsets.US_ASCII));
             return true;
         } catch (IOException failed) {
-            // jraft ignores the result in some places, and would continue with a vote that a restart forgets.
+            // Throw instead of returning false: jraft ignores the result in some places, and would continue with a vote
+            // that a restart forgets.
             throw fatalErrors.reportAndWrap(
                     space.explain("cannot write the Raft vote file (" + failed.getMessage() + ")"));
         }

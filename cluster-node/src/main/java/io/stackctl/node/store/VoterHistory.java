@@ -18,8 +18,8 @@ final class VoterHistory {
     private Optional<VoterConfig> newest = Optional.empty();
 
     /**
-     * {@code completesChange} is whether this entry completes the change. {@code before} holds the possible voters
-     * before this entry.
+     * {@code completesChange} is whether this entry is the second phase of a membership change, which ends joint
+     * consensus. {@code before} holds the possible voters before this entry.
      */
     private record VoterConfig(long index, boolean completesChange, Set<PeerId> peers, Set<PeerId> before) {}
 

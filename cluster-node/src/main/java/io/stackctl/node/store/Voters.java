@@ -61,7 +61,7 @@ final class Voters implements Quorum {
         }
     }
 
-    /** If the other manager is still a voter, the recovery did not complete. */
+    /** Returns false while the other manager is still a voter, because the recovery then did not complete. */
     @Override
     public boolean hasAbandoned(Peer other) {
         return directory.hasAbandoned(other) && !voters().contains(other);
@@ -168,8 +168,8 @@ final class Voters implements Quorum {
     @Override
     public boolean awaitFresh(Duration timeout) throws InterruptedException {
         var outcome = new CompletableFuture<Status>();
-        // The timeout is enforced here, because jraft's own timer would wake up a thousand times a second from then
-        // on.
+        // The timeout is enforced here, because jraft's own timer would wake up a thousand times a second after its
+        // first use.
         var response = new ReadIndexClosure(-1) {
             @Override
             public void run(Status status, long index, byte[] context) {

@@ -61,7 +61,8 @@ public final class SocketMount {
     }
 
     private void mountCurrentSocket() throws IOException {
-        // The kernel cannot mount on top of a deleted file, and the daemon deletes its socket when it stops.
+        // The kernel cannot mount on top of a deleted file, and the daemon deletes its socket when it stops, so mount a
+        // hard link to the socket instead.
         var link = companionFile(socket, ".sock");
         if (!Files.exists(link)) {
             Files.createLink(link, socket);
@@ -88,7 +89,8 @@ public final class SocketMount {
             unmount(path);
         }
         try (var files = Files.list(directory)) {
-            // A link is still mounted if the daemon was killed in push. For the other files this fails harmlessly.
+            // A link is still mounted if the daemon was killed in mountCurrentSocket. For the other files this fails
+            // harmlessly.
             for (var file : files.toList()) {
                 var _ = MountCommand.run("umount", "-l", file.toString());
             }

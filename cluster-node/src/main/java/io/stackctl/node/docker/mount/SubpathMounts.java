@@ -33,7 +33,10 @@ public final class SubpathMounts {
         }
     }
 
-    /** {@code pinned} is the path of an open descriptor. */
+    /**
+     * Bind-mounts the subpath onto its reserved source. {@code pinned} is the path of an open file descriptor for the
+     * subpath.
+     */
     public void mountIfReserved(int index, Path pinned) throws IOException {
         var source = source(index);
         if (!Files.exists(source)) {

@@ -53,8 +53,8 @@ public final class TmpfsMount implements MemoryMount {
 
     @Override
     public void unmount(Path directory) throws IOException {
-        // Unpacked archives and subpaths of volumes are mounted within the tmpfs of the secrets. A failure here shows
-        // as a busy parent.
+        // Unpacked archives and subpaths of volumes are mounted within the tmpfs of the secrets. A failure here is
+        // reported later, when unmounting the parent fails because it is busy.
         var prefix = (Files.exists(directory) ? directory.toRealPath() : directory) + "/";
         for (var nested : mountPoints(_ -> true).reversed()) {
             if (nested.startsWith(prefix)) {
@@ -62,7 +62,8 @@ public final class TmpfsMount implements MemoryMount {
             }
         }
         var problem = MountCommand.run("umount", directory.toString());
-        // The kernel also lists mounts that a later mount hides, which cannot be reached.
+        // The kernel also lists mounts that a later mount hides, which cannot be unmounted, so "not mounted" is not an
+        // error.
         if (!problem.isEmpty() && !problem.endsWith(NOT_MOUNTED)) {
             throw new IOException("cannot unmount " + directory + ": " + problem);
         }

@@ -6,9 +6,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A task's own copy of an upload, with what the task wrote to it. */
+/** A task's own copy of an uploaded project file or directory, including the task's changes. */
 public record WritableCopy(TaskKey task, AssignedFile file, Path content) {
-    /** Whether its writes have been copied to a volume. */
+    /** Whether the task's changes have been copied to a volume. */
     public boolean isImported() {
         return Files.exists(marker());
     }

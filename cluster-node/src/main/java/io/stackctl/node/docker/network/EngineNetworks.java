@@ -26,7 +26,7 @@ import tools.jackson.databind.JsonNode;
 
 /**
  * Creates and removes the cluster's networks on one engine. Most are named by their ID in the engine. Attachable
- * networks use their cluster name, because users refer to them by it.
+ * networks use the name that they have in the cluster, because users refer to them by that name.
  */
 public final class EngineNetworks {
     private static final Logger LOG = LoggerFactory.getLogger(EngineNetworks.class);
@@ -112,7 +112,10 @@ public final class EngineNetworks {
                         .anyMatch(other -> other.path("Name").asString("").equals(wanted));
     }
 
-    /** The name filter also matches substrings. */
+    /**
+     * Lists the networks that match a filter. The name filter also matches substrings, so callers must compare the
+     * names.
+     */
     private JsonNode listFiltered(String filter, String value) throws RuntimeFailure {
         var filters = ContainerRequest.object();
         filters.putArray(filter).add(value);
@@ -166,7 +169,7 @@ public final class EngineNetworks {
     private Optional<JsonNode> find(String id) throws RuntimeFailure {
         var found = listFiltered("label", Labels.NETWORK + "=" + id);
         if (found.isEmpty()) {
-            // The engine also matches a prefix of its own IDs.
+            // The engine also accepts a prefix of its own network IDs here, so check that the name matches.
             return http.find(EngineCall.get("networks", id))
                     .filter(network -> network.path("Name").asString(id).equals(id));
         }
@@ -289,7 +292,7 @@ public final class EngineNetworks {
         }
     }
 
-    /** Returns the IDs of the owned networks. */
+    /** Returns the IDs of the networks that are labeled as belonging to this node. */
     public List<String> list() throws RuntimeFailure {
         var ids = new ArrayList<String>();
         var filters = Labels.filter(ContainerRequest.object(), owner);

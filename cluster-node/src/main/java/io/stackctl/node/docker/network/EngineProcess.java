@@ -22,7 +22,8 @@ import tools.jackson.databind.node.MissingNode;
  */
 public record EngineProcess(Path directory, List<String> arguments, JsonNode file) {
     /**
-     * Finds the process by its data root, because containers may also run engines and the socket may belong to systemd.
+     * Finds the process by its data root, because the process name is ambiguous (containers may also run dockerd) and
+     * the API socket may be owned by systemd.
      */
     public static Optional<EngineProcess> find(Path processes, String dataRoot) {
         try (var all = Files.list(processes)) {

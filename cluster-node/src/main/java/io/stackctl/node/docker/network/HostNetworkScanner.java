@@ -98,7 +98,10 @@ public final class HostNetworkScanner {
                 .toList();
     }
 
-    /** Returns whether the interface is a cluster bridge, or a tunnel interface with an owner alias. */
+    /**
+     * Returns whether the interface is a cluster bridge, or a VXLAN interface with an {@code ifalias}, where the daemon
+     * records the interface's owner.
+     */
     private boolean isOurs(String device, Set<String> clusterBridges) {
         return clusterBridges.contains(device)
                 || (device.startsWith("vx-")

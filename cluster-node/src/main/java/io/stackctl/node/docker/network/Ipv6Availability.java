@@ -35,7 +35,8 @@ final class Ipv6Availability {
 
     /** Returns the network without IPv6 if this host cannot provide it. */
     NetworkAssignment downgradeIfUnsupported(NetworkAssignment network) {
-        // Without a tunnel there is no node firewall either, which is what isolates networks over IPv6.
+        // A network without a VXLAN tunnel also lacks the node's firewall rules, which isolate IPv6 networks from each
+        // other, so it gets no IPv6.
         return network.ipv6().isPresent()
                         && (network.tunnel().isEmpty()
                                 || rejections.containsKey(network.id().value())

@@ -55,7 +55,7 @@ public final class LegacyMacInterfaces {
         return found;
     }
 
-    /** The engine's default bridge is not connected to other nodes. */
+    /** Ignores the engine's default bridge, which is not connected to other nodes. */
     private static boolean hasLegacyMac(String network, Ipv4Address address, String mac) {
         var expected = new ContainerDefinition.Endpoint(network, address, Immutable.emptyMap()).mac();
         return !network.equals("bridge") && !mac.isEmpty() && !mac.equalsIgnoreCase(expected);

@@ -9,7 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks owned networks that the engine refuses to remove although no container uses them. The engine may count a
+ * Tracks this node's networks that the engine refuses to remove although no container uses them. The engine may count a
  * deleted endpoint until it is restarted (moby/moby#43286), and does not release the subnet until then.
  */
 final class StuckNetworks {
@@ -32,7 +32,7 @@ final class StuckNetworks {
         byId.remove(id);
     }
 
-    /** {@code existing} lists the IDs of all owned networks in the engine. */
+    /** {@code existing} lists the IDs of all of this node's networks in the engine. */
     void keepOnly(Collection<String> existing) {
         byId.keySet().retainAll(existing);
     }

@@ -44,7 +44,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-/** Implements changes as calls to this node's own daemon, which forwards them to the leader. */
+/**
+ * Implements the Docker Engine API's write operations as calls to this node's own daemon, which forwards them to the
+ * leader.
+ */
 public final class ControlChanges implements Changes {
     /** Long enough for a leader election. */
     private static final Duration TIMEOUT = Duration.ofSeconds(30);

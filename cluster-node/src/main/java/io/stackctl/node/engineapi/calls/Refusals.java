@@ -31,7 +31,7 @@ final class Refusals {
         };
     }
 
-    /** Scripts that create objects idempotently match on these messages. */
+    /** Uses Docker's exact messages, because scripts that create objects idempotently match on them. */
     private static ApiException alreadyExists(String message) {
         if (message.startsWith("network with name ")) {
             return new ApiException(409, message);

@@ -15,8 +15,8 @@ public record EngineAddress(String text) {
     private static final int PORT = 2375;
 
     /**
-     * Whether the engine's socket is that file, even if the engine is stopped. On most hosts, {@code /var/run} links to
-     * {@code /run}.
+     * Whether the engine's socket is at {@code socket}, even if the engine is stopped. Compares the real directories,
+     * because on most hosts {@code /var/run} links to {@code /run}.
      */
     boolean isAt(Path socket) throws IOException {
         if (!text.startsWith(UNIX)) {

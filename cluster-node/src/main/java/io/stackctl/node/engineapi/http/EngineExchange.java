@@ -192,7 +192,10 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
         engine.orElseThrow().read();
     }
 
-    /** A response without a length lasts until the connection closes, and the client may also send data. */
+    /**
+     * Whether the response is a raw stream: it has no length, so it lasts until the connection closes, and the client
+     * may also send data.
+     */
     private boolean isStream(HttpResponse response) {
         int status = response.status().code();
         return !informational

@@ -51,8 +51,8 @@ final class SingleMessageReader extends ChannelDuplexHandler {
     }
 
     /**
-     * The next handler may request more while it handles a message. The loop serves that request, which avoids
-     * recursion.
+     * Delivers queued messages. The next handler may request another read while it handles a message. The loop serves
+     * that request, which avoids recursion.
      */
     private void deliver(ChannelHandlerContext context) {
         if (delivering) {

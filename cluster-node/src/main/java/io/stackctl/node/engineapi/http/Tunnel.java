@@ -26,7 +26,10 @@ final class Tunnel {
         }
     }
 
-    /** As each handler is removed, it passes its buffered data to the next handler in order. */
+    /**
+     * Replaces the channel's HTTP handlers with the raw relay. As each handler is removed, it passes its buffered data
+     * to the next handler in order.
+     */
     private static void relay(Channel channel, RelayEnd end) {
         var pipeline = channel.pipeline();
         pipeline.removeLast();

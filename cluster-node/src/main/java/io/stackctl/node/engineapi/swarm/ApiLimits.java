@@ -4,7 +4,10 @@ import java.time.Duration;
 
 /** Limits of the Docker API's handlers. */
 final class ApiLimits {
-    /** How long a request that also works without quorum waits for one, before it uses this manager's last state. */
+    /**
+     * How long a request that can be served without a quorum waits for a quorum before it falls back to this manager's
+     * last known state.
+     */
     static final Duration QUORUM_WAIT = Duration.ofSeconds(2);
 
     /** How long a container waits for a new cluster network to be created on this node. */
@@ -19,7 +22,7 @@ final class ApiLimits {
     /** The longest regular expression in a filter, in characters. */
     static final int MAX_REGEX_LENGTH = 1_000;
 
-    /** The most repetitions that a filter's regular expression may specify, nested counts multiplied, as in Go. */
+    /** The maximum repetition count in a filter's regular expression. As in Go, nested counts are multiplied. */
     static final int MAX_REGEX_REPEATS = 1_000;
 
     /** How many removed networks an event stream remembers. */

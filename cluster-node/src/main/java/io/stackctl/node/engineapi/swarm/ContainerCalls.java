@@ -105,7 +105,10 @@ final class ContainerCalls implements SwarmEndpoints.Group {
         }
     }
 
-    /** Tools that recreate a container send back the ID that they inspected, and the engine prefers it to the name. */
+    /**
+     * Tools that recreate a container send back the cluster network ID from its inspect output. The engine would prefer
+     * that ID to the name but does not know it, so it is removed.
+     */
     private static void removeNetworkId(JsonNode endpoint) {
         if (endpoint instanceof ObjectNode settings) {
             Bodies.normalizeNames(settings, "NetworkID");

@@ -114,7 +114,10 @@ final class ContentReads {
                 .toList();
     }
 
-    /** Unlike with other objects, Docker needs only one of these keys to match, and ignores the case of names. */
+    /**
+     * For secrets and configs, unlike other objects, Docker requires only one of the id, name and names filters to
+     * match, and ignores the case of names.
+     */
     private static boolean matchesIdOrName(Filters filters, Content content) {
         var name = content.name().toLowerCase(Locale.ROOT);
         return !(filters.has("id") || filters.has("name") || filters.has("names"))

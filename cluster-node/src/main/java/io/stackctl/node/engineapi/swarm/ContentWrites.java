@@ -125,9 +125,10 @@ final class ContentWrites implements SwarmEndpoints.Group {
     }
 
     /**
-     * Clients remove a stack's services and then immediately its secrets and configs. In Docker the services are gone
-     * by then, but here their tasks stop first and need these objects until they have stopped. Objects that a stack
-     * owns are removed with the stack.
+     * Removes the object, waiting if its only users are services that are being removed. Clients remove a stack's
+     * services and then immediately its secrets and configs. In Docker the services are gone by then, but here their
+     * tasks stop first and need these objects until they have stopped. Objects that a stack owns are removed with the
+     * stack.
      */
     private ApiResponse remove(ObjectKind kind, String nameOrId) throws ApiException, InterruptedException {
         if (ContentReads.isBeingRemoved(cluster.state(), kind, nameOrId)) {

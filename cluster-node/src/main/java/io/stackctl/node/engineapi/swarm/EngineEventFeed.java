@@ -17,7 +17,10 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Copies the engine's events to one client. After an engine outage, it resumes after the last event that it copied. */
 final class EngineEventFeed implements AutoCloseable {
-    /** This filter is applied here, because the engine knows cluster networks by other IDs and names. */
+    /**
+     * The network filter is applied by this class and not by the engine, because the engine knows cluster networks by
+     * other IDs and names.
+     */
     private static final String NETWORK = "network";
 
     private final Cluster cluster;
@@ -53,7 +56,7 @@ final class EngineEventFeed implements AutoCloseable {
                     copy(events, client);
                 }
             } catch (RuntimeFailure down) {
-                // Cluster events continue in the meantime.
+                // Reconnect below. The client still receives cluster events while the engine is down.
             }
             if (until.filter(end -> !end.isAfter(Instant.now())).isPresent()) {
                 return;
@@ -70,7 +73,8 @@ final class EngineEventFeed implements AutoCloseable {
             throws RuntimeFailure, IOException, InterruptedException {
         for (var line = events.next(); line.isPresent(); line = events.next()) {
             var event = Bodies.JSON.readTree(line.get());
-            // The engine may still be in its own Docker swarm while stacks are migrated from it.
+            // Skip swarm-scoped events: the engine may still be in its own Docker swarm while stacks are migrated from
+            // it.
             if (!event.path("scope").asString("").equals("swarm") && event.path("Actor") instanceof ObjectNode actor) {
                 if (event.path("Type").asString("").equals(NETWORK)) {
                     translate(actor, event.path("Action").asString(""));

@@ -38,8 +38,8 @@ final class EventReads {
     }
 
     /**
-     * Runs for every streaming client on every change, so its cost is proportional to the change and not to the cluster
-     * size.
+     * Returns the events between two states. Runs for every streaming client on every change, so its cost must be
+     * proportional to the change and not to the cluster size.
      */
     static List<SwarmEvent> between(ClusterState before, ClusterState after) {
         var reads = new EventReads(before, after);

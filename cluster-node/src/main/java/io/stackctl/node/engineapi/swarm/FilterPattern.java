@@ -21,7 +21,8 @@ final class FilterPattern {
     }
 
     private static Optional<Pattern> compile(String text) {
-        // Unlike Go, RE2/J expands nested repetitions without a limit.
+        // Unlike Go, RE2/J expands nested repetitions without a limit, so estimate their count and refuse to compile
+        // too many.
         double repeats = 0;
         for (var repeat = REPEAT.matcher(text); repeat.find(); ) {
             double count = Math.max(1, Double.parseDouble(repeat.group(2)));

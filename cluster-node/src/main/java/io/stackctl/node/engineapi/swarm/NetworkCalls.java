@@ -96,7 +96,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
         return ApiResponse.Proxied.UNCHANGED;
     }
 
-    /** As in Docker, the containers are those of this node. */
+    /** As in Docker, the response lists only the containers on this node. */
     private ApiResponse inspect(NetworkResolver.FoundNetwork found, boolean verbose) {
         var json = Bodies.JSON.readValue(
                 Json.compact(found.reads().inspect(found.network(), verbose).value()), ObjectNode.class);
@@ -106,7 +106,7 @@ final class NetworkCalls implements SwarmEndpoints.Group {
                     .flatMap(network -> network.optional("Containers"))
                     .ifPresent(containers -> json.set("Containers", containers));
         } catch (RuntimeFailure down) {
-            // The rest does not depend on the engine.
+            // Omit the containers. The rest of the response does not depend on the engine.
         }
         return new ApiResponse.Buffered(200, Bodies.JSON_HEADERS, json + "\n");
     }
@@ -148,7 +148,8 @@ final class NetworkCalls implements SwarmEndpoints.Group {
     private ApiResponse remove(String nameOrId) throws ApiException, InterruptedException {
         var found = networks.find(nameOrId);
         if (found.isEmpty()) {
-            // Clients remove a stack's services first, and its networks are removed with the last service.
+            // Report success for a network that is already being removed: clients remove a stack's services first, and
+            // its networks are removed with the last service.
             boolean removing = cluster.lastKnown(Duration.ZERO).stream()
                     .flatMap(state -> state.networks().values())
                     .anyMatch(network ->

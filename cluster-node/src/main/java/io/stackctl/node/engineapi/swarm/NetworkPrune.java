@@ -66,7 +66,8 @@ final class NetworkPrune implements SwarmEndpoints.Group {
             return ApiResponse.Proxied.UNCHANGED;
         }
         var selection = selection(Filters.of(request.path(), List.of(Filters.LABEL, NOT_LABEL, UNTIL)));
-        // Read first: the agent removes the backing networks of the networks that are pruned below.
+        // Read the assigned networks before pruning: the agent removes the backing networks of the networks that are
+        // pruned below.
         var assigned =
                 cluster.assignedNetworks().stream().map(NetworkAssignment::id).collect(Collectors.toSet());
         var deleted = new ArrayList<String>();
@@ -105,7 +106,10 @@ final class NetworkPrune implements SwarmEndpoints.Group {
         }
     }
 
-    /** A stack's networks are removed with the stack, which may need them for a rollback. */
+    /**
+     * Skips networks that belong to a stack, because the stack may need them for a rollback. They are removed with the
+     * stack.
+     */
     private List<String> pruneCluster(Selection selection) throws InterruptedException {
         var reads = NetworkReads.of(cluster, Duration.ZERO);
         var locallyUsed = networks.locallyUsed();

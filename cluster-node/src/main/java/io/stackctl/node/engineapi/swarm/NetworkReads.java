@@ -20,7 +20,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Lists and finds the cluster networks that this node knows: all of them on a manager, and its own on a worker. */
+/**
+ * Lists and finds the cluster networks that this node knows: all of them on a manager, and only those assigned to the
+ * node on a worker.
+ */
 final class NetworkReads {
     private static final String DANGLING = "dangling";
     private static final List<String> FILTER_KEYS =
@@ -54,7 +57,7 @@ final class NetworkReads {
                         .orElseGet(() -> cluster.assignedNetworks().stream().map(assigned -> network(assigned, self))));
     }
 
-    /** Workers are not told when a network was created. */
+    /** Builds a network from a worker's assignment. The assignment has no creation time, so the epoch is used. */
     private static Network network(NetworkAssignment assigned, NodeId self) {
         return new Network(
                 assigned.id(),
@@ -144,7 +147,7 @@ final class NetworkReads {
         return found;
     }
 
-    /** Whether a service uses the network, or a container on any node. */
+    /** Whether a service, or a container on any node, uses the network. */
     boolean isUsed(Network network, Set<NetworkId> locallyUsed) {
         return locallyUsed.contains(network.id())
                 || state.filter(current -> isUsed(network, current)).isPresent();

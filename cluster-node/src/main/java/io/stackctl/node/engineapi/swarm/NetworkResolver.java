@@ -16,7 +16,7 @@ final class NetworkResolver {
     private final Cluster cluster;
     private final LocalEngine engine;
 
-    /** A cluster network, with the view that it was found in. */
+    /** A cluster network, with the {@link NetworkReads} snapshot that it was found in. */
     record FoundNetwork(NetworkReads reads, Network network) {}
 
     NetworkResolver(Cluster cluster, LocalEngine engine) {
@@ -24,7 +24,10 @@ final class NetworkResolver {
         this.engine = engine;
     }
 
-    /** Returns empty if the engine should handle the reference. The engine's own networks never wait for a quorum. */
+    /**
+     * Returns empty if the engine should handle the reference. A lookup of one of the engine's own networks never waits
+     * for a quorum.
+     */
     Optional<FoundNetwork> find(String nameOrId) throws ApiException, InterruptedException {
         var known = NetworkReads.of(cluster, Duration.ZERO).findExact(nameOrId).isPresent();
         var inEngine = known ? Optional.<JsonNode>empty() : findInEngine(nameOrId);
@@ -52,8 +55,8 @@ final class NetworkResolver {
     }
 
     /**
-     * Whether an engine network is unrelated to any cluster. During a migration, the engine's own swarm has networks
-     * with the same names as this cluster's.
+     * Whether an engine network is unrelated to any cluster. Swarm-scoped networks do not count: during a migration
+     * from Docker Swarm, the engine's own swarm has networks with the same names as this cluster's.
      */
     static boolean isLocal(JsonNode network) {
         return BackingNetwork.of(network).isEmpty()

@@ -14,7 +14,10 @@ import java.util.stream.Stream;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Replaces the engine's IDs and names of backing networks with the cluster's, so that clients see only one of each. */
+/**
+ * Replaces the engine's IDs and names of backing networks with the cluster's, so that clients see one ID and one name
+ * per network.
+ */
 final class NetworkTranslation {
     private final List<NetworkMapping> mappings;
 
@@ -44,7 +47,7 @@ final class NetworkTranslation {
         return mappings;
     }
 
-    /** Edits a container of a list or inspect response. */
+    /** Rewrites the network IDs and names of one container in a list or inspect response. */
     void edit(ObjectNode container) {
         if (container.path("HostConfig") instanceof ObjectNode host) {
             var mode = host.path("NetworkMode").asString("");
@@ -64,7 +67,8 @@ final class NetworkTranslation {
                         && !endpoint.path("NetworkID").asString("").isEmpty()) {
                     endpoint.put("NetworkID", mapping.get().id());
                 }
-                // The container may also be on a local network with the cluster network's name.
+                // Keep the engine's name if the container is also on a local network that has the cluster network's
+                // name.
                 var name = mapping.map(found -> found.spec().name()).filter(wanted -> !networks.has(wanted));
                 renamed.put(name.orElse(entry.getKey()), entry.getValue());
             }

@@ -115,7 +115,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             var wanted = staysStopped ? spec.withMode(running.mode()) : spec;
             var updateWarnings = changes.updateService(
                     service.id().value(), version, wanted, !staysStopped, credentials(request), stack);
-            // The calls of docker stack deploy form their own release and never join an existing release.
+            // Omit the leader's warnings for docker stack deploy. Its API calls form their own release, so the warning
+            // about joining an unfinished release does not apply.
             warnings = stack.isEmpty()
                     ? Stream.concat(submitted.warnings().stream(), updateWarnings.stream())
                             .toList()
@@ -157,8 +158,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
                 .get(new ServiceId(nameOrId))
                 .filter(leaving -> leaving.removing() && leaving.stack().isPresent())
                 .isPresent()) {
-            // Clients remove a stack's services one by one, and removing one service can end a release, which also
-            // removes a service that the release had created.
+            // Report success for a service that is already being removed. Clients remove a stack's services one by one,
+            // and removing one can end the stack's release, which also removes a service that the release had created.
             return Bodies.empty(200);
         }
         var service = ServiceReads.find(state, nameOrId);

@@ -34,7 +34,7 @@ final class SpecHashVersion {
                 trust.map(Trust::externals)));
     }
 
-    /** A zero value would be omitted from the JSON. */
+    /** Converts a hash to a positive number, because a zero would be omitted from the JSON. */
     private static long number(int hash) {
         return Math.max(1, hash & NON_NEGATIVE_MASK);
     }

@@ -67,7 +67,7 @@ public final class SwarmEndpoints implements Endpoints {
                 return ApiResponse.Proxied.UNCHANGED;
             }
         } catch (RuntimeFailure unreachable) {
-            // The swarm endpoints do not depend on the engine.
+            // Skip the version check: the swarm endpoints also work while the engine is down.
         }
         try {
             return withEngineHeaders(call.handle(request));

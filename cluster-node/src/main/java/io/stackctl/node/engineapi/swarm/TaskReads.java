@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /** Lists and inspects tasks, including those of services that are being removed. */
 final class TaskReads {
     /**
-     * An undocumented filter that clients use while waiting for convergence. Selects tasks that the current spec does
-     * not replace.
+     * An undocumented filter that clients use while waiting for convergence. Selects tasks that the service's current
+     * spec would not replace.
      */
     private static final String UP_TO_DATE = "_up-to-date";
 
@@ -138,7 +138,10 @@ final class TaskReads {
                                 .isPresent());
     }
 
-    /** A change to the replica count alone does not replace tasks. Each spec version of a job is a new iteration. */
+    /**
+     * A task of an older spec version is still up to date if the change, such as a new replica count, does not replace
+     * tasks. This never applies to a job, where each spec version is a new iteration.
+     */
     private boolean isUpToDate(Task task, Service service) {
         if (service.version().equals(task.version())) {
             return true;
@@ -153,8 +156,8 @@ final class TaskReads {
     }
 
     /**
-     * Returns the desired state for Docker clients. A task that is draining already counts as unwanted, so that a proxy
-     * that polls for tasks stops using it before it is stopped.
+     * Returns the desired state for Docker clients. A task that is draining is already reported with the desired state
+     * that it will have afterwards, so that a proxy that polls for tasks stops using it before it is stopped.
      */
     private static String stateName(Task task) {
         var desired = switch (task.serving()) {

@@ -23,7 +23,10 @@ public final class DownloadedFiles implements Images.Loader, AutoCloseable {
     private final BlobStore store;
     private final Set<Thread> loadingThreads = ConcurrentHashMap.newKeySet();
 
-    /** Two versions of a path share layers, and a layer has one writer. */
+    /**
+     * Serializes layer downloads: two versions of an uploaded file can share layers, and only one thread may write a
+     * layer at a time.
+     */
     private final ReentrantLock writeLock = new ReentrantLock(true);
 
     public DownloadedFiles(NodeId node, Supplier<? extends Channel> manager, BlobStore store) {

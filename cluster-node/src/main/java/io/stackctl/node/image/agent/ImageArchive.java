@@ -17,8 +17,9 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Streams an image as an archive that both image stores load: the classic store reads {@code manifest.json}, and
- * containerd reads the OCI layout. The manifests come last, so an archive that ends at a damaged layer loads nothing.
+ * Streams an image as an archive that both of Docker's image stores can load: the classic store reads {@code
+ * manifest.json}, and containerd reads the OCI layout. The manifests come last, so an archive that ends at a damaged
+ * layer loads nothing.
  *
  * @param omittedLayers the number of bottom layers that the engine already has
  */

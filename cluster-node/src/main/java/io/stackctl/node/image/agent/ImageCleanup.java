@@ -36,7 +36,10 @@ public final class ImageCleanup implements AutoCloseable {
     private final BooleanSupplier cleanupNeeded;
     private final Thread thread = Thread.ofVirtual().name("image-cleanup").unstarted(this::run);
 
-    /** Returns the references to these repositories in the cluster's retained specs, and those that are image IDs. */
+    /**
+     * Returns the image references in the cluster's retained specs that either name one of these repositories or are
+     * image IDs.
+     */
     public interface UsedImages {
         List<String> find(List<String> repositories) throws StatusException;
 
@@ -141,7 +144,7 @@ public final class ImageCleanup implements AutoCloseable {
                 }
             }
             if (!removedByName) {
-                // Its tag has moved to a newer image.
+                // Its tag has moved to a newer image, so remove it by ID.
                 engine.remove(id);
             }
         } catch (RuntimeFailure failure) {

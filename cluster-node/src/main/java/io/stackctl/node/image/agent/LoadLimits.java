@@ -6,7 +6,10 @@ import java.time.Duration;
 final class LoadLimits {
     private LoadLimits() {}
 
-    /** Longer than a read may wait in a manager's queue. */
+    /**
+     * How long to wait for a manager's response. Longer than the time that a read request may spend in the manager's
+     * queue.
+     */
     static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(40);
 
     /** How long a download is retried without progress while no manager responds. */

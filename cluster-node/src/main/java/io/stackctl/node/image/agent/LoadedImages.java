@@ -23,7 +23,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The stored images in this node's engine. They are recognized by their names, and no other image is ever removed. */
+/**
+ * Loads the images that the managers store into this node's engine, and removes unused ones. They are recognized by
+ * their names, and no other image is ever removed.
+ */
 public final class LoadedImages implements Images.Loader, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LoadedImages.class);
 
@@ -33,7 +36,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
     private final Thread collector = Thread.ofVirtual().name("image-collector").unstarted(this::keepCollecting);
     private final Set<Thread> loadingThreads = ConcurrentHashMap.newKeySet();
 
-    /** Oldest first. Guarded by itself. */
+    /** The engine's names of the loaded images, oldest first. Guarded by its own monitor. */
     private final SequencedSet<String> names = new LinkedHashSet<>();
 
     private volatile boolean listed;
@@ -81,7 +84,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
             if (failure.unreachable()) {
                 throw failure;
             }
-            // The containerd image store keeps the name of an image that it could not unpack.
+            // The containerd image store keeps the name of an image that it could not unpack, so remove the name.
             engine.remove(archive.name());
             if (archive.omittedLayers() == 0) {
                 throw failure;

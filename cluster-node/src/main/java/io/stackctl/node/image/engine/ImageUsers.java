@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public final class ImageUsers {
     private static final Logger LOG = LoggerFactory.getLogger(ImageUsers.class);
 
-    /** In place of a stack, marks a repository that was used with credentials. No stack has this name. */
+    /** Stored in place of a stack name to mark a repository that was used with credentials. No stack has this name. */
     private static final String WITH_CREDENTIALS = "*";
 
     /** {@code REPOSITORY STACK}, least recently used first. */
@@ -55,7 +55,7 @@ public final class ImageUsers {
     private boolean add(String image, String stack) {
         var entry = key(image) + stack;
         boolean known = entries.contains(entry);
-        // A label can contain a line break, which would become another entry in the file.
+        // The stack name comes from a label and can contain a line break, which would become another entry in the file.
         if (entry.lines().count() > 1) {
             return false;
         }
@@ -75,7 +75,7 @@ public final class ImageUsers {
         return entries.contains(key(image) + WITH_CREDENTIALS);
     }
 
-    /** The same for every tag, digest and spelling of a repository. */
+    /** Returns the normalized repository name, which is the same for every tag, digest and spelling of the image. */
     public static String repository(String image) {
         return ImageName.parse(StoredReference.normalize(ImageName.parse(image).repository()))
                 .repository();

@@ -155,7 +155,8 @@ public final class Images {
         var own = new CompletableFuture<Boolean>();
         var other = lookups.putIfAbsent(reference, own);
         if (other != null) {
-            // That lookup may have failed, or have begun before this caller's pull ended.
+            // Check again if the shared lookup found nothing: it may have failed, or have begun before this caller's
+            // pull ended.
             return other.join() || runtime.hasImage(reference);
         }
         boolean found = false;
@@ -195,7 +196,7 @@ public final class Images {
         }
     }
 
-    /** The task no longer needs any image. */
+    /** Removes the task from all running pulls, because it no longer needs any image. */
     public void release(TaskKey task) {
         running().forEach(pull -> pull.leave(task));
     }

@@ -8,7 +8,8 @@ import java.time.Duration;
  * @param checkInterval how often a pull checks the other timeouts
  * @param linger how long a pull continues without a task, because a replacement may need the same image
  * @param stallTimeout how long a download may make no progress
- * @param unpackTimeout how long the engine may be silent while it unpacks layers, or downloads those of other pulls
+ * @param unpackTimeout how long the engine may be silent while it unpacks layers, or while it downloads the layers of
+ *     other pulls
  * @param reportInterval the minimum interval between progress reports; each is a write to the cluster state
  * @param initialBackoff the pause after a registry first reports a rate limit; it doubles up to {@code maxBackoff}
  * @param rateLimitTimeout how long a task waits for a rate limit if it would then be replaced, possibly on a node that

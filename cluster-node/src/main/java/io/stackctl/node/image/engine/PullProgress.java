@@ -40,8 +40,8 @@ final class PullProgress {
     }
 
     /**
-     * The engine downloads only a few layers at a time for all pulls together. A pull whose layers are all queued is
-     * therefore not stalled while any other pull progresses.
+     * Returns whether the pull has stalled. The engine downloads only a few layers at a time for all pulls together. A
+     * pull whose layers are all queued is therefore not stalled while any other pull progresses.
      *
      * @param nodeProgressAt when any pull on this node last made progress
      */

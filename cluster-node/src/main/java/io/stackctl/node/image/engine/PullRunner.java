@@ -28,7 +28,10 @@ final class PullRunner {
     private final RateLimits rates;
     private final FairLimit pulls = new FairLimit(EngineLimits.MAX_PULLS_IN_FLIGHT);
 
-    /** Stored images do not come from a registry, so they never wait for one. */
+    /**
+     * Stored images do not come from a registry, so loading them has its own concurrency limit and never waits for
+     * registry pulls.
+     */
     private final FairLimit loads = new FairLimit(EngineLimits.MAX_LOADS_IN_FLIGHT);
 
     private volatile long nodeProgressAt = System.nanoTime();
@@ -45,7 +48,10 @@ final class PullRunner {
         this.rates = new RateLimits(limits);
     }
 
-    /** The loader has its own timeouts. */
+    /**
+     * Loads a stored image from the managers. There is no stall detection here, because the loader has its own
+     * timeouts.
+     */
     void load(SharedPull pull, String stack, StoredReference reference, Images.Loader loader)
             throws RuntimeFailure, InterruptedException {
         try (var _ = acquirePermit(loads, pull, stack)) {
@@ -150,7 +156,10 @@ final class PullRunner {
         });
     }
 
-    /** Empty if the engine cannot list its images. The pull continues, but its image is then never removed. */
+    /**
+     * Returns the IDs of the engine's images, or empty if it cannot list them. The pull continues in that case, but the
+     * cleanup never removes the pulled image.
+     */
     private Optional<List<String>> existingImages() {
         try {
             var engine = runtime.images();
@@ -172,7 +181,10 @@ final class PullRunner {
         return permit.orElseThrow(PullRunner::cancelled);
     }
 
-    /** An interrupt closes the transfer's connection, upon which the engine stops downloading. */
+    /**
+     * Runs the transfer on its own thread and checks it periodically. Cancelling interrupts that thread, which closes
+     * its connection and makes the engine stop downloading.
+     */
     private void watch(SharedPull pull, Callable<Boolean> transfer, Watchdog watchdog)
             throws RuntimeFailure, InterruptedException {
         var result = new FutureTask<>(transfer);

@@ -42,7 +42,8 @@ public final class PulledImages {
 
     /**
      * Records a pull. A name that an operator or another program put on the node is never recorded, even when the pull
-     * updates it. Neither is such an image when the pull only adds a name to it.
+     * updates it. An image that an operator or another program put there is not recorded either when the pull only adds
+     * a name to it.
      *
      * @param existed whether the node had the image before the pull, under any name
      */

@@ -18,7 +18,10 @@ final class RateLimits {
     private final PullLimits limits;
     private final SequencedMap<Account, Pause> backoffs = new LinkedHashMap<>();
 
-    /** Registries count requests by credentials, and anonymous requests by address. */
+    /**
+     * What a rate limit applies to: registries count requests per set of credentials, and anonymous requests per IP
+     * address.
+     */
     private record Account(String registry, Optional<RegistryLogin> credentials) {}
 
     private record Pause(long until, int failures, String message) {
@@ -55,7 +58,7 @@ final class RateLimits {
         backoffs.remove(new Account(ImageRegistry.of(image), credentials));
     }
 
-    /** Returns the registry's message while it must not be contacted. */
+    /** Returns the registry's rate limit message during the backoff, or empty if the registry may be contacted. */
     synchronized Optional<String> pauseReason(String image, Optional<RegistryLogin> credentials) {
         return Optional.ofNullable(backoffs.get(new Account(ImageRegistry.of(image), credentials)))
                 .filter(Pause::isActive)

@@ -11,7 +11,10 @@ import java.util.regex.Pattern;
 
 /** Recognizes registry authentication errors and suggests a remedy. */
 public final class RegistryAccess {
-    /** The engine forwards the messages of registries and of its own libraries with arbitrary status codes. */
+    /**
+     * Errors are recognized by these phrases, because the engine forwards the messages of registries and of its own
+     * libraries with arbitrary status codes.
+     */
     private static final List<String> AUTHENTICATION_PHRASES = List.of(
             "access denied",
             "access to the resource is denied",
@@ -28,7 +31,7 @@ public final class RegistryAccess {
     /** The registry protocol's error code, followed by the registry's own text: {@code denied: denied}. */
     private static final Pattern DENIED = Pattern.compile("(?:^|[:\\n]\\s*)denied: ");
 
-    /** A registry or its proxy may echo the credentials that it received. */
+    /** Matches credentials to redact, because a registry or its proxy may echo them in an error message. */
     private static final Pattern CREDENTIALS =
             Pattern.compile("(?i)(\\b(?:basic|bearer)\\s+)[a-z0-9+/=._~-]{8,}|(://)[^/@\\s]+(?=@)");
 

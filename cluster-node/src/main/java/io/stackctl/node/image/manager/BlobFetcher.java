@@ -35,7 +35,10 @@ final class BlobFetcher implements AutoCloseable {
     private final ExecutorService threads = Executors.newFixedThreadPool(
             ImageLimits.MAX_FETCHES, Thread.ofVirtual().name("blob-fetch").factory());
 
-    /** Each result is why this manager cannot store the blob. Guarded by this. */
+    /**
+     * The copies by digest. Each result is the reason why this manager cannot store the blob, if there is one. Guarded
+     * by this.
+     */
     private final Map<String, Future<Optional<String>>> fetches = new HashMap<>();
 
     BlobFetcher(BlobStore store, Managers managers) {
@@ -84,7 +87,10 @@ final class BlobFetcher implements AutoCloseable {
         fetches.remove(copy.getKey(), copy.getValue());
     }
 
-    /** Tries each other manager once. Returns why this manager cannot store the blob; empty also if no manager sent it. */
+    /**
+     * Tries each other manager once. Returns why this manager cannot store the blob; empty if the copy succeeded, and
+     * also if no manager sent the blob.
+     */
     Optional<String> fetch(String digest, long minSize) throws InterruptedException {
         for (var source : managers.sources()) {
             try {
@@ -113,7 +119,8 @@ final class BlobFetcher implements AutoCloseable {
                         .build());
         long timeoutNanos = ImageLimits.PEER_TIMEOUT.toNanos();
         try {
-            // Read first, so that a blob that no manager has does not block its upload.
+            // Read the first chunk before opening the writer. Otherwise fetching a blob that no manager has would lock
+            // out a client's upload of it.
             BlobChunk chunk = call.read(timeoutNanos, TimeUnit.NANOSECONDS);
             try (var writer = store.write(digest, offset, minSize)) {
                 for (; chunk != null; chunk = call.read(timeoutNanos, TimeUnit.NANOSECONDS)) {

@@ -20,23 +20,25 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Gatherers;
 
-/** Asks this leader and the responding managers which blobs they have. */
+/**
+ * Runs on the leader and collects blob inventories: which blobs this manager and each reachable manager have on disk.
+ */
 record BlobSurvey(Managers managers, ReplicaService localReplica) {
-    /** What a survey does to the blobs. */
+    /** The side effect that a query has on the listed blobs. */
     enum Purpose {
         LIST,
-        /** Keeps them from being collected. */
+        /** Protects the blobs from garbage collection. */
         HOLD,
-        /** Also makes every manager copy those that it lacks. */
+        /** Like {@link #HOLD}, and also makes every manager copy the blobs that it lacks. */
         REPLICATE
     }
 
     /**
      * One manager's blobs.
      *
-     * @param sizes the complete blobs
-     * @param bytes includes unfinished blobs
-     * @param refusal why it cannot store more; empty if it can
+     * @param sizes the sizes of the complete blobs, by digest
+     * @param bytes the total size, including unfinished blobs
+     * @param refusal why the manager cannot store more blobs; empty if it can
      */
     record Inventory(NodeId manager, Map<String, Long> sizes, long bytes, String refusal) {
         static Inventory of(NodeId manager, SurveyBlobsReply reply) {
@@ -53,7 +55,7 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
         }
     }
 
-    /** Returns this manager's disk first, followed by those of the managers that responded. */
+    /** Returns this manager's inventory first, followed by those of the managers that responded. */
     List<Inventory> query(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
         var request = request(digests, purpose);
         var pending = send(request);
@@ -73,7 +75,7 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
         Context.ROOT.run(() -> send(request(List.of(digest), Purpose.REPLICATE)));
     }
 
-    /** Returns the digests of all recorded images, in batches that fit into one survey. */
+    /** Returns the digests of the blobs of all images in the cluster state, in batches that fit into one query. */
     static List<List<String>> batches(ClusterState state) {
         return state.images()
                 .values()
@@ -84,7 +86,7 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
                 .toList();
     }
 
-    /** Returns the digests that none of the disks has. */
+    /** Returns the digests that are in none of the inventories. */
     static List<String> missing(List<Inventory> inventories, List<String> digests) {
         return digests.stream()
                 .filter(digest -> inventories.stream().noneMatch(inventory -> inventory.sizes().containsKey(digest)))

@@ -27,7 +27,10 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
         void run() throws IOException, StatusException, DecodeException;
     }
 
-    /** Must be constructed in the RPC method. */
+    /**
+     * Must be constructed in the RPC method, because gRPC accepts the cancel and close handlers only until that method
+     * returns.
+     */
     BlobUpload(BlobStore store, BlobSurvey survey, ServerCallStreamObserver<UploadBlobReply> client) {
         this.store = store;
         this.survey = survey;
@@ -91,7 +94,10 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
         }
     }
 
-    /** A layer that does not fit would otherwise keep the disk full for a day. */
+    /**
+     * Deletes the partial upload of a layer that does not fit. It would otherwise be kept for resuming, and fill the
+     * disk for a day.
+     */
     private void freeSpace(IOException failure) {
         try {
             if (writer.isPresent()) {

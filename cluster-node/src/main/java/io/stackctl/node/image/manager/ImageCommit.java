@@ -22,7 +22,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Records an uploaded image once the leader and a majority of all managers have its blobs on disk. */
+/**
+ * Records an uploaded image in the cluster state once the leader and a majority of all managers have its blobs on disk.
+ */
 record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
     CommitImageReply attempt(CommitImageRequest request) throws StatusException, DecodeException, InterruptedException {
         if (request.getName().length() > ImageLimits.MAX_NAME_LENGTH
@@ -120,7 +122,8 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
             throw BlobErrors.of(survey.managers().ownName(), failure);
         }
         var config = ImageConfig.parse(json.toByteArray());
-        // An image's ID is visible in listings, so the ID alone must not give a stack the image of another.
+        // Require the client to name the layers too. An image's ID is visible in listings, so knowing it must not give
+        // one stack access to another stack's image.
         if (!config.layers().equals(variant.getLayersList())) {
             throw BlobErrors.invalid("the layers do not match the image's config");
         }

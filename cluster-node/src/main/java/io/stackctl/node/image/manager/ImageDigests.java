@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /*
- * As in Docker, the label com.docker.stack.image holds the image name from the compose file. With "changed" or "never",
- * an unchanged name keeps the running digest.
+ * As in Docker, the label com.docker.stack.image holds the image name from the compose file. With --resolve-image
+ * "changed" or "never", a service whose image name is unchanged keeps the digest that it is running.
  */
 /**
  * Pins a stack's images to digests once per deploy, so that all nodes run the same image, and records the platforms
@@ -40,7 +40,10 @@ public final class ImageDigests {
 
     private static final String IMAGE_LABEL = "com.docker.stack.image";
 
-    /** Managers that only read older log formats reject image platforms. */
+    /**
+     * The first log format that can store an image's platforms. Managers that only read older formats would reject
+     * them.
+     */
     private static final int FORMAT_WITH_PLATFORMS = 2;
 
     private final Registry registry;

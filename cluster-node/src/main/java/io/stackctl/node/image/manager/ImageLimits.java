@@ -10,7 +10,7 @@ final class ImageLimits {
     static final int MAX_IMAGES = 2_000;
     static final int MAX_NAME_LENGTH = 400;
 
-    /** The blobs of one image, on all its platforms. */
+    /** The maximum number of blobs in one image, over all its platforms. */
     static final int MAX_BLOBS = ImageConfig.MAX_PLATFORMS * (ImageConfig.MAX_LAYERS + 1);
 
     /**
@@ -26,12 +26,15 @@ final class ImageLimits {
 
     static final int MAX_WAITING_FETCHES = 4 * MAX_BLOBS;
 
-    /** How long a reader may accept nothing. An engine pauses while it writes to a slow disk. */
+    /**
+     * How long the receiver of a blob may accept no data. This is long because an engine pauses while it writes to a
+     * slow disk.
+     */
     static final Duration READER_STALL_TIMEOUT = Duration.ofMinutes(2);
 
     static final Duration PEER_TIMEOUT = Duration.ofSeconds(30);
 
-    /** How long a survey waits for the copies that it has started. */
+    /** How long a blob inventory request waits for the copies that it has started. */
     static final Duration FETCH_WAIT = Duration.ofSeconds(1);
 
     static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(10);
@@ -41,6 +44,8 @@ final class ImageLimits {
 
     static final Duration MAINTENANCE_INTERVAL = Duration.ofSeconds(2);
 
-    /** How often the disk is compared with the recorded images while they do not change. */
+    /**
+     * How often the blobs on disk are compared with the images in the cluster state while those images do not change.
+     */
     static final Duration DISK_CHECK_INTERVAL = Duration.ofSeconds(30);
 }

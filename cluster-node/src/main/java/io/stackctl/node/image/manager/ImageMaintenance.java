@@ -19,7 +19,10 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps this manager's blobs equal to those of the recorded images. On the leader, it also removes unused images. */
+/**
+ * Keeps the blobs on this manager's disk in sync with the images in the cluster state. On the leader, it also removes
+ * unused images.
+ */
 final class ImageMaintenance implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(ImageMaintenance.class);
 
@@ -84,7 +87,8 @@ final class ImageMaintenance implements Runnable {
     private void checkDisk(ClusterState state) throws IOException, StatusException, InterruptedException {
         var needed = blobs(state);
         if (!store.garbage(needed.keySet()).isEmpty()) {
-            // A manager that is starting or partitioned does not know every image.
+            // Confirm with an up-to-date state before deleting: a manager that is starting or partitioned does not know
+            // every image.
             needed = blobs(freshState.await());
             store.collect(needed.keySet());
         }

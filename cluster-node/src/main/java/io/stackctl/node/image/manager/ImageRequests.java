@@ -14,7 +14,7 @@ import io.stackctl.wire.ImageConfig;
 import java.util.List;
 import java.util.Optional;
 
-/** The requests that change the recorded images. */
+/** The requests that add or remove stored images in the cluster state. */
 final class ImageRequests {
     private static final int MIN_ID_PREFIX_LENGTH = 4;
 
@@ -32,7 +32,7 @@ final class ImageRequests {
         @Override
         public Planned<Revision> plan(ClusterState state, Context context) {
             var now = context.now();
-            // The hold protects an image until its first deploy. An image that is already in use needs no hold.
+            // Protect an untagged image from garbage collection until its first deploy, unless it is already in use.
             var hold = Optional.of(now.plus(ImageLimits.UNTAGGED_RETENTION))
                     .filter(_ -> !tag && !ImageCatalog.users(state).containsKey(reference));
             var image = new StoredImage(stack, name, reference, variants, tag, now, hold);
@@ -52,7 +52,7 @@ final class ImageRequests {
         }
     }
 
-    /** Removes the image with a tag, a reference or an ID. */
+    /** Removes an image that is identified by its tag, reference or ID. */
     record Remove(RequestId id, String stack, String image, boolean force) implements Request<Revision> {
         @Override
         public String reason() {

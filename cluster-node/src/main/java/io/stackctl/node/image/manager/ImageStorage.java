@@ -31,7 +31,7 @@ public final class ImageStorage implements AutoCloseable {
         var managers = new Managers(peers, state);
         FreshState loaded = () -> {
             var latest = fresh.await();
-            // A single manager needs no quorum, but has no state until it has replayed its log and leads.
+            // A single manager needs no quorum, but has no state until it has replayed its log and become the leader.
             if (latest.settings().id().isEmpty() || (managers.count() == 1 && !loop.isLeader())) {
                 throw Replies.noLeader();
             }
@@ -57,7 +57,7 @@ public final class ImageStorage implements AutoCloseable {
         soleCopies.requireNone(manager);
     }
 
-    /** Must be served by the leader. */
+    /** Returns the gRPC service for the CLI's {@code image} commands, whose calls must be routed to the leader. */
     public BindableService forClients() {
         return images;
     }

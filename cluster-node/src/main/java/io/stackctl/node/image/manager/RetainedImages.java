@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 public final class RetainedImages {
     private RetainedImages() {}
 
-    /** Returns the references to these repositories, and those that are image IDs. See {@link ImageUsers#repository}. */
+    /**
+     * Returns the image references in all stored specs that either name one of these repositories or are image IDs. See
+     * {@link ImageUsers#repository}.
+     */
     public static List<String> find(ClusterState state, Set<String> repositories) {
         return state.specs()
                 .values()

@@ -84,7 +84,10 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
                         .build());
     }
 
-    /** A new leader may not have every blob yet. */
+    /**
+     * Ensures that this manager has the blob, copying it from another manager if needed. A new leader may not have
+     * every blob yet.
+     */
     private void requireCopy(String digest, String reference)
             throws StatusException, IOException, InterruptedException {
         if (store.size(digest).isPresent()) {

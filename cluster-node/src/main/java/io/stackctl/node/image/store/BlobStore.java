@@ -38,12 +38,15 @@ public final class BlobStore {
     private final InstantSource clock;
     private final Map<String, BlobWriter> writers = new HashMap<>();
 
-    /** The blobs that belonged to a recorded image, and are therefore not the remains of a push that may resume. */
+    /**
+     * The blobs that belong or belonged to an image in the cluster state. Once unneeded, they expire sooner than the
+     * blobs of an interrupted push, which may resume.
+     */
     private final Set<String> recorded = new HashSet<>();
 
     private int unrecorded;
 
-    /** Measures the disk. */
+    /** Returns the free space on the disk. */
     public interface FreeSpace {
         long bytes() throws IOException;
     }
@@ -85,7 +88,10 @@ public final class BlobStore {
         return sizeOf(partial(digest)).orElse(0L);
     }
 
-    /** Like {@link #size}, and keeps the blob from being collected while a push records its image. */
+    /**
+     * Like {@link #size}, and protects the blob from garbage collection until the push has recorded its image in the
+     * cluster state.
+     */
     public synchronized Optional<Long> hold(String digest) throws IOException {
         var size = size(digest);
         if (size.isPresent()) {
@@ -177,7 +183,9 @@ public final class BlobStore {
         }
     }
 
-    /** Returns the files that {@link #collect} would delete, given the digests of all recorded images. */
+    /**
+     * Returns the files that {@link #collect} would delete, given the blob digests of all images in the cluster state.
+     */
     public synchronized List<Path> garbage(Set<String> needed) throws IOException {
         recorded.addAll(needed);
         if (!Files.isDirectory(directory)) {
@@ -194,7 +202,7 @@ public final class BlobStore {
         return unneeded.stream().filter(this::expired).toList();
     }
 
-    /** Deletes the blobs that no recorded image and no recent push needs. */
+    /** Deletes the blobs that no image in the cluster state and no recent push needs. */
     public synchronized void collect(Set<String> needed) throws IOException {
         for (var file : garbage(needed)) {
             var writer = writers.get(name(file).replace(PARTIAL, ""));

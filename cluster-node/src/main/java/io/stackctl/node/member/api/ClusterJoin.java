@@ -109,8 +109,8 @@ public final class ClusterJoin {
     }
 
     /**
-     * Also saves the addresses that the user specified, because the state may not have a moved manager's new address
-     * yet.
+     * Saves the manager addresses that the cluster announced and also those that the user specified, because the
+     * cluster state may not have a manager's changed address yet.
      */
     private void saveManagers(List<PeerAddress> specified, List<PeerAddress> announced) throws IOException {
         KnownManagers.write(

@@ -93,7 +93,8 @@ public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Opt
             if (manager.isPresent()) {
                 KnownManagers.write(config.dataDirectory().resolve(Membership.MANAGERS), List.of(manager.get()));
             }
-            // With this command, the operator confirms that this host is the real node and that its address is correct.
+            // Clear the suspension and the recorded address: with this command, the operator confirms that this host is
+            // the real node, not a clone, and that its address is correct.
             Files.deleteIfExists(DataFiles.seenAddress(config.dataDirectory()));
             Files.deleteIfExists(DataFiles.suspension(config.dataDirectory()));
             if (routingMode.isPresent()) {

@@ -83,8 +83,9 @@ public final class HostAddresses {
     }
 
     /**
-     * Validates the data path address: a host address, or an interface whose address may change later. Empty means the
-     * advertise address, which is also the only address that the host need not have, as behind NAT.
+     * Validates the data path address: a host address, or an interface whose address may change later. Empty means to
+     * use the advertise address, which is the only address that need not be assigned to this host, for example behind
+     * NAT.
      */
     public static String dataPath(String requested, PeerAddress advertised) throws InvalidAddressException {
         if (requested.isEmpty()) {

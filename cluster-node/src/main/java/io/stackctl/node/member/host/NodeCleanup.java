@@ -44,7 +44,10 @@ public final class NodeCleanup {
         }
     }
 
-    /** If the engine is unreachable, there is nothing to wait for. */
+    /**
+     * Whether all containers and networks are gone. Also true if the engine is unreachable, because there is then
+     * nothing to wait for.
+     */
     private boolean isDone() {
         try {
             return runtime.containers().isEmpty() && runtime.networks().isEmpty();
@@ -53,7 +56,7 @@ public final class NodeCleanup {
         }
     }
 
-    /** Stops all containers concurrently, for a node that has no worker to do it. */
+    /** Stops all containers concurrently, for a node whose agent is not running and so cannot stop them. */
     public void stop(Duration grace) {
         try (var calls = Executors.newVirtualThreadPerTaskExecutor()) {
             for (var container : runtime.containers()) {

@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
  * Keeps the secrets tmpfs outside the run directory, which tasks mount to reach the daemon's sockets.
  *
  * <p>The tmpfs used to be {@code RUN_DIR/secrets}. That path remains as a symbolic link, which is dangling inside a
- * container. The engine resolves it for existing containers, and an earlier version finds its files after a downgrade.
+ * container. The engine resolves it for existing containers, and an earlier stackctl version finds its files through it
+ * after a downgrade.
  */
 public final class SecretsDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(SecretsDirectory.class);
@@ -33,7 +34,10 @@ public final class SecretsDirectory {
         this.directory = parent.resolve("secrets");
     }
 
-    /** Returns the directory for the tmpfs, after moving a tmpfs of an earlier version there. */
+    /**
+     * Returns the directory for the tmpfs, after moving any tmpfs that an earlier stackctl version mounted at the old
+     * path.
+     */
     public Path prepare() throws IOException {
         Files.createDirectories(run);
         Files.createDirectories(directory);
@@ -59,7 +63,10 @@ public final class SecretsDirectory {
         return directory;
     }
 
-    /** Running containers keep their files, because it stays the same file system. Safe to repeat after a crash. */
+    /**
+     * Moves the tmpfs from the old path to the new one. Running containers keep their files, because the tmpfs stays
+     * the same file system. Safe to repeat after a crash.
+     */
     private void move() throws IOException {
         var tmpfs = new TmpfsMount();
         if (tmpfs.mounted(link)) {

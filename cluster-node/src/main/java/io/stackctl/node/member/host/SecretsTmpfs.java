@@ -9,7 +9,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Unmounts the tmpfs that holds the containers' secrets. It survives daemon restarts, but not the node leaving. */
+/**
+ * Unmounts the tmpfs that holds the containers' secrets. It stays mounted across daemon restarts, and is unmounted when
+ * the node leaves the cluster.
+ */
 final class SecretsTmpfs {
     private static final Logger LOG = LoggerFactory.getLogger(SecretsTmpfs.class);
 

@@ -9,7 +9,7 @@ public final class MemberLimits {
     /** How long a leaving node's containers may take to stop before they are killed. The CLI waits longer than this. */
     public static final Duration LEAVE_TIMEOUT = Duration.ofSeconds(60);
 
-    /** The interval between attempts to replace data encrypted with older keys by snapshots. */
+    /** The interval between attempts to take Raft snapshots that replace the data encrypted with older keys. */
     public static final Duration KEY_CLEANUP_INTERVAL = Duration.ofSeconds(2);
 
     /** How long a manager waits to confirm that its state is up to date. */

@@ -73,7 +73,8 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     /** Saves the list for a node that has just joined. */
     public static void write(Path file, List<PeerAddress> addresses) throws IOException {
         Files.createDirectories(file.toAbsolutePath().resolveSibling("."));
-        // A full disk must not empty the list: after a restart, a worker could never find its cluster again.
+        // Replace the file atomically, because a full disk must not empty the list: after a restart, a worker could
+        // never find its cluster again.
         var lines = addresses.stream().map(address -> address + "\n").collect(Collectors.joining());
         DurableFiles.replace(file, lines.getBytes(StandardCharsets.UTF_8));
     }
@@ -103,7 +104,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
         return channel.map(Channel.class::cast);
     }
 
-    /** Returns empty for the local manager. */
+    /** Chooses the manager to dial. Returns empty if the local manager should be used. */
     private Optional<PeerAddress> target() {
         if (leader.isPresent() || (localChannel.isPresent() && !localHasNoLeader)) {
             return leader;
@@ -124,7 +125,10 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
                 : Optional.of(others.get(ThreadLocalRandom.current().nextInt(others.size())));
     }
 
-    /** Probes only the managers that have not just responded. */
+    /**
+     * Returns the candidates that accept connections. Those in {@link #followers} have just responded, so they are not
+     * probed.
+     */
     private List<PeerAddress> reachable(List<PeerAddress> candidates) {
         var accepting = ProbeResult.reachable(candidates.stream()
                 .filter(address -> !followers.containsKey(address))
@@ -188,7 +192,10 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
         save().ifPresent(failure -> LOG.warn("cannot save the list of managers: {}; retrying", failure.toString()));
     }
 
-    /** Saves the list again if the last write failed. Takes the lock only in that case, because a probe can hold it. */
+    /**
+     * Saves the list again if the last write failed. Takes the lock only in that case, because a thread that is probing
+     * the managers can hold it.
+     */
     public void retrySave() {
         if (unsaved) {
             var _ = save();

@@ -27,14 +27,20 @@ public final class LostAddressCheck {
     private final Path file;
     private final Interfaces interfaces;
 
-    /** {@code file} records the advertised address that was seen, because it usually changes during a reboot. */
+    /**
+     * {@code file} records the advertised address that was seen on an interface. The record is on disk because a host
+     * usually loses its address during a reboot.
+     */
     public LostAddressCheck(NodeIdentity identity, Path file, Interfaces interfaces) {
         this.identity = identity;
         this.file = file;
         this.interfaces = interfaces;
     }
 
-    /** The WireGuard interface has a copy of the node's address, so it is ignored. */
+    /**
+     * Whether an interface of this host has the address. Ignores the WireGuard interface, which has a copy of the
+     * node's address.
+     */
     public static boolean isLocalAddress(String address) throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .filter(device -> !device.getName().equals(Tunnels.WIREGUARD))

@@ -28,11 +28,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Maintains two channels from this manager to each other manager, and redials when an address changes.
+ * Maintains two channels from this manager to each other manager, one for bulk data and one for urgent messages, and
+ * redials when an address changes.
  *
- * <p>The preferred address is the one that the peer announced when it called, unless the state has changed it since.
- * Next comes the address in the state, and last the address saved by the previous run of the daemon. The saved address
- * is needed when all managers start at once, because they have no state until they reach each other.
+ * <p>The preferred address is the one that the peer announced when it called, unless its address in the cluster state
+ * has changed since. Next comes the address in the state, and last the address saved by the previous run of the daemon.
+ * The saved address is needed when all managers start at once, because they have no state until they reach each other.
  */
 public final class NodeChannels implements PeerChannels, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeChannels.class);
@@ -50,7 +51,10 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
     private final Map<NodeId, PeerAddress> saved = new TreeMap<>();
     private final Map<NodeId, ChannelPair> channels = new HashMap<>();
 
-    /** On the daemon's event loops, Raft's heartbeats would wait behind the updates to every node. */
+    /**
+     * A dedicated event loop for these channels. On the daemon's shared event loops, Raft's heartbeats would wait
+     * behind the updates to every node.
+     */
     private Optional<EventLoops> loop = Optional.empty();
 
     private OptionalLong saveFailedAt = OptionalLong.empty();
@@ -108,8 +112,8 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
     }
 
     /**
-     * Never uses the address in the state, which may predate a move. If the host is empty, peers use the source
-     * address.
+     * Returns the configured address, never the one in the cluster state, which may predate an address change. If the
+     * host is empty, peers use the connection's source address.
      */
     @Override
     public String ownAddress() {

@@ -53,7 +53,7 @@ public final class NodeEndpoint implements AutoCloseable {
 
     /**
      * @param control the control plane that serves on the port; empty on a worker
-     * @param renewal gets a signing request signed
+     * @param renewal sends a certificate signing request to a manager and returns the certificate
      * @param listener notified of each new certificate, which may have a different role
      */
     public NodeEndpoint(

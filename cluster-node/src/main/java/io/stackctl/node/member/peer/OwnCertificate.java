@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * The lock guards messages for the certificate keeper. A session may start before the keeper exists, and the manager
- * sends each message only once. The latest message is therefore kept and delivered once the keeper exists, one message
- * at a time.
+ * The lock guards the delivery of membership updates to the CertificateKeeper, which renews the certificate. A session
+ * may start before the keeper exists, and the manager sends each message only once. The latest message is therefore
+ * kept and delivered once the keeper exists, one message at a time.
  */
 /** Holds this node's credentials, if it has any yet, and the role that the managers want it to have. */
 public final class OwnCertificate implements AutoCloseable {

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Sends a signing request to the manager that the node has its session with. A manager signs its own request if its
- * session is local or it has none. It prefers the remote manager, because after an outage its own state may be outdated
- * and might never catch up.
+ * Sends a certificate signing request to the manager that the node has its session with. A manager signs its own
+ * request if its session is with itself or it has no session. Otherwise it prefers the remote manager, because after an
+ * outage its own state may be outdated and might never catch up.
  */
 public record RenewalCall(NodeId self, Optional<ControlPlane> control, KnownManagers managers)
         implements CertificateKeeper.Renewal {

@@ -59,7 +59,7 @@ enum Call {
                 .orElseThrow(() -> new IllegalArgumentException("unsupported Raft request: " + request.getClass()));
     }
 
-    /** Whether the request must be sent in order: entries, and the probes for the end of a peer's log. */
+    /** Whether the request must be sent in order: entries, and the empty probes that find the end of a peer's log. */
     static boolean isOrdered(Object request) {
         return request instanceof RpcRequests.AppendEntriesRequest append
                 && (append.getEntriesCount() > 0 || append.hasData());

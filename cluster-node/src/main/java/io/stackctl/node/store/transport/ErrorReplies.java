@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps errors in the reply type that the caller expects. jraft's own factory returns a different message type, which
- * works only with a transport that sends the type name. Here the code and message would be misread as a term and
- * garbage, or as a snapshot chunk.
+ * works only with a transport that sends the type name. This transport does not, so the caller would parse the error's
+ * code and message as the first fields of the expected reply, such as its term or a snapshot chunk.
  */
 final class ErrorReplies implements RpcResponseFactory {
     @Override

@@ -10,8 +10,8 @@ public interface PeerChannels {
     PeerChannels NONE = _ -> Optional.empty();
 
     /**
-     * Returns this manager's HOST:PORT, with no host if the others should use the address that they see; empty if it
-     * need not be reachable.
+     * Returns this manager's HOST:PORT, with no host if the other managers should use the source address of its
+     * connections; empty if it need not be reachable.
      */
     default String ownAddress() {
         return "";

@@ -138,13 +138,14 @@ final class PeerClient implements RpcClient {
 
     private void send(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration timeout)
             throws RemotingException {
-        // Raft may request votes while handling a call, and gRPC would cancel those requests when that call ends.
+        // Send in the root gRPC context: Raft may request votes while handling a call, and gRPC would cancel those
+        // requests when that call ends.
         var outer = Context.ROOT.attach();
         try {
             sendInRootContext(peer, request, waiter, timeout);
         } catch (RuntimeException | Error unsent) {
-            // For example, out of memory. Raft retries after this exception; any other would leave it stuck holding
-            // its lock.
+            // For example, out of memory. Raft retries after a RemotingException; any other exception would leave it
+            // stuck holding its lock.
             throw new RemotingException("cannot send to manager " + peer.getIp() + ": " + unsent, unsent);
         } finally {
             Context.ROOT.detach(outer);
@@ -169,7 +170,10 @@ final class PeerClient implements RpcClient {
         }
     }
 
-    /** jraft's replicators keep the election timeout that they started with, and give heartbeats half of it. */
+    /**
+     * Extends the timeout of a heartbeat to half of the current election timeout. jraft's replicators compute it from
+     * the election timeout that they started with, which may have grown since.
+     */
     private Duration deadline(Object request, Duration timeout) {
         var half = Duration.ofMillis(options.getElectionTimeoutMs() / 2);
         return Call.of(request) == Call.APPEND_ENTRIES && half.compareTo(timeout) > 0 ? half : timeout;

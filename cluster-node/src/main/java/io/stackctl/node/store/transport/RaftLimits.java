@@ -7,8 +7,8 @@ public final class RaftLimits {
     private RaftLimits() {}
 
     /**
-     * How long a leader may be silent before another is elected. It performed best in measurements of 300, 600 and 1000
-     * ms.
+     * How long a leader may be silent before another is elected. This value performed best in measurements of 300, 600
+     * and 1000 ms.
      */
     public static final Duration ELECTION_TIMEOUT = Duration.ofMillis(600);
 
@@ -20,7 +20,7 @@ public final class RaftLimits {
      */
     public static final int MIN_BYTES_PER_SECOND = 128 << 10;
 
-    /** Maximum in-flight messages with entries per manager. */
+    /** Maximum in-flight AppendEntries requests that carry entries, per follower. */
     public static final int MAX_IN_FLIGHT = 64;
 
     /** Maximum in-flight entry bytes to all managers combined. Beyond this, each manager gets only a few messages. */

@@ -162,7 +162,8 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
 
     private Message vote(RaftServerService raft, RpcRequests.RequestVoteRequest request) {
         var reply = request.getPreVote() ? raft.handlePreVoteRequest(request) : raft.handleRequestVoteRequest(request);
-        // The store may have failed to save this vote for a concurrent copy of the request.
+        // Check again that the store is running: a concurrent duplicate of this request may have failed to save the
+        // vote, which must then not be granted.
         return backend.get().isPresent()
                 ? reply
                 : error(Call.REQUEST_VOTE.emptyReply(), RaftError.ENOENT, "this manager (" + self + ") has stopped");
@@ -211,7 +212,9 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
             replies.accept((Message) reply);
         }
 
-        /** jraft orders its requests by connection, but here the stream provides the order. */
+        /**
+         * jraft orders its requests by connection, but here the stream provides the order, so no connection is needed.
+         */
         @Override
         public @Nullable Connection getConnection() {
             return null;

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /** Provides jraft's RPC clients in place of its default network library. jraft loads it as a service. */
 @SPI(priority = 10)
 public final class RaftTransport implements RaftRpcFactory {
-    /** Protobuf messages name their own types. */
+    /** Does nothing: this transport encodes protobuf messages directly, so it needs no registered serializers. */
     @Override
     public void registerProtobufSerializer(String className, Object... arguments) {}
 
