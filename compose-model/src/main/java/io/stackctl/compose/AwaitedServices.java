@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Gives a restart condition to services that others await with {@code service_completed_successfully}. They are meant to exit, and swarm
- * mode's default would restart them forever.
+ * Sets the restart condition to {@code on-failure} or {@code none} for services that other services wait for with
+ * {@code service_completed_successfully}. They are meant to exit, and swarm mode's default would restart them forever.
  */
 final class AwaitedServices {
     private AwaitedServices() {}

@@ -26,7 +26,10 @@ public final class BackupExtension {
         this.diagnostics = diagnostics;
     }
 
-    /** The label value for an object in the section {@code services} or {@code volumes} of a validated file. */
+    /**
+     * Returns the backup label value for a service or volume of a validated file. {@code section} is {@code services}
+     * or {@code volumes}.
+     */
     public static Optional<String> label(ComposeFile file, String section, String name) {
         var owner = owner(file, section, name);
         if (!owner.has(KEY)) {

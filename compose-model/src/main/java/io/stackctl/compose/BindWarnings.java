@@ -4,9 +4,9 @@ import io.stackctl.diagnostic.Code;
 import io.stackctl.yaml.Span;
 import java.util.List;
 
-/** Reports bind mounts that work with {@code docker compose} but need something that the nodes may lack. */
+/** Reports bind mounts that work with {@code docker compose} but whose source path may not exist on the nodes. */
 final class BindWarnings {
-    /** Directories whose content belongs to the host, so that binding it is deliberate. */
+    /** System directories of the host. Mounting them is assumed to be deliberate, so it causes no warning. */
     private static final List<String> SYSTEM = List.of(
             "/boot",
             "/dev",

@@ -11,7 +11,10 @@ import io.stackctl.diagnostic.Diagnostics;
 import io.stackctl.yaml.Span;
 import java.util.Optional;
 
-/** Checks a service's {@code build} against the rest of the file. The files of the context are checked by the build. */
+/**
+ * Checks a service's {@code build} against the rest of the file. The files in the build context are checked later, when
+ * the image is built.
+ */
 final class BuildCheck {
     private final ComposeFile file;
     private final Diagnostics.Collector diagnostics;

@@ -40,7 +40,10 @@ final class BuildNormalizer {
         return Optional.of(Normalizers.apply(declared, KEYS, context));
     }
 
-    /** Fills in the default context. This runs after merging, so that it does not override an earlier file's. */
+    /**
+     * Fills in the default context. This runs after merging, so that the default does not override a context that an
+     * earlier file set.
+     */
     static Yaml.Mapping withDefaults(Yaml.Mapping file, String directory) {
         return Trees.mapServices(
                 file,
@@ -72,7 +75,7 @@ final class BuildNormalizer {
         return Build.isRemote(text) ? text : context.absoluteWithHome(text);
     }
 
-    /** An argument without a value takes it from the environment, and is omitted if it is not set there. */
+    /** A build argument without a value takes its value from the environment, and is omitted if it is not set there. */
     private static Optional<Yaml> arguments(Yaml value, Context context) {
         return EnvironmentNormalizer.toMapping(value, context)
                 .flatMap(ValueReader::asMapping)

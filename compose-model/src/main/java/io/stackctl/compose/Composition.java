@@ -63,7 +63,7 @@ final class Composition {
         return compose(names, directory, environment, List.of()).map(file -> ObjectDefaults.fill(file, directory));
     }
 
-    /** @param including paths of the files that are being read, outermost first */
+    /** @param including the paths of the files that led here through {@code include}, outermost first */
     Optional<Yaml.Mapping> compose(
             List<String> names, String directory, Environment environment, List<String> including) {
         Optional<Yaml.Mapping> merged = Optional.empty();
@@ -88,7 +88,7 @@ final class Composition {
             first = first.or(() -> Optional.of(file));
         }
         return merged.map(file -> reading.builds() ? BuildNormalizer.withDefaults(file, directory) : file)
-                // An included project reads its files with its own variables.
+                // Read an included project's env_file and label_file now, so that its own variables apply.
                 .map(file -> reading == Reading.PROJECT && !including.isEmpty()
                         ? ProjectTranslator.readFiles(file, context(directory, environment))
                         : file);
@@ -116,14 +116,15 @@ final class Composition {
         Yaml.Mapping root = reading != Reading.PEER
                 ? file.get().tags().pruneReset(file.get().root())
                 : file.get().root();
-        // Compose ignores the version, whatever its type.
+        // For a project, drop `version` before validation: docker compose ignores it, whatever its type.
         Yaml.Mapping allowed =
                 ForbiddenKeys.check(reading == Reading.PROJECT ? root.without("version") : root, reading, diagnostics);
         Yaml.Mapping interpolated = interpolate ? (Yaml.Mapping) interpolator.interpolate(allowed) : allowed;
         if (reading == Reading.PROJECT) {
             interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated, _ -> true);
         } else if (reading != Reading.PEER && !file.get().tags().override().isEmpty()) {
-            // YAML reads a tagged scalar, such as `!override 3`, as a string.
+            // YAML reads a tagged scalar, such as `!override 3`, as a string, so convert it to the type that its key
+            // requires.
             var tagged = new HashSet<>(file.get().tags().override());
             interpolated = (Yaml.Mapping) Interpolator.convertLiterals(interpolated, tagged::contains);
         }
@@ -141,7 +142,10 @@ final class Composition {
         return new Interpolator(environment, reading, diagnostics);
     }
 
-    /** Docker does not support merge tags and ignores them. */
+    /**
+     * Returns the file's {@code !reset} and {@code !override} tags, or none under the rules of {@code docker stack},
+     * which ignores them.
+     */
     MergeTags tags(Part part) {
         return part.context().reading() != Reading.PEER ? part.file().tags() : MergeTags.NONE;
     }

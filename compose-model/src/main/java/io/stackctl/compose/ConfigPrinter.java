@@ -133,7 +133,7 @@ public final class ConfigPrinter {
         }
     }
 
-    /** Avoids initializing BigInteger's division code for small numbers. */
+    /** Writes a small number as a {@code long}, which avoids the cost of initializing BigInteger's division code. */
     private void write(BigInteger number) {
         if (number.bitLength() < Long.SIZE) {
             out.writeNumber(number.longValue());

@@ -101,7 +101,8 @@ final class Conversions {
     private static final int MAX_NUMBER_LENGTH = 24;
 
     static Result convert(YamlPath path, Yaml.Scalar scalar, Reading reading) {
-        // Docker's rules would read a file mode as decimal, and refuse an empty published port.
+        // A project skips the rules of docker stack, which would read a file mode as decimal and reject an empty
+        // published port.
         Optional<Kind> kind = dockerKind(path)
                 .filter(_ -> reading != Reading.PROJECT)
                 .or(() -> reading != Reading.PEER ? schemaKind(path) : Optional.empty());

@@ -47,7 +47,10 @@ final class DependencyNormalizer {
                 : entry.with(CONDITION, Yaml.Scalar.text("service_started", entry.span()));
     }
 
-    /** Drops {@code restart}, except in a project: only a service's own restart policy restarts it. */
+    /**
+     * Drops a dependency's {@code restart} option, except in a project. In a stack, only a service's own restart policy
+     * restarts it.
+     */
     private static Optional<Yaml> restart(Yaml value, Context context) {
         if (context.reading() == Reading.PROJECT) {
             return Optional.of(value);
@@ -69,7 +72,7 @@ final class DependencyNormalizer {
     }
 
     /**
-     * Adds a {@code service_started} dependency on {@code other}, as keys such as {@code links} imply, unless the
+     * Adds a {@code service_started} dependency on {@code other}, which keys such as {@code links} imply, unless the
      * service already depends on it.
      */
     static Yaml.Mapping withStartedDependency(Yaml.Mapping service, String other, Span span) {

@@ -137,7 +137,10 @@ final class DeployCheck {
         }
     }
 
-    /** A rollback is never rolled back. Docker accepts the value and pauses instead. */
+    /**
+     * Warns about {@code failure_action: rollback} in {@code rollback_config}, because a rollback is never rolled back.
+     * Docker accepts the value and pauses instead.
+     */
     private void checkRollbackAction(Deploy.Rollout rollout) {
         rollout.failureAction()
                 .filter(action -> action.value().equalsIgnoreCase("rollback"))
@@ -246,7 +249,10 @@ final class DeployCheck {
         requireIngressTcp(port, "x-park", time.span());
     }
 
-    /** Host-mode ports are handled by the engine, and only TCP has connections. */
+    /**
+     * Reports {@code key} unless the port is a TCP port in ingress mode: host-mode ports bypass the routing mesh, and
+     * only TCP has connections.
+     */
     private void requireIngressTcp(Port port, String key, Span span) {
         var mode = port.mode().map(Located::value).orElse("ingress");
         var protocol = port.protocol().map(Located::value).orElse("tcp");

@@ -29,7 +29,7 @@ final class DeviceRequestNormalizer {
 
     private DeviceRequestNormalizer() {}
 
-    /** {@code all}, or a list of requests. */
+    /** Normalizes {@code gpus}, which is {@code all} or a list of device requests. */
     static Optional<Yaml> gpus(Yaml value, Context context) {
         if (value instanceof Yaml.Sequence) {
             return Normalizers.list(DeviceRequestNormalizer::request).apply(value, context);
@@ -44,7 +44,7 @@ final class DeviceRequestNormalizer {
         return Optional.of(new Yaml.Sequence(List.of(Trees.empty(value.span()).with("count", value)), value.span()));
     }
 
-    /** One item of {@code deploy.resources.reservations.devices}. */
+    /** Normalizes one item of {@code deploy.resources.reservations.devices}. */
     static Optional<Yaml> reservation(Yaml value, Context context) {
         if (value instanceof Yaml.Mapping mapping
                 && ValueReader.of(mapping).items(CAPABILITIES).isEmpty()) {

@@ -29,7 +29,10 @@ final class DockerSocketExtension {
                         "use `engine` for the node's plain Docker Engine");
     }
 
-    /** Returns the service's container labels. The key overrides the label; the default needs no label. */
+    /**
+     * Returns the service's container labels. {@code x-docker-socket} overrides an explicit label: {@code engine} sets
+     * the label, and the default, {@code cluster}, removes it.
+     */
     static SortedMap<String, String> labels(ValueReader service) {
         var labels = new TreeMap<>(service.pairs("labels"));
         service.located(KEY).map(Located::value).ifPresent(socket -> {

@@ -48,7 +48,10 @@ final class DotEnv {
     /** An error or warning about the statement that starts on this line. */
     record Problem(Code code, int line, String message, String label) {}
 
-    /** @param source the lines without the values, so that messages can show them */
+    /**
+     * @param source the file's text with the values removed, so that diagnostics can quote its lines without leaking
+     *     secrets
+     */
     record Parsed(Source source, List<Line> lines, List<Problem> problems) {}
 
     /**

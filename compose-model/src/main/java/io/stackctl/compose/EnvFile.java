@@ -65,7 +65,8 @@ public final class EnvFile {
                 return new Invalid(i + 1, "no variable name before `=`");
             }
             if (name.chars().anyMatch(Character::isWhitespace)) {
-                // Any other text could be part of a secret value, such as the second line of a private key.
+                // Quote the name in the error only if it looks like a name. Any other text could be part of a secret
+                // value, such as the second line of a private key.
                 boolean printable = separator >= 0 && name.matches("(export\\s+)?[\\w.-]+\\s*");
                 return new Invalid(
                         i + 1,

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Warns about each line of a short-form {@code env_file} that docker compose reads differently. It parses the file both ways, so no kind
- * of difference is missed. Messages never contain values.
+ * Warns about each line of a short-form {@code env_file} that docker compose reads differently from docker stack. It
+ * parses the file by the rules of both, so no kind of difference is missed. Messages never contain values.
  */
 final class EnvFileComparison {
     private static final int MAX_WARNINGS_PER_FILE = 50;

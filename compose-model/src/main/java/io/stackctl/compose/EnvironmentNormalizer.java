@@ -42,7 +42,10 @@ final class EnvironmentNormalizer {
         return variables.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Mapping(variables, value.span()));
     }
 
-    /** Paths, or mappings of {@code path}, {@code required} and {@code format}. */
+    /**
+     * Normalizes a list of env files. Each is a path, or a mapping of {@code path}, {@code required} and {@code
+     * format}.
+     */
     static Optional<Yaml> files(Yaml value, Context context) {
         if (!(value instanceof Yaml.Sequence sequence)) {
             return Normalizers.texts(value, context);
@@ -90,8 +93,8 @@ final class EnvironmentNormalizer {
 
     /**
      * A name without a value inherits the variable of that name, from the process environment or {@code .env}. An empty
-     * value stays empty in Compose, but docker stack fills it from the process environment, and deployed files rely on
-     * that. Neither fills an empty value from {@code .env}.
+     * value stays empty in Compose, but docker stack fills it from the process environment, and existing stack files
+     * rely on that. Neither tool fills an empty value from {@code .env}.
      */
     private static Yaml withInheritedValue(String name, Yaml value, Context context) {
         Optional<String> written = Normalizers.scalarText(value);
@@ -125,7 +128,9 @@ final class EnvironmentNormalizer {
         return Yaml.Mapping.of(entries, variables.span());
     }
 
-    /** {@code kind} names the file in messages. */
+    /**
+     * Reads the variables of an env or label file. {@code kind}, such as {@code env}, describes the file in messages.
+     */
     static List<Yaml.Entry> readFile(
             Yaml origin, String kind, Function<String, Optional<String>> variables, Context context) {
         Optional<ValueReader> longForm = ValueReader.asMapping(origin).map(ValueReader::of);
@@ -185,7 +190,10 @@ final class EnvironmentNormalizer {
                 .toList();
     }
 
-    /** Drops a bare name that is not set, unlike {@code environment}, which keeps it. */
+    /**
+     * Converts an env file's lines to entries. A name without a value is dropped if it is not set in the CLI's
+     * environment, whereas the {@code environment} key keeps such a name.
+     */
     private static List<Yaml.Entry> entries(List<EnvFile.Line> lines, Yaml origin, Context context) {
         List<Yaml.Entry> entries = new ArrayList<>();
         for (EnvFile.Line line : lines) {

@@ -28,7 +28,10 @@ final class ExtraHostsNormalizer {
         return hosts.isEmpty() ? Optional.empty() : Optional.of(new Yaml.Sequence(hosts, value.span()));
     }
 
-    /** Docker skips a key without a value, and renders a number with Go's {@code %s} mismatch syntax. */
+    /**
+     * Returns the address as text. Under the rules of {@code docker stack} ({@link Reading#PEER}), reproduces its
+     * quirks: a key without a value is skipped, and a number becomes Go's formatting error, such as {@code %!s(int=1)}.
+     */
     private static Optional<String> address(Yaml value, Context context) {
         if (context.reading() != Reading.PEER) {
             return Optional.of(Normalizers.textOrEmpty(value));

@@ -30,7 +30,7 @@ final class ForbiddenKeys {
             "memswap_limit",
             LIMITS);
 
-    /** Keys that only Docker rejects. */
+    /** Keys that {@code docker stack} rejects but stackctl accepts, each with the suggested replacement. */
     private static final Map<String, String> DOCKER_REMEDIES =
             Map.of("extends", "define the service in full, or use a YAML anchor and `<<`", "mem_limit", LIMITS);
 

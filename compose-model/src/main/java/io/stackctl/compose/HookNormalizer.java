@@ -22,7 +22,7 @@ final class HookNormalizer {
 
     private HookNormalizer() {}
 
-    /** A hook that runs in the service's container. */
+    /** Normalizes a {@code post_start} or {@code pre_stop} hook, which runs in the service's container. */
     static Optional<Yaml> inContainer(Yaml value, Context context) {
         Optional<Yaml.Mapping> hook =
                 ValueReader.asMapping(value).map(mapping -> Normalizers.apply(mapping, IN_CONTAINER, context));
@@ -32,7 +32,7 @@ final class HookNormalizer {
         return hook.map(Yaml.class::cast);
     }
 
-    /** A hook that runs in a container of its own. */
+    /** Normalizes a {@code pre_start} hook, which runs in a separate container. */
     static Optional<Yaml> beforeStart(Yaml value, Context context) {
         Map<String, ValueNormalizer> keys = new HashMap<>(IN_CONTAINER);
         keys.put("image", Normalizers::text);
@@ -61,7 +61,8 @@ final class HookNormalizer {
     }
 
     /**
-     * A hook that names the service's image gets the same version of it as the service, even if that image is built.
+     * Binds the hooks under {@code key}. A hook's image is omitted if it equals the service's, so that the hook runs
+     * the same image version as the service, even if that image is built.
      */
     private static List<Hooks.Hook> bind(ValueReader service, String key) {
         return service.mappings(key).stream()

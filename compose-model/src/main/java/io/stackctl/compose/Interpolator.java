@@ -16,8 +16,8 @@ import java.util.function.Predicate;
 
 /**
  * Interpolates variables in all values of a file, including extension fields, but not in keys or {@code version}. An
- * interpolated value is converted to a number or boolean where the format requires one. Other values are left to the
- * schema, so {@code replicas: "3"} remains an error.
+ * interpolated value is converted to a number or boolean where the format requires one. Values without variables are
+ * not converted, so {@code replicas: "3"} remains an error.
  */
 final class Interpolator {
     private final Environment environment;

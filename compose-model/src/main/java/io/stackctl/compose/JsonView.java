@@ -11,7 +11,7 @@ import tools.jackson.databind.node.ObjectNode;
 final class JsonView {
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
 
-    /** A non-integer placeholder for dates. */
+    /** Stands in for a date during validation, so that the schema accepts it as a number but not as an integer. */
     private static final double DATE = 0.5;
 
     private final Reading reading;
@@ -49,8 +49,8 @@ final class JsonView {
     }
 
     /**
-     * Docker rejects a date where a string is required, but accepts it where a number is allowed and converts it to a
-     * string.
+     * Represents a date as a string, or as a number under the rules of {@code docker stack}, which rejects a date where
+     * a string is required, but accepts it where a number is allowed and converts it to a string.
      */
     private JsonNode date(String text) {
         return reading == Reading.PEER ? NODES.numberNode(DATE) : NODES.stringNode(text);

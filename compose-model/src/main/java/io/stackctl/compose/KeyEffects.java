@@ -132,7 +132,10 @@ final class KeyEffects {
         }
     }
 
-    /** The CLI strips " is honoured" from these notes to build its {@code ! now honoured} lines. */
+    /**
+     * Reports a key that {@code docker stack} ignores and stackctl applies. The message must end with " is honoured",
+     * because the CLI strips that suffix to build its {@code ! now honoured} lines.
+     */
     private void noteHonored(String service, ValueReader reader, Yaml.Entry entry) {
         String key = entry.key().name();
         if (reading == Reading.PEER) {
@@ -146,7 +149,10 @@ final class KeyEffects {
         }
     }
 
-    /** docker stack accepts any text here, so this is not an error. */
+    /**
+     * Warns about {@code dns} entries that are not IP addresses. They are not errors, because docker stack accepts any
+     * text.
+     */
     private void checkDns(ValueReader reader) {
         for (Located<String> server : reader.locatedTexts("dns")) {
             if (!Naming.isServer(server.value())) {
@@ -176,7 +182,10 @@ final class KeyEffects {
         });
     }
 
-    /** Docker restarts such tasks anyway and reports the key as ignored. */
+    /**
+     * Warns that {@code restart: no} has no effect: docker stack also restarts such tasks and reports the key as
+     * ignored.
+     */
     private void checkRestart(ValueReader reader) {
         boolean never = reader.text("restart").filter("no"::equals).isPresent();
         if (never && !reader.section("deploy").has("restart_policy")) {

@@ -21,7 +21,8 @@ public final class Limits {
     static final int MAX_WARNINGS_PER_VALUE = 20;
 
     /**
-     * The tree depth visible to the schema. It describes fewer than a dozen levels; deeper values are unconstrained.
+     * The maximum YAML nesting depth that schema validation examines. The schema describes fewer than a dozen levels;
+     * deeper values are unconstrained.
      */
     static final int MAX_SCHEMA_DEPTH = 32;
 

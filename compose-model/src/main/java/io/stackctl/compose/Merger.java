@@ -48,7 +48,10 @@ final class Merger {
         return merged; // the versions are equal, and top-level extension fields come from the first file
     }
 
-    /** Docker replaces the earlier object instead of merging. */
+    /**
+     * Merges a top-level section such as {@code networks}. Under the rules of {@code docker stack} ({@link
+     * Reading#PEER}), a later definition replaces the earlier one instead.
+     */
     private Yaml objects(String section, Yaml base, Yaml override) {
         if (reading == Reading.PEER) {
             return shallowMerge(base, override);
@@ -73,7 +76,7 @@ final class Merger {
         Yaml merge(String key, Yaml baseValue, Yaml overrideValue);
     }
 
-    /** Returns the union of both mappings in one pass. A shared key keeps its position in the first. */
+    /** Returns the union of both mappings in one pass. A shared key keeps its position in {@code base}. */
     private static Yaml.Mapping mergeByKey(Yaml.Mapping base, Yaml.Mapping override, ValueMerger valueMerger) {
         SequencedMap<String, Yaml.Entry> merged = new LinkedHashMap<>(base.entries());
         for (Yaml.Entry entry : override.entries().values()) {
@@ -90,8 +93,8 @@ final class Merger {
     }
 
     /**
-     * Merges a service over its base service. The rules are those for files, except that distinct list entries are
-     * kept.
+     * Merges a service over the service that it {@code extends}. The rules are the same as for merging files, except
+     * that list entries are deduplicated rather than merged by key.
      */
     Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping override) {
         Yaml.Mapping merged = mergeByKey(base, override, this::attribute);
@@ -111,7 +114,10 @@ final class Merger {
                 : merged;
     }
 
-    /** In Compose, {@code false}, zero and empty values override like any other. */
+    /**
+     * Copies the scalars of {@code override} into {@code merged}, because in docker compose even {@code false}, zero
+     * and empty values override earlier values.
+     */
     private static Yaml.Mapping withScalarsOf(Yaml.Mapping merged, Yaml.Mapping override, int depth) {
         return Trees.mapValues(merged, entry -> switch (override.get(entry.key().name())
                 .orElse(null)) {
@@ -125,7 +131,7 @@ final class Merger {
 
     private Yaml service(Yaml.Mapping base, Yaml.Mapping override) {
         if (reading == Reading.PROJECT) {
-            // Compose merges files and base services by the same rules.
+            // docker compose merges files by the same rules as `extends`.
             return extend(base, override);
         }
         Yaml.Mapping merged = mergeByKey(base, override, this::attribute);
@@ -184,7 +190,10 @@ final class Merger {
         return sameDriver ? deepMerge(base, override) : override;
     }
 
-    /** In a stack, a network's aliases are replaced. Compose combines them. */
+    /**
+     * Merges a service's {@code networks}. Later aliases replace earlier ones in a stack; in a project they are
+     * combined, as in docker compose.
+     */
     private Yaml attachments(Yaml.Mapping base, Yaml.Mapping override) {
         return mergeByKey(base, override, (_, baseValue, overrideValue) -> {
             if (baseValue instanceof Yaml.Mapping earlier && overrideValue instanceof Yaml.Mapping) {

@@ -75,7 +75,10 @@ final class MountNormalizer {
                 .orElse("write source:target:options");
     }
 
-    /** A project keeps {@code false}, because its default can be true. */
+    /**
+     * In a project, keeps an explicit {@code false} instead of omitting it, because {@code create_host_path} can
+     * default to true there.
+     */
     private static Optional<Yaml> createHostPath(Yaml value, Context context) {
         return context.reading() == Reading.PROJECT ? Optional.of(value) : Normalizers.flag(value, context);
     }
@@ -139,8 +142,8 @@ final class MountNormalizer {
         if (context.reading() != Reading.PROJECT) {
             return Optional.of(mount.with("source", Yaml.Scalar.text(resolved, span)));
         }
-        // Keep the original source: only the path as written shows whether it refers to the project's files or the
-        // node's.
+        // Keep the original source: only the path as written shows whether it refers to the project's files or to a
+        // path on the node.
         Yaml.Mapping bind = mount.with("source", new Yaml.Scalar(new ScalarValue.Text(resolved), span, source));
         return Optional.of(absolute ? bind : withCreateHostPath(bind));
     }

@@ -22,7 +22,10 @@ import java.util.function.Function;
 record NestedVariable(String name, String operator, String operand, int at, int operandAt, int end) {
     private static final String OPERATORS = "-?+";
 
-    /** Parses the variable at this index, or returns empty if it is not of this kind. */
+    /**
+     * Parses the variable at this index, or returns empty if it is malformed or is a form that {@code docker stack}
+     * supports.
+     */
     static Optional<NestedVariable> parseAt(String text, int at, Braces braces) {
         int operatorAt = VariableName.end(text, at + 2);
         boolean named = text.startsWith("{", at + 1) && operatorAt > at + 2;

@@ -27,7 +27,10 @@ final class NoBreakSpaces {
 
     private static final int MAX_ERRORS_EXAMINED = 100;
 
-    /** The parser notices a missing key separator only at the next key, which may follow comments or empty lines. */
+    /**
+     * How many lines before a syntax error are searched too. The parser notices a missing key separator only at the
+     * next key, which may follow comments or empty lines.
+     */
     private static final int LINES_BEFORE_SYNTAX_ERROR = 10;
 
     private NoBreakSpaces() {}

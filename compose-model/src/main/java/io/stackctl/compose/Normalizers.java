@@ -257,7 +257,10 @@ final class Normalizers {
         return number;
     }
 
-    /** Rejects a date, which the schema accepts as a number wherever Docker's schema does. */
+    /**
+     * Reports an error and returns true if the value is a date. The schema does not catch this, because like Docker's
+     * it accepts a date as a number.
+     */
     private static boolean isDate(Yaml value, Context context) {
         boolean date = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Timestamp;
         if (date) {

@@ -12,8 +12,9 @@ import java.util.stream.Stream;
 
 /**
  * Merges a top-level network, volume, secret or config over an earlier definition, key by key, so that a later file can
- * change just the name. The later file wins conflicts: an external object has no creation settings, driver options
- * belong to one driver, and content has one source.
+ * change just the name. If the definitions conflict, the later file wins: making an object external drops the earlier
+ * settings for creating it, a new driver drops the earlier driver options, and a new content source replaces the
+ * earlier one.
  */
 final class ObjectMerger {
     /** Where the content of a secret or config comes from. */
@@ -94,7 +95,10 @@ final class ObjectMerger {
         return (Yaml.Mapping) Merger.deepMerge(prunedBase, override);
     }
 
-    /** Address pools are replaced rather than appended, so a new subnet supersedes the old one. */
+    /**
+     * Merges a network or volume, and drops the earlier driver options if the driver changes. Address pools are
+     * replaced rather than appended, so a new subnet supersedes the old one.
+     */
     private static Yaml.Mapping withOneDriver(Yaml.Mapping base, Yaml.Mapping override) {
         Optional<String> driver = ValueReader.of(override).text("driver");
         boolean driverChanged =

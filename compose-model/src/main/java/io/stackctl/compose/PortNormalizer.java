@@ -78,7 +78,8 @@ final class PortNormalizer {
             return Normalizers.nonZeroNumber(value, context);
         }
         if (context.reading() == Reading.PROJECT && text.matches("([0-9]{1,5}-[0-9]{1,5})?")) {
-            // Compose publishes any one free port of a range, or any port at all for an empty string.
+            // Compose publishes any one free port of a range, so use the first. An empty string means any port, so let
+            // the cluster assign one.
             return Optional.of(text.split("-", -1)[0])
                     .filter(first -> !first.isEmpty())
                     .map(first -> Yaml.Scalar.number(Integer.parseInt(first), value.span()));

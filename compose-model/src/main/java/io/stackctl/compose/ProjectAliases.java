@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Turns the other names under which Compose makes a service reachable into network aliases. */
+/**
+ * Turns {@code container_name} and {@code links}, under which docker compose also makes a service reachable, into
+ * network aliases. Also replaces dots in service names, and keeps the original name as an alias.
+ */
 final class ProjectAliases {
     private final Yaml.Mapping services;
     private final Context context;
@@ -64,7 +67,8 @@ final class ProjectAliases {
             if (alias.equals(target) || !networks(target).contains(network)) {
                 continue;
             }
-            // A link is private to one container, but an alias is seen by the whole network.
+            // A link is private to one container, but an alias is seen by the whole network, so the alias must not
+            // already refer to another service there.
             String owner = networks(alias).contains(network)
                     ? alias
                     : linkTargets.computeIfAbsent(List.of(network, alias), _ -> target);
@@ -88,7 +92,10 @@ final class ProjectAliases {
         }
     }
 
-    /** Empty for a service with {@code network_mode}, and for a name that is not a service. */
+    /**
+     * Returns the service's networks; empty for a service with {@code network_mode}, and for a name that is not a
+     * service.
+     */
     private Set<String> networks(String name) {
         Yaml.Mapping service = Trees.child(services, name);
         if (services.get(name).isEmpty() || service.get("network_mode").isPresent()) {
@@ -123,7 +130,7 @@ final class ProjectAliases {
         return result;
     }
 
-    /** Gives services, and the references to them, names that a cluster accepts. */
+    /** Replaces the dots in service names and in {@code depends_on}, because the cluster does not accept them. */
     private Yaml.Mapping renameServices(Yaml.Mapping all) {
         if (all.entries().keySet().stream().allMatch(name -> clusterName(name).equals(name))) {
             return all;

@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Gives one service the defaults of Compose, and translates its keys that a stack expresses differently. */
+/**
+ * Applies the defaults of docker compose to one service, and translates the keys that a stack expresses differently.
+ */
 final class ProjectDefaults {
     /** The kernel's default CPU period in microseconds. */
     private static final String CPU_PERIOD = "100000";
@@ -26,8 +28,8 @@ final class ProjectDefaults {
     }
 
     /**
-     * Compose does not restart a container unless the file sets a restart policy. Jobs and schedules keep their own
-     * defaults.
+     * Defaults the restart condition to {@code none}, because Compose does not restart a container unless the file sets
+     * a restart policy. Jobs and scheduled services keep their own defaults.
      */
     private static Yaml.Mapping restart(Yaml.Key name, Yaml.Mapping service) {
         ValueReader reader = ValueReader.of(service);
@@ -91,13 +93,19 @@ final class ProjectDefaults {
         return ValueReader.of(check).flag("disable") ? service.with("healthcheck", check.without("test")) : service;
     }
 
-    /** The engine's default bridge reaches no other node, so the stack's default network takes its place. */
+    /**
+     * Drops a {@code network_mode} of {@code bridge} or {@code default}, so that the service uses the stack's default
+     * network: the engine's default bridge does not reach other nodes.
+     */
     private static Yaml.Mapping networkMode(Yaml.Mapping service) {
         String mode = ValueReader.of(service).text("network_mode").orElse("");
         return mode.equals("bridge") || mode.equals("default") ? service.without("network_mode") : service;
     }
 
-    /** Every deploy builds images and checks the registry, which satisfies these policies. */
+    /**
+     * Drops a {@code pull_policy} that asks for a build or a periodic pull, because every deploy already builds images
+     * and checks the registry.
+     */
     private static Yaml.Mapping pullPolicy(Yaml.Mapping service) {
         String policy = ValueReader.of(service).text("pull_policy").orElse("");
         return policy.matches("build|refresh|daily|weekly|every_.*") ? service.without("pull_policy") : service;

@@ -57,8 +57,9 @@ public final class ProjectFiles {
     }
 
     /**
-     * Returns the project's name: {@code COMPOSE_PROJECT_NAME}, the last one in the files, or else the name of their
-     * directory. Errors elsewhere in the files, such as a missing variable, do not matter.
+     * Returns the project's name: {@code COMPOSE_PROJECT_NAME}, or else the last top-level {@code name} in the files,
+     * or else the name of the first file's directory. Errors elsewhere in the files, such as a missing variable, do not
+     * matter.
      *
      * @param names the compose files, at least one
      * @return empty if a file or the name in it cannot be read, or if the name has no usable character

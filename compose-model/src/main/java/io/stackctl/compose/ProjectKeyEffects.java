@@ -12,11 +12,11 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reports what a cluster cannot do for a Compose project. A key is refused if the service would not work without it, and
- * gets a warning if it only tunes the service.
+ * Reports the keys of a Compose project that a cluster does not support. A key is an error if the service would not
+ * work without it, and a warning if it only tunes the service.
  */
 final class ProjectKeyEffects {
-    /** Keys that a project applies, or that change nothing about a running service. */
+    /** Keys that are not reported, because a project supports them or they do not affect a running service. */
     private static final Set<String> SILENT =
             Set.of("attach", "build", "develop", "expose", "gpus", "post_start", "pre_stop", "pull_refresh_after");
 
@@ -42,7 +42,10 @@ final class ProjectKeyEffects {
                 .forEach(service -> HookNormalizer.image(service).ifPresent(builtImages::add));
     }
 
-    /** Reports one key of a service. Returns false if the key has the same effect as in a stack. */
+    /**
+     * Reports one key of a service. Returns false if the key has the same effect as in a stack, so that {@link
+     * KeyEffects} must report it instead.
+     */
     boolean report(ValueReader service, Yaml.Entry entry) {
         String key = entry.key().name();
         Span span = entry.key().span();

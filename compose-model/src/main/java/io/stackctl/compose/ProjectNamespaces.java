@@ -9,12 +9,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Replaces {@code network_mode}, {@code pid} and {@code ipc} that name another service with the labels that a node acts on. */
+/**
+ * Replaces {@code network_mode}, {@code pid} and {@code ipc} values that name another service with container labels,
+ * which tell the node to join that service's Linux namespace.
+ */
 final class ProjectNamespaces {
     private static final String SERVICE = "service:";
     private static final String CONTAINER = "container:";
 
-    /** The engine rejects these for a container that has no network namespace of its own. */
+    /** The engine rejects these keys for a container that has no network namespace of its own. */
     private static final List<String> NETWORK_KEYS = List.of("networks", "ports", "hostname", "dns", "extra_hosts");
 
     private record Join(String service, Kind kind, String owner, Span span) {}
@@ -116,7 +119,10 @@ final class ProjectNamespaces {
         };
     }
 
-    /** The engine lets other containers join only an IPC namespace that is shareable. */
+    /**
+     * Sets {@code ipc: shareable} on a service whose IPC namespace another service joins, because the engine requires
+     * it.
+     */
     private Yaml.Mapping rewriteOwner(String name, Yaml.Mapping service) {
         Optional<Join> join = joins.stream()
                 .filter(other -> other.kind() == Kind.IPC && other.owner().equals(name))

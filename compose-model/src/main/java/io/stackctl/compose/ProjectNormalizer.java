@@ -15,7 +15,7 @@ import tools.jackson.databind.json.JsonMapper;
 final class ProjectNormalizer {
     private static final Map<String, ValueNormalizer> KEYS = Map.ofEntries(
             entry("command", (value, context) -> commandOrElse(value, context, List.of())),
-            // One empty argument is how the engine is told to drop the image's entrypoint.
+            // An empty entrypoint becomes [""], which tells the engine to clear the image's entrypoint.
             entry(
                     "entrypoint",
                     (value, context) -> commandOrElse(value, context, List.of(Yaml.Scalar.text("", value.span())))),
@@ -52,8 +52,8 @@ final class ProjectNormalizer {
     }
 
     /**
-     * The files are read after merging, so each path is resolved now, against the directory of the compose file that
-     * declares it.
+     * Makes {@code env_file} paths absolute. The env files are read only after merging, so each path is resolved now,
+     * against the directory of the compose file that declares it.
      */
     private static Optional<Yaml> envFiles(Yaml value, Context context) {
         ValueNormalizer file = (item, _) -> {
@@ -71,7 +71,10 @@ final class ProjectNormalizer {
         return Normalizers.scalarText(value).map(path -> Yaml.Scalar.text(context.absoluteWithHome(path), value.span()));
     }
 
-    /** The engine takes the content of a seccomp profile, so the file is read here, on the CLI's host. */
+    /**
+     * The engine expects the content of a seccomp profile rather than its path, so the file is read here, on the CLI's
+     * host.
+     */
     private static Optional<Yaml> securityOption(Yaml value, Context context) {
         String[] parts = Normalizers.textOrEmpty(value).split("[:=]", 2);
         if (parts.length < 2

@@ -7,7 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Gives the top-level volumes, secrets and configs of a project the meaning that they have in Compose. */
+/** Rewrites a project's top-level volumes, secrets and configs so that they behave as in docker compose. */
 final class ProjectObjects {
     private ProjectObjects() {}
 
@@ -22,7 +22,7 @@ final class ProjectObjects {
                                 volume -> volume((Yaml.Mapping) volume.value(), context)));
     }
 
-    /** Compose ignores objects that no active service uses, so their files need not exist. */
+    /** Removes the objects that no active service uses. Compose ignores them, so their files need not exist. */
     private static Yaml.Mapping withoutUnused(Yaml.Mapping file, String section) {
         Set<String> used = new HashSet<>();
         ValueReader services = ValueReader.of(file).section("services");

@@ -21,7 +21,10 @@ final class ProjectTranslator {
         return ProjectObjects.apply(result, context);
     }
 
-    /** Reads {@code env_file} and {@code label_file}. Explicit values win over those of any file. */
+    /**
+     * Reads {@code env_file} and {@code label_file}. Values under {@code environment} and {@code labels} override the
+     * values from these files.
+     */
     static Yaml.Mapping readFiles(Yaml.Mapping file, Context context) {
         return Trees.mapServices(
                 file,

@@ -4,10 +4,13 @@ package io.stackctl.compose;
 public enum Reading {
     /** stackctl's rules: report errors that the cluster would reject, and apply keys that Docker drops. */
     OURS,
-    /** The rules of {@code docker stack}: values that it sends to the manager unchecked are not checked. */
+    /**
+     * The rules of Docker's own {@code docker stack} command. Values that it passes to the manager without validation
+     * are not validated here either.
+     */
     PEER,
 
-    /** stackctl's rules, but with the meaning of {@code docker compose} where it differs from {@code docker stack}. */
+    /** stackctl's rules, but following {@code docker compose} where its behavior differs from {@code docker stack}. */
     PROJECT,
 
     /** Like {@link #OURS}, but builds the images of services that have a {@code build} key. */

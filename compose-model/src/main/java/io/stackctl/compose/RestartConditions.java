@@ -3,7 +3,10 @@ package io.stackctl.compose;
 import io.stackctl.compose.model.Located;
 import java.util.Locale;
 
-/** Compose also accepts the values of {@code restart} in {@code deploy.restart_policy.condition}. */
+/**
+ * Translates {@code restart} values, such as {@code always}, which Compose also accepts in {@code
+ * deploy.restart_policy.condition}.
+ */
 public final class RestartConditions {
     private RestartConditions() {}
 

@@ -15,7 +15,7 @@ final class SchemaTypes {
 
     private SchemaTypes() {}
 
-    /** Empty where the schema does not know the path or allows any type. */
+    /** Returns the allowed types; empty if the schema does not describe the path or allows any type. */
     static List<String> allowedAt(YamlPath path) {
         if (path.length() > Limits.MAX_SCHEMA_DEPTH) {
             return List.of();

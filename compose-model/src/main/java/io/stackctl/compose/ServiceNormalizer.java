@@ -301,7 +301,10 @@ final class ServiceNormalizer {
         return limits.isEmpty() ? Optional.empty() : Optional.of(Yaml.Mapping.of(limits, value.span()));
     }
 
-    /** Parses a single value for both the soft and hard limits. Docker rejects {@code 1e3} here. */
+    /**
+     * Parses a single value for both the soft and hard limits. Under the rules of {@code docker stack}, a
+     * floating-point value such as {@code 1e3} is rejected.
+     */
     private static Optional<Yaml> ulimit(Yaml value, Context context) {
         boolean real = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Real;
         return real && context.reading() == Reading.PEER

@@ -27,9 +27,10 @@ final class Template {
     /**
      * The interpolated string.
      *
-     * @param uses the references that need a warning: quirks, and unset variables (once each)
-     * @param dropped the indexes of stray dollar signs that precede a variable. Docker drops them silently, and files
-     *     that Docker deploys must deploy here too.
+     * @param uses the references that need a warning: those with a {@link SuspiciousForm}, and the first reference to
+     *     each unset variable
+     * @param dropped the indexes of stray dollar signs that precede a variable. They are dropped rather than rejected,
+     *     because Docker drops them silently, and files that Docker deploys must deploy here too.
      */
     record Interpolated(String text, List<Use> uses, List<Integer> dropped) implements Result {}
 
@@ -202,7 +203,7 @@ final class Template {
 
     /**
      * A variable reference as written: {@code NAME}, or {@code NAME} with an operator and the text up to the next
-     * brace.
+     * closing brace.
      *
      * @param plain whether there is no operator
      * @param end the index after the reference

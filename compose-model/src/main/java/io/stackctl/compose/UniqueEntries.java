@@ -62,7 +62,10 @@ final class UniqueEntries {
         return use.text("target").or(() -> use.text("source")).orElse("");
     }
 
-    /** A port without an address is published on IPv4 and IPv6, so one entry stands for both wildcard addresses. */
+    /**
+     * Returns the key by which duplicate ports are found. {@code 0.0.0.0} and {@code ::} count as no address, because a
+     * port without an address is published on both.
+     */
     private static Object port(ValueReader port) {
         return List.of(
                 port.text(PortNormalizer.ADDRESS).filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),

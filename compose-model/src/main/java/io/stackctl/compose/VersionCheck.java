@@ -12,7 +12,8 @@ final class VersionCheck {
 
     static void compare(
             ComposeReader.VersionedFile first, ComposeReader.VersionedFile other, Diagnostics.Collector diagnostics) {
-        // docker stack refuses a 2.x file anyway, and Compose ignores the version.
+        // Skip the check if either file has version 2.x: docker stack rejects such a file anyway, and Compose ignores
+        // the version.
         boolean ignored = ComposeReader.isVersionTwo(first.root()) || ComposeReader.isVersionTwo(other.root());
         if (!ignored && !first.version().equals(other.version())) {
             String message = "the files have different versions: " + first.version() + " and " + other.version();

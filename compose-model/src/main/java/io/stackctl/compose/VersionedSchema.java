@@ -26,8 +26,8 @@ import tools.jackson.databind.node.ObjectNode;
 /**
  * The schema for one version of the compose format, derived from the single bundled schema by removing newer keys.
  *
- * <p>The dialect contains only the keywords that the schema uses,
- * because building the validator is slow.
+ * <p>The validator's JSON Schema dialect contains only the keywords that the schema uses, because building the
+ * validator is slow.
  */
 final class VersionedSchema {
     static final String RESOURCE = "/io/stackctl/schemas/compose/compose-v3.json";
@@ -64,7 +64,9 @@ final class VersionedSchema {
         return Bundled.SCHEMA;
     }
 
-    /** Returns the schema for a version. Schemas are built lazily and cached, one for each version and reading. */
+    /**
+     * Returns the schema for a version. Schemas are built lazily and cached, one for each version and {@link Reading}.
+     */
     static VersionedSchema of(ComposeVersion version, Reading reading) {
         return CACHE.computeIfAbsent(new Key(version, reading), VersionedSchema::create);
     }

@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Replaces {@code volumes_from} with the other service's mounts. Its anonymous volumes become named volumes, because
- * only a name can be shared between tasks.
+ * Replaces {@code volumes_from} with the other service's mounts. That service's anonymous volumes become named volumes,
+ * because tasks can share only named volumes.
  */
 final class VolumesFrom {
     private static final String KEY = "volumes_from";
@@ -129,7 +129,8 @@ final class VolumesFrom {
         if (reader.has("source") || !reader.text("type").equals(Optional.of("volume"))) {
             return mount;
         }
-        // String.hashCode is specified, so the name, and with it the data, is the same in every version.
+        // The Java specification fixes String.hashCode, so every version derives the same volume name and finds the
+        // same data.
         String name = service + "-" + HexFormat.of().toHexDigits(target(mount).hashCode());
         newVolumes.add(new Yaml.Entry(new Yaml.Key(name, mount.span()), Trees.empty(mount.span())));
         return mount.with("source", Yaml.Scalar.text(name, mount.span()));

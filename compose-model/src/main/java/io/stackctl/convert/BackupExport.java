@@ -14,7 +14,10 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
-/** Exports volumes' backup labels as {@code x-backup}. A label contains the volume's full name, so it would have no effect in another stack. */
+/**
+ * Exports the service labels that hold volume backup policies as {@code x-backup} on the volumes. Such a label contains
+ * the volume's stack-prefixed name, so exported as a label it would have no effect in another stack.
+ */
 final class BackupExport {
     private BackupExport() {}
 
@@ -50,7 +53,7 @@ final class BackupExport {
         }
     }
 
-    /** Empty unless {@code x-backup} produces exactly this label. */
+    /** Returns the {@code x-backup} value that produces exactly this label value, or empty if there is none. */
     private static Optional<JsonNode> extension(String label) {
         if (label.equals(BackupPolicy.OFF)) {
             return Optional.of(JsonNodeFactory.instance.booleanNode(false));

@@ -143,7 +143,7 @@ final class ContainerConverter {
                 security.readOnly(),
                 security.privileged(),
                 security.securityOptions().stream().distinct().toList(),
-                Optional.empty(), // Set later, with each NumberOption.
+                Optional.empty(), // oom_score_adj is a NumberOption, which convert() sets later.
                 security.isolation());
     }
 

@@ -57,7 +57,7 @@ final class ContainerExport {
         }
     }
 
-    /** Writes every key, and warns about the keys that {@code docker stack} rejects. */
+    /** Writes all host access keys, and warns about those that {@code docker stack} rejects. */
     private void access() {
         var access = spec.access();
         JsonFields.texts(
@@ -160,8 +160,8 @@ final class ContainerExport {
     }
 
     /**
-     * A tmpfs mount with a mode needs the short {@code tmpfs} key, whose mounts come last. Later tmpfs mounts use it
-     * too, to keep their order.
+     * Writes the mounts. A tmpfs mount with a mode must go under the service's {@code tmpfs} key, whose mounts are
+     * ordered after those under {@code volumes}. All later tmpfs mounts go there too, to keep their order.
      */
     private void mounts() {
         boolean useShortSyntax = false;

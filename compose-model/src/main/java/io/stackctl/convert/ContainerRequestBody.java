@@ -37,7 +37,10 @@ final class ContainerRequestBody {
                 .ifPresent(credentialSpec -> credentials(body, credentialSpec, configNames));
     }
 
-    /** Mounts from the short {@code tmpfs} key, which Docker does not send, follow those from {@code volumes}. */
+    /**
+     * Adjusts {@code Mounts}. The mounts from {@code volumes} come first. The rest come from the service's {@code
+     * tmpfs} key, and are removed for {@link Reading#PEER} because {@code docker stack} does not send them.
+     */
     private static void mounts(ObjectNode body, Service declared, Reading reading) {
         ArrayNode mounts = body.withArrayProperty("Mounts");
         for (int i = mounts.size() - 1; i >= 0; i--) {
@@ -62,7 +65,10 @@ final class ContainerRequestBody {
         JsonFields.keepIf(body, "Mounts", !mounts.isEmpty());
     }
 
-    /** Reads from the file because the spec has no credential spec: Windows nodes are not supported. */
+    /**
+     * Adds {@code credential_spec} from the compose file. The container spec does not store it, because Windows nodes
+     * are not supported.
+     */
     private static void credentials(
             ObjectNode body, Security.CredentialSpec credentialSpec, UnaryOperator<String> configNames) {
         ObjectNode credentials = body.withObjectProperty("Privileges").putObject("CredentialSpec");
@@ -70,7 +76,7 @@ final class ContainerRequestBody {
         credentialSpec.registry().ifPresent(registry -> credentials.put("Registry", registry));
         credentialSpec.config().map(config -> configNames.apply(config.value())).ifPresent(name -> {
             credentials.put("Config", ServiceRequest.CONFIG_ID + name);
-            // The config is referenced without a file, in name order.
+            // Also add a reference to the config, without a target file, keeping the list sorted by name.
             ArrayNode configs = body.withArrayProperty("Configs");
             long insertAt = configs.valueStream()
                     .filter(config -> config.path("ConfigName").asString("").compareTo(name) <= 0)

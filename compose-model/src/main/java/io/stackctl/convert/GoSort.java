@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * Sorts as Docker's unstable sort does, so that equal elements come out in its order: pattern-defeating quicksort
- * with the constants of Go's {@code sort.Slice}. Up to twelve elements it is stable.
+ * Reproduces Go's unstable {@code sort.Slice} (pattern-defeating quicksort, with the same constants), so that equal
+ * elements end up in the same order as in Docker. It is stable for up to twelve elements.
  */
 final class GoSort<T> {
     private static final int MAX_INSERTION_LENGTH = 12;

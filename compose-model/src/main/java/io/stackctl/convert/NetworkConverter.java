@@ -97,7 +97,7 @@ final class NetworkConverter {
         return attachments;
     }
 
-    /** Predefined networks do not support aliases. */
+    /** Adds the service's name to the declared aliases, except on predefined networks, which do not support aliases. */
     private static List<String> aliases(String network, List<String> declared, Service service) {
         List<String> aliases = new ArrayList<>(declared);
         if (!PREDEFINED.contains(network)) {
@@ -106,7 +106,10 @@ final class NetworkConverter {
         return aliases;
     }
 
-    /** Returns the {@code network_mode} that replaces the stack's networks. Docker ignores this key. */
+    /**
+     * Returns the {@code network_mode} that replaces the stack's networks. Empty for {@link Reading#PEER}, because
+     * {@code docker stack} ignores this key.
+     */
     private Optional<String> mode(Service service) {
         return reading != Reading.PEER ? service.access().networkMode() : Optional.empty();
     }

@@ -76,7 +76,10 @@ final class ServiceConverter {
                 SubmittedForm.NONE);
     }
 
-    /** Docker starts all services at once. */
+    /**
+     * Converts {@code depends_on}. Empty for {@link Reading#PEER}, because {@code docker stack} starts all services at
+     * once.
+     */
     private Optional<Dependencies> dependencies(Service service) {
         if (reading == Reading.PEER || service.dependsOn().isEmpty()) {
             return Optional.empty();
@@ -181,7 +184,7 @@ final class ServiceConverter {
                 lease(pace.lease()));
     }
 
-    /** Invalid schedules have already been rejected. */
+    /** Converts the schedule without validating it, because the loader has already rejected invalid schedules. */
     private static Optional<Schedule> schedule(io.stackctl.compose.model.Schedule declared) {
         return Optional.of(new Schedule(
                 declared.cron().value().strip(),

@@ -49,7 +49,10 @@ final class ServiceExport {
         warnings.add("service " + key + ": " + text);
     }
 
-    /** A service without {@code networks} joins the stack's default network. */
+    /**
+     * Omits {@code networks} if the service uses only the stack's default network, which it joins when the key is
+     * absent.
+     */
     private void networks() {
         if (spec.networks().isEmpty()) {
             warn("it has no network, but the exported file attaches it to `default`");
@@ -142,7 +145,7 @@ final class ServiceExport {
         }
     }
 
-    /** Uses the list form where possible, because {@code docker stack} accepts no other. */
+    /** Uses the list form where possible, because {@code docker stack} rejects the mapping form. */
     private void dependencies(Dependencies dependencies) {
         if (dependencies.on().values().stream().allMatch(condition -> condition == Condition.STARTED)) {
             JsonFields.texts(body, "depends_on", List.copyOf(dependencies.on().keySet()));

@@ -28,8 +28,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
 /**
- * Builds the request that creates one service: the JSON of its spec, without the defaults that the file does not specify
- * and with the file's spelling.
+ * Builds the request that creates one service: the JSON of its spec, without the defaults that the compose file does
+ * not specify, and with values spelled as in that file.
  */
 final class ServiceRequest {
     static final String CONFIG_ID = "config-id-";
@@ -118,7 +118,7 @@ final class ServiceRequest {
         });
     }
 
-    /** {@code restart: no} sends nothing, so the manager's default applies. */
+    /** Adds {@code RestartPolicy}. For {@code restart: no} the request has none, so the manager's default applies. */
     private void restart(ObjectNode task) {
         Restart restart = spec.restart();
         if (deploy.restartPolicy().isPresent()) {
@@ -160,7 +160,7 @@ final class ServiceRequest {
         declared.monitor()
                 .ifPresent(monitor ->
                         JsonFields.number(body, "Monitor", monitor.value().toNanos()));
-        // The API uses single precision; a float prints 0.1 as 0.1.
+        // The API field has single precision. Write it as a float, so that 0.1 is printed without rounding noise.
         body.put(
                 "MaxFailureRatio",
                 declared.maxFailureRatio()

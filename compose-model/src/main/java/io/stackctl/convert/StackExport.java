@@ -32,7 +32,7 @@ import tools.jackson.dataformat.yaml.YAMLWriteFeature;
  * produce warnings.
  */
 public final class StackExport {
-    /** The latest version that Docker supports. It contains every exported key that does not produce a warning. */
+    /** The latest version that Docker supports. Any exported key that this version lacks produces a warning. */
     private static final String VERSION = "3.13";
 
     /** The YAML text and the warnings, one line each. */
@@ -74,7 +74,8 @@ public final class StackExport {
             if (awaited.contains(name)
                     && !service.mode().job()
                     && service.restart().equals(Defaults.RESTART)) {
-                // If omitted, the condition of an awaited service would default to on-failure.
+                // Write the condition explicitly: for a service that others wait for with
+                // service_completed_successfully, it would default to on-failure.
                 body.withObjectProperty("deploy").putObject("restart_policy").put("condition", "any");
             }
             services.set(name, body);

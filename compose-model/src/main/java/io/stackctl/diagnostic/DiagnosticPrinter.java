@@ -85,7 +85,7 @@ public final class DiagnosticPrinter {
         return out.toString();
     }
 
-    /** {@code file:line:column: error[code]: message}, for tools that want one line. */
+    /** Formats a diagnostic on one line, for tools: {@code file:line:column: error[code]: message}. */
     public String printLine(Diagnostic diagnostic) {
         String location =
                 diagnostic.span().map(span -> Snippet.clean(span + ": ")).orElse("");

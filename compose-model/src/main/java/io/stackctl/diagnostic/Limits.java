@@ -8,7 +8,10 @@ public final class Limits {
     /** The maximum length of a word that gets a suggestion. */
     static final int MAX_SUGGESTION_LENGTH = 100;
 
-    /** The maximum number of candidates compared with an unknown word; a file may have thousands of both. */
+    /**
+     * The maximum number of candidates compared with an unknown word; a file may have thousands of unknown words and of
+     * candidates.
+     */
     static final int MAX_SUGGESTION_CANDIDATES = 250;
 
     private Limits() {}

@@ -28,7 +28,7 @@ public final class Suggestion {
                 .map(Scored::word);
     }
 
-    /** {@code did you mean `x`?}, if there is a near candidate. */
+    /** Returns the hint {@code did you mean `x`?} if a candidate is similar enough. */
     public static Optional<String> didYouMean(String word, Collection<String> candidates) {
         return nearest(word, candidates).map(match -> "did you mean `" + match + "`?");
     }

@@ -2,7 +2,10 @@ package io.stackctl.yaml;
 
 import java.math.BigDecimal;
 
-/** Prints floating point numbers as Go's {@code %v} does, because labels and variables carry that text. */
+/**
+ * Prints floating point numbers as Go's {@code %v} does, so that a number used as a label or environment value gets the
+ * same text as in Docker.
+ */
 final class GoNumbers {
     /** The exponent at which Go switches to scientific notation: {@code 1e+06}. */
     private static final int SCIENTIFIC_THRESHOLD = 6;

@@ -2,13 +2,13 @@ package io.stackctl.yaml;
 
 /** Resource limits for parsing one YAML file. */
 final class Limits {
-    /** Levels of nesting, as go-yaml allows. */
+    /** The maximum nesting depth, the same as go-yaml's. */
     static final int MAX_DEPTH = 10_000;
 
     /** The maximum number of code points per file. It is generous because Docker accepts 8 MB scalars. */
     static final int MAX_CODE_POINTS = 64 << 20;
 
-    /** The parser's buffer size in characters. Each refill copies the unread rest, so fewer refills are cheaper. */
+    /** The parser's buffer size in characters. It is large because each refill copies the buffer's unread part. */
     static final int BUFFER_SIZE = 4 << 20;
 
     /** The maximum number of keys and values per file, counting aliased nodes once. Such a tree fits in 512 MB. */
@@ -17,7 +17,7 @@ final class Limits {
     /** The number of aliased nodes that is always allowed. */
     static final long FREE_ALIASED_NODES = 100;
 
-    /** Documents smaller than this may consist of aliases alone. */
+    /** Documents with at most this many nodes are exempt from the limit on aliased nodes. */
     static final long FREE_NODES = 1_000;
 
     private static final long SMALL_DOCUMENT = 400_000;

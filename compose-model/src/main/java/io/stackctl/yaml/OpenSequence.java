@@ -46,7 +46,10 @@ final class OpenSequence implements OpenCollection {
         }
     }
 
-    /** YAML 1.2 allows this but go-yaml does not. It is rejected so that files stay portable to Docker. */
+    /**
+     * Returns whether a tab follows the item's dash. YAML 1.2 allows that but go-yaml does not, so it is rejected to
+     * keep files portable to Docker.
+     */
     private static boolean tabAfterDash(Span item) {
         String line = item.source().line(item.line());
         int end = item.source().index(item.line(), item.column());

@@ -43,7 +43,7 @@ public sealed interface ScalarValue {
 
     /** An unquoted date or time, printed in Go's format. */
     record Timestamp(String printed) implements ScalarValue {
-        /** As YAML writes it: {@code 2020-01-01T00:00:00Z}. */
+        /** Returns the timestamp in YAML syntax, such as {@code 2020-01-01T00:00:00Z}. */
         public String yaml() {
             String[] parts = printed.split(" ", -1);
             String zone = parts[2].equals("+0000") ? "Z" : parts[2].substring(0, 3) + ":" + parts[2].substring(3);

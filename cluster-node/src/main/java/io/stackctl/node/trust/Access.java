@@ -9,13 +9,13 @@ public enum Access {
     /** Any holder of a node certificate. A worker has no cluster state to check it against, so the service must authorize the node. */
     NODE_CERTIFICATE,
     /**
-     * A node that is a manager in both its certificate and the state, or an operator whose client certificate is in the
-     * state. The client's role then decides which calls it may make.
+     * A node that is a manager in both its certificate and the cluster state, or an operator whose client certificate
+     * is in the state. The client's role then decides which calls it may make.
      */
     OPERATOR,
     /**
-     * A node with a manager certificate, unless the state gives it another role. Used for services that replicate the
-     * state, because a new manager's state is empty and an outdated manager may not know newer peers.
+     * A node with a manager certificate, unless the cluster state gives it another role. Used for services that
+     * replicate the state, because a new manager's state is empty and an outdated manager may not know newer peers.
      */
     PEER
 }

@@ -59,8 +59,8 @@ final class Admission {
         if (!clock.instant().isBefore(expires)) {
             throw refused(Status.UNAUTHENTICATED, "the certificate of " + describe(holder) + " expired at " + expires);
         }
-        // Register first, so that a node that is removed concurrently is either rejected here or has its connection
-        // closed.
+        // Register the connection before authorizing the caller, so that a node that is removed concurrently is either
+        // rejected here or has its connection closed.
         address.ifPresent(from -> connections.recordOwner(from, holder, expires));
         var caller = caller(holder, certificate.get(), address);
         if (caller instanceof Caller.Client client) {
@@ -156,7 +156,10 @@ final class Admission {
         return new Caller.Member(subject.node(), Node.Role.MANAGER, host);
     }
 
-    /** Logs a refused client. Nodes are left out, because they retry continuously and log the reason themselves. */
+    /**
+     * Logs a refused client. Refused nodes are not logged, because they retry continuously and log the reason
+     * themselves.
+     */
     static void logRefusal(Optional<X509Certificate> certificate, String action, StatusException refusal) {
         try {
             if (certificate.isPresent() && CertificateHolder.of(certificate.get()) instanceof Operator operator) {

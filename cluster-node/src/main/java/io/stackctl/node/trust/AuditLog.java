@@ -24,7 +24,9 @@ public final class AuditLog {
         LOG.info("{} was refused: {}: {}", sanitize(caller), sanitize(action), sanitize(reason));
     }
 
-    /** The text contains names that a client chose, which must not be able to forge an entry. */
+    /**
+     * Truncates the text and replaces control characters, so that a name that a client chose cannot forge a log entry.
+     */
     private static String sanitize(String text) {
         return CONTROL.matcher(text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text)
                 .replaceAll(" ");

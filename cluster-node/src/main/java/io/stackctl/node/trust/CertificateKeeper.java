@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/* The lock guards the desired role and issuer. Only the keeper's thread replaces the certificate. */
+/* The lock guards the desired role and issuer. Only the renewal thread replaces the certificate. */
 /**
  * Renews a node's certificate before it expires, and immediately when its role changes. Also installs new root
  * certificates. Everything is saved to disk before it is used.

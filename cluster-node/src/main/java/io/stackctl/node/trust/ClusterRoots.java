@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The trust manager for one cluster's nodes and clients. Besides a chain to a root, it requires that the certificate
- * names this cluster, because one root may serve several, and that a server is a manager.
+ * names this cluster, because one root may serve several clusters, and that a server is a manager.
  */
 final class ClusterRoots extends X509ExtendedTrustManager {
     private final ClusterId cluster;

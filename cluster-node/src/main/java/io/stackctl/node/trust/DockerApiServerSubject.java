@@ -11,7 +11,8 @@ import java.util.Optional;
 
 /**
  * The subject of a manager's Docker API server certificate. Docker clients verify the name that they dialed, which node
- * certificates do not contain. This certificate is only for serving and grants no access to any node.
+ * certificates do not contain. This certificate is valid only for TLS server authentication and grants no access to any
+ * node.
  *
  * @param names the host's names and addresses
  */

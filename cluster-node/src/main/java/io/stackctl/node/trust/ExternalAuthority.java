@@ -84,8 +84,8 @@ public final class ExternalAuthority implements Issuer {
     }
 
     /**
-     * Rejects an external CA whose {@code cacert=} option ({@code root}) differs from the root that it would sign for.
-     * Both are PEM; nothing is compared if either is empty.
+     * Rejects an external CA whose {@code cacert=} option ({@code root}) differs from the root that it would sign for
+     * ({@code signedFor}). Both are PEM; nothing is compared if either is empty.
      */
     public static void check(String url, String root, String signedFor) throws TrustException {
         if (!root.isEmpty() && !signedFor.isEmpty() && !Pem.certificates(root).equals(Pem.certificates(signedFor))) {

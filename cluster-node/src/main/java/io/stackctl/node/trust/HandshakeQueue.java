@@ -21,12 +21,15 @@ import java.util.concurrent.TimeUnit;
  * deposed too, and each would finish after its client has given up. Serving the newest connection first means that the
  * handshakes that do run are those whose clients are still waiting.
  */
-/** A handler for the listening socket that limits the concurrent TLS handshakes. Other connections wait, newest first. */
+/**
+ * A handler for the listening socket that limits the concurrent TLS handshakes; each needs a permit. Other connections
+ * wait, newest first.
+ */
 final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     private final int slots;
     private final Duration slotTime;
 
-    /** Completes when the connection from that address no longer needs its slot. */
+    /** Completes when the connection from that address no longer needs its permit. */
     private final Map<SocketAddress, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
 
     /** Used only on the listening socket's event loop. */
@@ -36,13 +39,18 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
 
     /** {@code queuedAt} is a {@link System#nanoTime} value. */
     private record QueuedConnection(Channel connection, long queuedAt) {
-        /** The connection has no event loop yet, which an ordinary close requires. */
+        /**
+         * Closes the connection forcibly, because an ordinary close requires an event loop, which it does not have yet.
+         */
         void drop() {
             connection.unsafe().closeForcibly();
         }
     }
 
-    /** A handshake that takes longer than {@code slotTime} continues without its slot, so silent clients cannot block the port. */
+    /**
+     * A handshake that takes longer than {@code slotTime} releases its permit and continues, so that clients that send
+     * nothing cannot block the port.
+     */
     HandshakeQueue(int slots, Duration slotTime) {
         this.slots = slots;
         this.slotTime = slotTime;
@@ -86,7 +94,10 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** After the dial timeout, a connecting agent has already given up. */
+    /**
+     * Returns whether the oldest connection has waited longer than the dial timeout, after which its client has given
+     * up.
+     */
     private boolean oldestHasExpired() {
         return !waiting.isEmpty()
                 && System.nanoTime() - waiting.getFirst().queuedAt() > TrustLimits.DIAL_TIMEOUT.toNanos();

@@ -64,7 +64,7 @@ public final class JoinClient {
      * The result of joining.
      *
      * @param managers the managers' addresses
-     * @param warning reports clock skew
+     * @param warning a warning about clock skew between this host and the manager, if it is significant
      */
     public record JoinOutcome(NodeCredentials credentials, List<PeerAddress> managers, Optional<String> warning) {}
 
@@ -128,7 +128,7 @@ public final class JoinClient {
                 }
                 case JoinResponse.RetryLater _ -> retryable = Optional.of(last);
                 case JoinResponse.Unreachable(var error) -> {
-                    // An unreachable leader will soon be replaced.
+                    // If a redirect led to an unreachable leader, retry later: a new leader will soon be elected.
                     retryable = redirected ? Optional.of(new JoinResponse.RetryLater(error)) : retryable;
                 }
             }
@@ -185,7 +185,10 @@ public final class JoinClient {
         }
     }
 
-    /** A busy manager resets the connections that have waited too long in its {@link HandshakeQueue}. */
+    /**
+     * Returns whether the connection was reset. That is worth a retry, because a busy manager resets the connections
+     * that have waited too long in its {@link HandshakeQueue}.
+     */
     private static boolean wasReset(StatusRuntimeException failure) {
         var cause = failure.getStatus().getCause();
         return (cause instanceof Errors.NativeIoException error
@@ -193,7 +196,10 @@ public final class JoinClient {
                 || (cause instanceof SocketException && "Connection reset".equals(cause.getMessage()));
     }
 
-    /** The manager accepted the connection: otherwise the shorter {@link TrustLimits#DIAL_TIMEOUT} would have expired. */
+    /**
+     * Returns whether the call or its TLS handshake timed out. The manager is then reachable but slow: had it not
+     * accepted the connection, the shorter {@link TrustLimits#DIAL_TIMEOUT} would have expired first.
+     */
     private static boolean wasSlow(StatusRuntimeException failure) {
         return failure.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED
                 || failure.getStatus().getCause() instanceof SslHandshakeTimeoutException;

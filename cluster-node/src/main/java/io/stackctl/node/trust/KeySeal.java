@@ -22,12 +22,12 @@ public interface KeySeal {
         }
     };
 
-    /** Returns empty if the key is to be stored unencrypted. */
+    /** Encrypts the key. Returns empty if the key is to be stored unencrypted. */
     Optional<byte[]> seal(byte[] key);
 
-    /** Returns empty if the data was modified or its data key is not available. */
+    /** Decrypts the key. Returns empty if the data was modified or its data key is not available. */
     Optional<byte[]> open(byte[] sealed);
 
-    /** Returns whether it is encrypted with the data key that {@link #seal} currently uses. */
+    /** Returns whether {@code sealed} is encrypted with the data key that {@link #seal} currently uses. */
     boolean isCurrent(byte[] sealed);
 }

@@ -8,7 +8,7 @@ import java.util.concurrent.ConcurrentMap;
 
 /**
  * Distinguishes a revoked client certificate from a new certificate that has not replicated to this manager yet;
- * neither is in the state. Only recently issued certificates are tracked.
+ * neither is in this manager's cluster state. Only recently issued certificates are tracked.
  */
 final class NewClients {
     private final ConcurrentMap<ClientId, Instant> knownSince = new ConcurrentHashMap<>();

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The single port on which other nodes reach this node, with mutual TLS 1.3 and an access rule for each service.
- * Services can be added and removed while it is open. A worker only receives volume data.
+ * Services can be added and removed while it is open. On a worker, the port is used only to receive volume data.
  */
 public final class NodePort implements AutoCloseable {
     private final Supplier<ClusterState> state;

@@ -5,8 +5,8 @@ import io.stackctl.cluster.ClusterId;
 import java.util.List;
 
 /**
- * The subject of a client certificate, which an operator uses to call managers over the network. It is not a node and
- * cannot act as a server.
+ * The subject of a client certificate, which an operator uses to call managers over the network. The certificate does
+ * not identify a node and cannot be used as a server certificate.
  */
 public record Operator(ClientId id, ClusterId cluster) implements CertificateHolder {
     static final String UNIT = "swarm-client";

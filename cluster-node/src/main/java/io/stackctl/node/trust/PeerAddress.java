@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * @param host an IP address or hostname, without brackets
  */
 public record PeerAddress(String host, int port) {
-    /** The same as Docker's. */
+    /** The cluster management port, as in Docker. */
     public static final int DEFAULT_PORT = 2377;
 
     private static final int MAX_PORT = 65_535;

@@ -17,7 +17,7 @@ import java.util.concurrent.ConcurrentMap;
 
 /*
  * gRPC's server cannot close a single connection. A handler in the listening socket's pipeline therefore records each
- * accepted connection before gRPC gets it, and calls identify its owner by remote address.
+ * accepted connection before gRPC gets it, and each gRPC call records the connection's owner under its remote address.
  */
 /** Tracks the connections to a node's port, so that they can be closed when a node or client loses access. */
 final class PeerConnections {
@@ -100,7 +100,8 @@ final class PeerConnections {
      */
     void closeUnauthorized(ClusterState state, Instant now) {
         if (state.settings().id().isEmpty()) {
-            // There is no state yet. It will arrive over one of these connections.
+            // This manager has no cluster state yet. Close nothing, because the state will arrive over one of these
+            // connections.
             return;
         }
         for (Map.Entry<SocketAddress, Owner> entry : new ArrayList<>(owners.entrySet())) {
@@ -117,7 +118,7 @@ final class PeerConnections {
         }
     }
 
-    /** Closes below the HTTP/2 handler, which would otherwise wait for calls in flight. */
+    /** Closes the socket directly, bypassing the HTTP/2 handler, which would otherwise wait for calls in flight. */
     private static void closeNow(Channel connection) {
         var lowest = connection.pipeline().firstContext();
         var _ = lowest == null ? connection.close() : lowest.close();

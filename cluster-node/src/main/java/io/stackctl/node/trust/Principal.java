@@ -61,7 +61,10 @@ public record Principal(String name, Grant grant) {
                 stack.isEmpty() ? "which excludes objects that belong to no stack" : "which excludes stack " + stack);
     }
 
-    /** Returns an error message that states the grant, followed by {@code reason} it is not enough. */
+    /**
+     * Returns an error message that states the grant, followed by {@code reason}, which explains why the grant is
+     * insufficient.
+     */
     public String denied(String reason) {
         return "Permission denied: " + name + " has " + grant.text() + ", " + reason
                 + "; an admin can change this with: stackctl swarm client update";

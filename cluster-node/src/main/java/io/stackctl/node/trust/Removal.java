@@ -14,8 +14,9 @@ public final class Removal {
     private Removal() {}
 
     /**
-     * Only a node that was explicitly removed gets the trailer that makes it stop its tasks. An unknown node may have
-     * joined recently, or after the backup that the cluster was restored from.
+     * Returns the error for a call from such a node. Only a node that was explicitly removed gets the gRPC trailer that
+     * makes it stop its tasks. A node that is merely unknown keeps its tasks, because it may have joined recently, or
+     * after the backup that the cluster was restored from.
      */
     public static StatusException refusal(NodeId node, ClusterState state) {
         if (state.settings().id().isEmpty() && !state.settings().removedNodes().containsKey(node)) {

@@ -23,9 +23,9 @@ public final class RootRotationStart {
     }
 
     /**
-     * The root to rotate to, as PEM; empty to generate a root.
+     * The root CA to rotate to. {@code root} is its certificate as PEM, or empty to generate a new root.
      *
-     * @param rootKey empty if the external CAs at {@code urls} sign
+     * @param rootKey the root's private key; empty if the external CAs at {@code urls} sign the certificates
      */
     public record RotationTarget(String root, String rootKey, List<String> urls) {
         public RotationTarget {

@@ -81,7 +81,8 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
     }
 
     /**
-     * The incarnation is an extra name next to Docker's names, because an external CA signs requested names unchanged.
+     * Reads the incarnation from the certificate; 1 if absent. It is stored as an extra subject alternative name,
+     * {@code NODE.INCARNATION}, because an external CA copies the requested names into the certificate unchanged.
      */
     static int incarnation(String node, X509Certificate certificate) throws CertificateParsingException {
         var names =

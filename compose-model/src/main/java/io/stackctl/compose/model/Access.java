@@ -11,7 +11,8 @@ import java.util.Optional;
  *
  * @param networkMode {@code host} or {@code none}; absent if the service uses networks
  * @param platform the image platform, such as {@code linux/arm64}
- * @param numbers the integer options that pass to the engine unchanged, by key
+ * @param numbers the integer options, such as {@code oom_score_adj}, that are passed to the engine unchanged, by
+ *     compose key
  */
 public record Access(
         List<NodeAccess.Device> devices,

@@ -28,7 +28,7 @@ public record ComposeFile(
         configs = copy(configs);
     }
 
-    /** The secrets that the cluster gets: all except those that only builds use. */
+    /** Returns the secrets to store in the cluster, which excludes those that are used only to build images. */
     public SortedMap<String, FileObject> deployedSecrets() {
         SortedMap<String, FileObject> deployed = new TreeMap<>(secrets);
         services.values().stream()

@@ -41,7 +41,7 @@ public record Deploy(
         }
     }
 
-    /** A countable resource that nodes offer. */
+    /** A generic resource reservation: a number of units of a resource that nodes advertise, such as GPUs. */
     public record Generic(Span span, String kind, long value) {}
 
     public record RestartPolicy(

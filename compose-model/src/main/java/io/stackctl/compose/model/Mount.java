@@ -8,7 +8,7 @@ import java.util.SortedMap;
  * One entry of a service's {@code volumes}.
  *
  * @param options the option blocks that were specified; each applies to one mount type
- * @param project present for a bind in a file that is read as a project
+ * @param project present for a bind mount in a file that is deployed with {@code --project}
  */
 public record Mount(
         Span span,
@@ -18,7 +18,7 @@ public record Mount(
         boolean readOnly,
         Options options,
         Optional<ProjectBind> project) {
-    /** Creates a mount that is not a bind of a project. */
+    /** Creates a mount without {@link ProjectBind} settings. */
     public Mount(
             Span span,
             Located<String> type,

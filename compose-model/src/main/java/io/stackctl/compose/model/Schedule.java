@@ -2,7 +2,7 @@ package io.stackctl.compose.model;
 
 import java.util.Optional;
 
-/** The parts of {@code x-schedule}, as given. */
+/** The fields of {@code x-schedule}, as written in the file. */
 public record Schedule(
         Located<String> cron,
         Optional<Located<String>> timezone,

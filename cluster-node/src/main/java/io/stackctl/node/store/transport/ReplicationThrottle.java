@@ -17,12 +17,12 @@ public final class ReplicationThrottle extends RaftOptions {
 
     private final AtomicLong inFlight = new AtomicLong();
 
-    /** Records that entry bytes were sent. */
+    /** Records that this many bytes of log entries were sent. */
     void sent(int bytes) {
         inFlight.addAndGet(bytes);
     }
 
-    /** Records that the bytes were acknowledged or have failed. */
+    /** Records that the bytes are no longer in flight: they were acknowledged, or sending them failed. */
     void completed(int bytes) {
         inFlight.addAndGet(-bytes);
     }

@@ -8,7 +8,7 @@ import java.util.Optional;
  * only it can decrypt, and the receiver encrypts that again before writing it. In between, the connection is encrypted.
  */
 public interface SnapshotTransit {
-    /** Transforms an outgoing chunk of a file. Returns empty if it cannot be read here. */
+    /** Transforms an outgoing chunk of a file. Returns empty if this manager cannot read the chunk. */
     Optional<ByteString> outgoing(String file, long offset, ByteString chunk);
 
     /** Transforms an incoming chunk of a file. Returns empty if it is invalid. */

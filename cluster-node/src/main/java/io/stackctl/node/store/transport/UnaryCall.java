@@ -29,7 +29,8 @@ final class UnaryCall {
 
     void start(Channel channel, RaftRequest envelope, AppendStream.Waiter waiter, Duration timeout) {
         boolean isChunk = Call.of(request) == Call.GET_FILE;
-        // jraft allows 10 s per snapshot chunk, and restarts the snapshot after the third attempt.
+        // jraft allows 10 s per snapshot chunk, and restarts the snapshot after the third attempt, so chunks get their
+        // own deadline instead.
         var deadline = isChunk ? SnapshotLimits.CHUNK_TIMEOUT : timeout;
         var options = CallOptions.DEFAULT.withDeadlineAfter(deadline.toNanos(), TimeUnit.NANOSECONDS);
         // Replies can run on the network thread, because jraft only hands them to its own threads. A snapshot chunk

@@ -8,12 +8,12 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * This node's two ends of the streams that carry volume data between nodes.
+ * Lets this node send volume data directly to other nodes, and receive it from them.
  *
  * @param dialer empty while the node has no certificate
  */
 public record DirectTransfers(VolumeReceiver receiver, Supplier<Optional<Dialer>> dialer) {
-    /** For an agent that has no port, so that all data passes through the leader. */
+    /** Returns an instance for an agent without a listening port, whose volume data all passes through the leader. */
     public static DirectTransfers none() {
         return new DirectTransfers(new VolumeReceiver(), Optional::empty);
     }

@@ -26,7 +26,7 @@ import java.util.function.Predicate;
 
 /** Carries out one volume command on a command stream. */
 record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers direct, CommandStream stream) {
-    /** How many chunks are sent directly between two progress reports. */
+    /** The number of chunks between progress reports, when data is sent directly to another node. */
     private static final int CHUNKS_PER_REPORT = 8;
 
     /**
@@ -53,7 +53,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
                     .setMountpoint(volume.mountpoint())
                     .setCreatedAt(volume.createdAt())
                     .addAllLabels(Pairs.toMessages(volume.labels()));
-            // The options of network storage can contain passwords.
+            // Omit the options of network storage, because they can contain passwords.
             if (volume.onNodeDisk()) {
                 message.addAllOptions(Pairs.toMessages(volume.options()));
             }
@@ -164,7 +164,8 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
 
     void remove(String name) throws RuntimeFailure, IOException {
         var volume = engine.find(name);
-        // Containers on other nodes may be using the same data, which no check here would notice.
+        // Refuse to remove a volume of another driver: containers on other nodes may be using the same data, and this
+        // node cannot detect that.
         if (volume.isPresent() && !volume.get().local()) {
             throw new IOException("volume " + name + " belongs to driver "
                     + volume.get().driver() + "; remove it with `docker volume rm`");

@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the volume commands of a manager, each on its own stream and thread. */
+/** Runs the volume commands that a manager sends to this node, each on its own stream and thread. */
 public final class VolumeCommands {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeCommands.class);
 
@@ -120,7 +120,10 @@ public final class VolumeCommands {
         }
     }
 
-    /** Prevents an empty volume that replaced a lost one from being moved or backed up as if it held the data. */
+    /**
+     * Fails if the data of one of the volumes was lost. This prevents an empty volume that replaced a lost one from
+     * being moved or backed up as if it held the data.
+     */
     private void requireIntact(List<String> names) throws RuntimeFailure, IOException {
         for (var name : names) {
             var blockingReason =

@@ -22,7 +22,7 @@ import java.util.concurrent.RejectedExecutionException;
  * token, that the leader has named in a write command that is still running.
  */
 public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
-    /** Chunks that may wait for the disk. */
+    /** The maximum number of received chunks that have not been written to disk yet. */
     private static final int MAX_BUFFERED_CHUNKS = 4;
 
     private final Map<Key, Transfer> expected = new ConcurrentHashMap<>();
@@ -33,7 +33,9 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
         void write(ByteString data) throws IOException, InterruptedException;
     }
 
-    /** Passes the data of at most one stream from {@code sender} to {@code sink}, until the result is closed. */
+    /**
+     * Passes the data of at most one stream from {@code sender} to {@code sink}, until the returned transfer is closed.
+     */
     Transfer expect(VolumePeer sender, Sink sink) {
         var transfer = new Transfer(new Key(sender.getNodeId(), sender.getToken()), sink);
         expected.put(transfer.key, transfer);

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class VolumeSender implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(VolumeSender.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(5);
-    /** A lost host is noticed much sooner, by keepalive pings. */
+    /** How long the receiver may stall. It can be long, because keepalive pings detect a failed host much sooner. */
     private static final Duration STALL_TIMEOUT = Duration.ofMinutes(30);
 
     private final String hostname;
@@ -34,7 +34,10 @@ final class VolumeSender implements AutoCloseable {
         this.call = VolumeDataGrpc.newBlockingV2Stub(channel).write();
     }
 
-    /** Takes over the channel. Returns empty if the receiver does not accept the stream, in which case nothing was sent. */
+    /**
+     * Opens the stream and takes ownership of the channel. Returns empty if the receiver does not accept the stream, in
+     * which case nothing was sent.
+     */
     static Optional<VolumeSender> open(VolumePeer receiver, ManagedChannel channel) throws InterruptedException {
         var sender = new VolumeSender(receiver.getHostname(), channel);
         boolean accepted = false;

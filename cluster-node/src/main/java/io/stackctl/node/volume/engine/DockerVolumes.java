@@ -21,7 +21,7 @@ public final class DockerVolumes implements EngineVolumes {
     private static final Pattern ANONYMOUS = Pattern.compile("[0-9a-f]{64}");
     private static final List<String> EXITED_STATES = List.of("exited", "dead");
 
-    /** The engine responds only after it has deleted every file. */
+    /** This timeout is long, because the engine responds only after it has deleted every file. */
     private static final Duration REMOVE_TIMEOUT = Duration.ofMinutes(10);
 
     private final EngineHttp http;

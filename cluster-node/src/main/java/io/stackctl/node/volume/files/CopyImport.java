@@ -9,7 +9,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Merges the changes that a task made to its writable copy of an upload into the volume that replaces the copy. */
+/**
+ * Merges the changes that a task made to its writable copy of an upload (a bind-mounted file or directory that the CLI
+ * sent to the cluster) into the volume that replaces the copy.
+ */
 public final class CopyImport {
     private final VolumeWriter volume;
     private final Version uploaded;
@@ -22,7 +25,8 @@ public final class CopyImport {
     }
 
     /**
-     * Where the volume has another version of a file, the task's version is saved next to it.
+     * Merges {@code copy} into the volume. If the volume has a conflicting version of a file, the task's version is
+     * saved next to it under another name.
      *
      * @param uploaded the manifest of the copy's initial content; if empty, every file counts as written by the task
      * @param subpath the copy's path within the volume
@@ -91,7 +95,8 @@ public final class CopyImport {
             if (!directory.isDirectory()) {
                 return;
             }
-            // An entrypoint often changes the directory's owner to the application's user.
+            // Copy the owner and mode too, because an entrypoint often changes the directory's owner to the
+            // application's user.
             directory.setOwner(source.owner());
             directory.setMode(source.mode());
             for (var child : directory.list()) {

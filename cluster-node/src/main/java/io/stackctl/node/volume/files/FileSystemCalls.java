@@ -18,7 +18,7 @@ public final class FileSystemCalls {
 
     private FileSystemCalls() {}
 
-    /** One syncfs is much faster than an fsync for each file. */
+    /** Flushes the whole file system that contains the path. One syncfs is much faster than an fsync for each file. */
     public static void syncFileSystem(Path path) throws IOException {
         try (var sync = Program.start(List.of("sync", "--file-system", "--", path.toString()))) {
             var result = sync.join();

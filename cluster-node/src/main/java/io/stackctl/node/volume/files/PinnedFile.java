@@ -58,7 +58,7 @@ public final class PinnedFile implements AutoCloseable {
         return Path.of("/proc", Long.toString(ProcessHandle.current().pid()), "fd");
     }
 
-    /** Pins a path whose parent directories no container controls. */
+    /** Opens a path. The caller must ensure that no container can modify its parent directories. */
     public static PinnedFile of(Path trusted) throws IOException {
         return open(trusted.resolve(Files.isDirectory(trusted) ? "." : ""))
                 .orElseThrow(() -> new IOException(trusted + " does not exist"));
@@ -81,7 +81,10 @@ public final class PinnedFile implements AutoCloseable {
         return DESCRIPTORS.resolve(Integer.toString(descriptor));
     }
 
-    /** The path of an entry of this directory. Use it only in calls that do not follow a final link. */
+    /**
+     * The path of an entry of this directory. Use it only in calls that do not follow a symbolic link in the last path
+     * component.
+     */
     Path entry(String name) throws IOException {
         if (name.contains("/") || List.of("", ".", "..").contains(name)) {
             throw new IOException("invalid file name: " + name);
@@ -94,7 +97,7 @@ public final class PinnedFile implements AutoCloseable {
     }
 
     /**
-     * Pins a relative path below this directory; empty if it is missing or one of its parent directories is a symbolic
+     * Opens a relative path below this directory; empty if it is missing or one of its parent directories is a symbolic
      * link.
      */
     Optional<PinnedFile> descendant(String relative) throws IOException {
@@ -145,14 +148,17 @@ public final class PinnedFile implements AutoCloseable {
         return (int) Files.getAttribute(path(), "unix:mode") & MODE_BITS;
     }
 
-    /** Links have no mode. */
+    /** Sets the mode of a file or directory. Does nothing for a symbolic link, which has no mode. */
     void setMode(int mode) throws IOException {
         if (isDirectory() || isRegular()) {
             Files.setAttribute(path(), "unix:mode", mode);
         }
     }
 
-    /** Whether this directory's entry has the type and content of the archive's entry. Modes and owners do not count. */
+    /**
+     * Whether this directory's entry has the type and content of the archive's entry. Modes and owners are not
+     * compared.
+     */
     boolean hasMatchingEntry(String name, ArchiveEntry expected) throws IOException {
         if (expected instanceof ArchiveEntry.Link link) {
             return Files.isSymbolicLink(entry(name))

@@ -23,7 +23,7 @@ public final class Program implements AutoCloseable {
 
     private final CompletableFuture<String> messages = new CompletableFuture<>();
 
-    /** How a program ended. {@code messages} is the beginning of what it printed. */
+    /** How a program ended. {@code messages} is the beginning of its diagnostic output. */
     public record Result(int code, String messages) {
         public String summary() {
             return messages.isBlank()
@@ -40,7 +40,7 @@ public final class Program implements AutoCloseable {
         return new Program(new ProcessBuilder(command), Map.of());
     }
 
-    /** Starts a program whose stdout is part of its messages. */
+    /** Starts a program whose stdout is collected with its stderr as diagnostic output. */
     public static Program start(List<String> command) throws IOException {
         return new Program(new ProcessBuilder(command).redirectErrorStream(true), Map.of());
     }
@@ -56,7 +56,8 @@ public final class Program implements AutoCloseable {
     }
 
     private Program(ProcessBuilder builder, Map<String, String> environment) throws IOException {
-        // Variables such as TAR_OPTIONS must not change the result, and the messages are parsed.
+        // Clear the environment, so that variables such as TAR_OPTIONS cannot change the result. Use the C locale,
+        // because callers parse the program's messages.
         builder.environment().clear();
         builder.environment().putAll(environment);
         builder.environment().put("LC_ALL", "C");
@@ -80,7 +81,7 @@ public final class Program implements AutoCloseable {
         }
     }
 
-    /** The complete lines that it has printed so far. */
+    /** Returns the complete lines of diagnostic output that the program has printed so far. */
     public String printed() {
         return printed.substring(0, printed.lastIndexOf("\n") + 1);
     }
@@ -101,7 +102,7 @@ public final class Program implements AutoCloseable {
         return new Result(process.waitFor(), messages.join());
     }
 
-    /** Waits even if the thread is interrupted, for cleanup. */
+    /** Waits for the program to exit even if the thread is interrupted, so that cleanup can complete. */
     public Result join() {
         return new Result(process.onExit().join().exitValue(), messages.join());
     }

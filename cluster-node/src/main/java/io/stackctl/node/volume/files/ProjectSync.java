@@ -37,7 +37,10 @@ public final class ProjectSync {
         apply(volume, archive, StoredArchive.Layers.NONE, owner);
     }
 
-    /** Idempotent. After an interruption, a sync to this or any other version completes the work. */
+    /**
+     * Syncs the volume to the archive's files. This is idempotent: after an interruption, a sync to this or any other
+     * version completes the work.
+     */
     public static void apply(VolumeWriter volume, byte[] archive, StoredArchive.Layers layers, Owner owner)
             throws IOException, InvalidArchive {
         var manifest = Manifest.read(archive);
@@ -67,7 +70,10 @@ public final class ProjectSync {
         return (path + "/").startsWith("./" + SyncJournal.NAME + "/");
     }
 
-    /** A file that a task changed stays, and so does a directory that is not empty. */
+    /**
+     * Deletes the paths that are no longer in the project, except files that a task changed and directories that are
+     * not empty.
+     */
     private void deleteObsolete(Version desired) throws IOException {
         var paths = new TreeSet<String>();
         previousVersions.forEach(version -> paths.addAll(version.entries().keySet()));

@@ -34,7 +34,7 @@ public final class StagedCopy implements AutoCloseable {
         Files.createDirectory(
                 staging, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         Files.createDirectory(data);
-        // These apply if the archive has no entry for its root.
+        // Copy the volume's owner and mode, which apply if the archive has no entry for its root directory.
         for (var attribute : List.of("unix:uid", "unix:gid", "unix:mode")) {
             Files.setAttribute(data, attribute, Files.getAttribute(volume.path(), attribute));
         }
@@ -53,7 +53,7 @@ public final class StagedCopy implements AutoCloseable {
             tarExited = true;
             Tar.checkExtraction(tar.await());
         }
-        // Tar would read the rest of the archive before it reports a full disk.
+        // Fail at the first error message: on a full disk, tar would read the rest of the archive before it exits.
         if (tar.printed().contains(": Cannot ")) {
             Tar.checkExtraction(new Program.Result(2, tar.printed()));
         }
@@ -74,7 +74,8 @@ public final class StagedCopy implements AutoCloseable {
     /** Replaces the volume's data with the staged data. No container may have the volume mounted. */
     public void activate() throws IOException {
         if (volume.isEmpty()) {
-            // This works on every file system.
+            // A plain rename can replace an empty directory, and unlike an atomic exchange it works on every file
+            // system.
             Files.move(data, volume.path(), StandardCopyOption.ATOMIC_MOVE);
         } else {
             FileSystemCalls.exchange(data, volume.path());
@@ -82,7 +83,7 @@ public final class StagedCopy implements AutoCloseable {
         FileSystemCalls.syncFileSystem(staging);
     }
 
-    /** Deletes the new data, or after {@link #activate} the old. */
+    /** Deletes the staging directory, which holds the new data or, after {@link #activate}, the old data. */
     @Override
     public void close() {
         tar.close();

@@ -8,7 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 
-/** Runs blocking work on a platform thread, while the caller checks whether it may continue. */
+/** Runs blocking work on a platform thread, while the calling thread periodically checks whether to abort the work. */
 public final class Supervised {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
@@ -28,7 +28,10 @@ public final class Supervised {
         return call(work, check, () -> {});
     }
 
-    /** Returns or throws only after the work has ended. {@code abort} runs first if the work is ended early. */
+    /**
+     * Returns or throws only after the work has ended. If the check fails or the caller is interrupted, runs {@code
+     * abort} and then interrupts the work.
+     */
     public static <T> T call(Work<T> work, Check check, Runnable abort) throws IOException, InterruptedException {
         var task = new FutureTask<>(work::run);
         var thread = Thread.ofPlatform().daemon().name("volume-work").start(task);
@@ -69,7 +72,7 @@ public final class Supervised {
                 ended::acquireUninterruptibly);
     }
 
-    /** A check that fails once the time has passed. */
+    /** Returns a check that fails once the timeout has elapsed. */
     public static Check deadline(Duration timeout, String message) {
         long deadline = System.nanoTime() + timeout.toNanos();
         return () -> {

@@ -47,8 +47,8 @@ record SyncJournal(PinnedFile directory) {
     }
 
     /**
-     * The version of the last complete sync, then the versions of interrupted syncs. Each file may be at any of these
-     * versions.
+     * Returns the version that the last complete sync wrote, followed by the versions of interrupted syncs. Each file
+     * may be at any of these versions.
      */
     List<Version> versions() throws IOException {
         var versions = new ArrayList<>(List.of(read(CURRENT)));

@@ -10,8 +10,10 @@ import java.util.stream.Stream;
  * attributes outside the {@code user} namespace, or names that are not UTF-8.
  */
 final class Tar {
-    /** ACLs are copied as extended attributes, which keeps their IDs numeric. SELinux labels belong to the host, and
-     * Linux cannot store the attributes that macOS adds. */
+    /**
+     * ACLs are copied as extended attributes, which keeps their IDs numeric. SELinux labels are excluded because they
+     * are specific to the host, and macOS attributes because Linux cannot store them.
+     */
     private static final List<String> BASE_COMMAND = List.of(
             "tar",
             "--file=-",
@@ -30,9 +32,9 @@ final class Tar {
     }
 
     /**
-     * The directory must be empty, and inaccessible to other users. Then nothing is written outside it: tar strips a
-     * leading slash, rejects names with {@code ..}, and creates symbolic links that point outside it only after all
-     * files.
+     * Starts to extract an archive from stdin. The directory must be empty, and inaccessible to other users. Then
+     * nothing is written outside it: tar strips a leading slash, rejects names with {@code ..}, and creates symbolic
+     * links that point outside it only after all files.
      */
     static Program extract(Path directory) throws IOException {
         return Program.start(command(
@@ -46,7 +48,10 @@ final class Tar {
                 "--warning=no-unknown-keyword"));
     }
 
-    /** Tar exits with 0 if it drops an attribute, and if the archive is cut off between two files. */
+    /**
+     * Checks tar's messages as well as its exit code, because tar exits with 0 even if it drops an attribute or the
+     * archive is truncated between two files.
+     */
     static void checkExtraction(Program.Result result) throws IOException {
         if (result.code() != 0 || result.messages().contains(": Cannot ")) {
             throw new IOException("cannot extract the archive: " + result.summary());

@@ -41,7 +41,7 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
         return digest.entries + " entries, digest " + digest.value();
     }
 
-    /** Backups store it, so its calculation must not change. */
+    /** Returns the digest in hexadecimal. Backups store this value, so its calculation must not change. */
     public String value() {
         return Long.toHexString(sum);
     }
@@ -52,14 +52,16 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
     }
 
     public static TreeDigest read(Path directory) throws IOException {
-        // The directory itself may be a symbolic link.
+        // Append "." so that the walk enters the directory even if it is a symbolic link.
         var root = directory.resolve(".");
         var digest = new TreeDigest(root);
         Files.walkFileTree(root, digest);
         return digest;
     }
 
-    /** A URI keeps the bytes of a name that is not valid in the locale's encoding. */
+    /**
+     * Returns the path in URI encoding, which preserves the bytes of a name that is not valid in the locale's encoding.
+     */
     private static String name(Path path) {
         return path.toUri().getRawPath();
     }
@@ -75,9 +77,10 @@ public final class TreeDigest extends SimpleFileVisitor<Path> {
             throw new InterruptedIOException("interrupted");
         }
         var unix = Files.readAttributes(file, "unix:mode,uid,gid", LinkOption.NOFOLLOW_LINKS);
-        // An archive cannot hold a socket, and one is useless without its process.
+        // Skip sockets: an archive cannot hold them, and they are useless without their process.
         if (unix.get("mode") instanceof Integer mode && (mode & FILE_TYPE_MASK) != SOCKET) {
-            // A URI ends with a slash if a link points to a directory, which can differ between hosts.
+            // Strip the trailing slash that a URI has if a link points to a directory, because whether it does can
+            // differ between hosts.
             var entry =
                     name(file).substring(prefixLength).replaceFirst("/$", "") + " " + mode + " " + unix.get("uid") + " "
                             + unix.get("gid") + " " + (basic.isRegularFile() ? basic.size() : 0) + " "

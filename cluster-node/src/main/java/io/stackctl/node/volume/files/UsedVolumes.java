@@ -57,7 +57,10 @@ public final class UsedVolumes {
         return replaced ? VolumeCondition.REPLACED : VolumeCondition.INTACT;
     }
 
-    /** Remembers a volume that a task uses, unless it is remembered already. A failure must not stop the task. */
+    /**
+     * Remembers a volume that a task uses, unless it is remembered already. A failure is only logged, because it must
+     * not stop the task.
+     */
     public void remember(String name) {
         if (entry(name).filter(entry -> Files.notExists(entry.resolve(MARKER))).isPresent()) {
             try {
@@ -102,7 +105,10 @@ public final class UsedVolumes {
                 .map(root -> root.resolve(name));
     }
 
-    /** Empty if the volume is not on this node's disk, or the daemon cannot reach it. */
+    /**
+     * Returns the path of the volume's marker file; empty if the volume is not on this node's disk, or the daemon
+     * cannot access it.
+     */
     private static Optional<Path> marker(EngineVolumes.Volume volume) {
         try {
             return Optional.of(VolumeDirectory.of(volume).path().resolveSibling(MARKER));

@@ -25,7 +25,7 @@ public record VolumeDirectory(Path path) {
         return new VolumeDirectory(locate(volume.mountpoint()));
     }
 
-    /** Finds a directory of the engine's host. */
+    /** Returns the path through which this process can access a directory on the engine's host. */
     public static Path locate(String directory) throws IOException {
         if (directory.startsWith("/")) {
             for (var root : List.of("", HOST_ROOT)) {
@@ -46,9 +46,9 @@ public record VolumeDirectory(Path path) {
     }
 
     /**
-     * Moves this directory over that of {@code target}, an empty and unused volume, and leaves an empty directory in
-     * its place. A running container keeps writing to the moved directory. A repeated call does nothing, because a
-     * second move would replace the moved directory.
+     * Renames this directory to replace the directory of {@code target}, an empty and unused volume, and leaves an
+     * empty directory at the old path. A running container keeps writing to the moved directory. A repeated call does
+     * nothing, because a second move would replace the moved directory.
      */
     public void moveTo(VolumeDirectory target) throws IOException {
         var marker = path.resolveSibling("stackctl-moved");
@@ -74,7 +74,8 @@ public record VolumeDirectory(Path path) {
             if (!du.process().waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return OptionalLong.empty();
             }
-            // Files that vanish meanwhile cause messages, but there is still a total.
+            // Ignore the exit code and error lines: du reports files that vanish while it runs, but still prints a
+            // total.
             return du.await()
                     .messages()
                     .lines()

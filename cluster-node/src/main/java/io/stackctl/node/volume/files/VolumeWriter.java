@@ -40,7 +40,10 @@ public final class VolumeWriter {
         return List.copyOf(savedPaths);
     }
 
-    /** Pins a file or directory for a mount. A missing one becomes a directory, as it does for a bind mount. */
+    /**
+     * Opens a file or directory to be mounted. A missing path is created as a directory, as Docker does for a bind
+     * mount.
+     */
     public PinnedFile mountSource(String relative) throws IOException {
         var source = root.descendant(relative);
         if (source.isEmpty()) {
@@ -54,7 +57,7 @@ public final class VolumeWriter {
     }
 
     /**
-     * Pins a directory, and creates its missing parts with the owner of their parent.
+     * Opens a directory, and creates missing path components with the owner of their parent.
      *
      * @param renameConflicts whether a conflicting file or link is saved under another name, instead of being an error
      */
@@ -112,7 +115,10 @@ public final class VolumeWriter {
         Files.move(unfinished, directory.entry(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
-    /** Renames the entry of {@code directory} whose path in the volume is {@code path}. */
+    /**
+     * Renames a conflicting entry of {@code directory} to an unused hidden name. {@code path} is the entry's path in
+     * the volume.
+     */
     void renameAside(PinnedFile directory, String path) throws IOException {
         var target = directory.entry(savedName(directory, path));
         Files.move(directory.entry(name(path)), target, StandardCopyOption.ATOMIC_MOVE);
@@ -132,7 +138,7 @@ public final class VolumeWriter {
         throw new IOException(path + " has " + MAX_SAVED_VERSIONS + " saved versions; delete some of them");
     }
 
-    /** {@code path} starts with {@code ./}, as in an archive. */
+    /** Returns the last component of {@code path}, which starts with {@code ./} as in an archive. */
     static String name(String path) {
         return path.substring(path.lastIndexOf('/') + 1);
     }

@@ -18,7 +18,7 @@ import java.util.function.BiFunction;
 public record ChangeVolumes(
         RequestId id, String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation)
         implements Request<Revision> {
-    /** A step of a transfer, which is never retried. */
+    /** Creates the request for one step of a volume transfer. It is never retried, so it gets a random request ID. */
     public ChangeVolumes(String reason, BiFunction<ClusterState, Instant, VolumeOperations.Outcome> operation) {
         this(new RequestId(UUID.randomUUID().toString()), reason, operation);
     }

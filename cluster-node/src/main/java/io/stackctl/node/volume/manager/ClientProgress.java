@@ -7,7 +7,7 @@ import io.stackctl.wire.proto.VolumeBytesCopied;
 import io.stackctl.wire.proto.VolumeProgress;
 import java.time.Duration;
 
-/** Reports a transfer's progress to its client. As a guard, it ends the transfer when the client is gone. */
+/** Reports a transfer's progress to its client. {@link #check} aborts the transfer when the client has disconnected. */
 public final class ClientProgress implements Guard {
     private final Outbox<VolumeProgress> client;
     private long lastReportNanos = System.nanoTime();
@@ -41,7 +41,9 @@ public final class ClientProgress implements Guard {
         send(VolumeProgress.newBuilder().setCommitted(text));
     }
 
-    /** Never waits: a client that does not read must not slow the copy down. */
+    /**
+     * Reports the number of bytes copied, without blocking: a client that does not read must not slow the copy down.
+     */
     public void copied(long bytes, long expected) throws InterruptedException {
         if (System.nanoTime() - lastReportNanos >= VolumeLimits.PROGRESS_INTERVAL.toNanos()) {
             lastReportNanos = System.nanoTime();

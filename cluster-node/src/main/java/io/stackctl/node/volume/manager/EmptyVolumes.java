@@ -17,7 +17,10 @@ final class EmptyVolumes {
 
     private EmptyVolumes() {}
 
-    /** {@code state} is from before the plan. A volume that no node describes counts as not empty. */
+    /**
+     * Returns {@code losses} without those of empty volumes. {@code state} is the cluster state before the plan is
+     * applied. A volume that no node reports counts as not empty.
+     */
     static List<DataLossMessage> without(List<DataLossMessage> losses, ClusterState state, VolumeNodes nodes) {
         var names = losses.stream()
                 .flatMap(loss -> copies(state, loss).stream())

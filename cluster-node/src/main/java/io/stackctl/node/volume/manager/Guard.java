@@ -2,7 +2,7 @@ package io.stackctl.node.volume.manager;
 
 import io.grpc.StatusException;
 
-/** Checked during every wait. Throws if the operation must not continue. */
+/** A check that a volume operation polls whenever it waits. Throws if the operation must not continue. */
 public interface Guard {
     void check() throws StatusException, InterruptedException;
 }

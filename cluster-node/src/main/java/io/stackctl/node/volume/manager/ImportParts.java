@@ -9,15 +9,18 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The messages of an importing client. One new message is requested for each message that is consumed, which bounds the
- * queue.
+ * Queues the messages from a client that imports a volume. One new message is requested for each message that is
+ * consumed, which bounds the queue.
  */
 final class ImportParts implements StreamObserver<ImportVolumePart> {
     private final ServerCallStreamObserver<?> call;
     private final BlockingQueue<ImportVolumePart> parts = new LinkedBlockingQueue<>();
     private volatile boolean ended;
 
-    /** Must be constructed in the RPC method. */
+    /**
+     * Must be called before the RPC method returns, because gRPC allows manual flow control to be enabled only until
+     * then.
+     */
     ImportParts(ServerCallStreamObserver<?> call) {
         this.call = call;
         call.disableAutoRequest();

@@ -32,7 +32,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
         this.onEnd = onEnd;
     }
 
-    /** Waits for the node to call back. */
+    /** Waits for the node to open the command's stream to the leader. */
     void awaitNode() throws StatusException, InterruptedException {
         awaitReady(VolumeLimits.NODE_TIMEOUT);
     }
@@ -97,7 +97,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
         }
     }
 
-    /** The next message of a command that is not complete yet. */
+    /** Returns the next message. Throws if the command has completed instead. */
     public ExecOutput next() throws StatusException, InterruptedException {
         return receive().orElseThrow(this::connectionLost);
     }

@@ -21,9 +21,11 @@ import java.util.TreeSet;
  */
 public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, EngineVolumeMessage> found) {
     /**
-     * Fails if a container that the cluster cannot stop mounts one of the volumes.
+     * Queries the node for its copies. Fails if a standalone container, which the cluster cannot stop, mounts one of
+     * the volumes.
      *
-     * @param source whether the volumes are to be copied from the node: they are measured, and must not have disappeared
+     * @param source whether the node is the transfer's source; if so, the volumes' sizes are measured, and the query
+     *     fails if their data was lost
      */
     public static NodeCopies query(
             ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean source, Guard guard)
@@ -77,7 +79,7 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
         return names;
     }
 
-    /** Fails if a volume has data other than that of an interrupted transfer. */
+    /** Fails if a volume has data, unless that data was left by an interrupted transfer. */
     void requireNoData(String remedy) throws StatusException {
         for (var name : nonEmptyVolumes()) {
             if (!isIncomplete(name)) {

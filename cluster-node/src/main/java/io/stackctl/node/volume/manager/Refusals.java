@@ -6,7 +6,10 @@ import java.util.regex.Pattern;
 
 /** The errors of the volume commands. */
 public final class Refusals {
-    /** The engine's rule. It also keeps a name from changing the path of a request to the engine. */
+    /**
+     * The volume names that the Docker Engine accepts. The pattern also prevents a name from altering the URL path of
+     * an engine request.
+     */
     private static final Pattern NAME = Pattern.compile("[a-zA-Z0-9][a-zA-Z0-9_.-]{0,254}");
 
     private Refusals() {}

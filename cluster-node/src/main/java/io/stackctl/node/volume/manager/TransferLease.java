@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A transfer in the cluster state, which keeps the tasks of its volumes stopped. It is renewed until it is committed or
- * closed. If this manager fails, it expires, and the tasks restart with the previous copy.
+ * A lease, recorded in the cluster state, that keeps tasks stopped while their volumes are transferred. It is renewed
+ * until the transfer is committed or abandoned. If this manager fails, the lease expires, and the tasks restart with
+ * the previous copy of the data.
  */
 final class TransferLease implements Guard, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TransferLease.class);
@@ -90,7 +91,10 @@ final class TransferLease implements Guard, AutoCloseable {
         }
     }
 
-    /** Data that was on the target before is an old copy, not an incomplete one that a retry may overwrite. */
+    /**
+     * Records untracked data that the target already had as a retired copy. Otherwise it would be recorded as an
+     * incomplete copy, which a retry may overwrite.
+     */
     private Outcome retireExistingCopies(Outcome outcome, ClusterState before, Set<String> nonEmptyVolumes) {
         if (!(outcome instanceof Outcome.Accepted(var changes))) {
             return outcome;
@@ -257,7 +261,7 @@ final class TransferLease implements Guard, AutoCloseable {
             throws StatusException, InterruptedException {
         var revision = new ChangeVolumes(step + " the transfer of volume " + volumes.getFirst(), operation).apply(loop);
         long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
-        // What follows reads the published state, which must include this step.
+        // Wait until the published state includes this step, because the next steps read that state.
         while (publisher.state().revision().compareTo(revision) < 0) {
             pause(deadline, "the cluster did not respond in time");
         }

@@ -25,7 +25,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Asks the nodes for the volumes that services are about to mount and that have no location yet. */
+/**
+ * Asks the nodes for the volumes that services are about to mount and whose location the cluster has not recorded yet.
+ */
 public final class VolumeDiscovery {
     private final Publisher publisher;
     private final VolumeNodes nodes;
@@ -111,7 +113,10 @@ public final class VolumeDiscovery {
         return new Findings(names.isEmpty() ? List.of() : permitted, new VolumeAdoption.Survey(found));
     }
 
-    /** Omits the discarded anonymous volumes that are empty. {@code before} is the state that the plan changes. */
+    /**
+     * Omits the data loss warnings for discarded anonymous volumes that are empty. {@code before} is the cluster state
+     * before the plan is applied.
+     */
     public List<DataLossMessage> withoutEmptyVolumes(List<DataLossMessage> losses, ClusterState before) {
         return EmptyVolumes.without(losses, before, nodes);
     }

@@ -4,19 +4,19 @@ import java.time.Duration;
 
 /** Limits for the volume commands that a manager serves. */
 final class VolumeLimits {
-    /** Concurrent exports, imports and moves. Each holds a few megabytes of buffers. */
+    /** The maximum number of concurrent exports, imports and moves. Each holds a few megabytes of buffers. */
     static final int MAX_STREAMS = 8;
 
-    /** Nodes that are queried at the same time, for all listings together. */
+    /** The maximum number of concurrent node queries, across all listings. */
     static final int MAX_QUERIES = 64;
 
-    /** Volumes that one node may report. */
+    /** The maximum number of volumes that one node may report. */
     static final int MAX_VOLUMES_PER_NODE = 10_000;
 
-    /** Messages from a node that are buffered. */
+    /** The maximum number of buffered messages from a node or an importing client. */
     static final int MAX_BUFFERED_MESSAGES = 4;
 
-    /** How long a node may take to connect, and then to call back. */
+    /** How long a node may take to connect, and then to open a command's stream to the leader. */
     static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long a listing waits for the nodes. */
@@ -37,7 +37,7 @@ final class VolumeLimits {
     /** How long a transfer waits for the services to run again. */
     static final Duration START_TIMEOUT = Duration.ofMinutes(5);
 
-    /** How often a wait checks whether it is still needed. */
+    /** How often a blocked operation checks its condition and whether it was aborted. */
     static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     /** How often progress is reported. */

@@ -27,11 +27,11 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Combines the recorded locations with what the nodes report. */
+/** Builds the volume list from the locations in the cluster state and the volumes that the nodes report. */
 public final class VolumeListing {
     private VolumeListing() {}
 
-    /** {@code requested}: empty for all volumes. */
+    /** Lists the volumes named in {@code requested}, or all volumes if it is empty. */
     static ListVolumesReply of(ClusterState state, VolumeNodes.Survey survey, List<String> requested) {
         var locations = new TreeMap<String, SortedSet<NodeId>>();
         state.volumes()
@@ -133,7 +133,10 @@ public final class VolumeListing {
         };
     }
 
-    /** The latest declaration takes precedence: a volume that a stack now declares as external still has its old label. */
+    /**
+     * Returns the stack that owns the volume. The current service specs take precedence over the engine's labels,
+     * because a volume that a stack now declares as external still has its old stack label.
+     */
     private static String stack(ClusterState state, VolumeUsers users, String name, List<ListedVolumeCopy> copies) {
         var recorded = state.volumes().get(name).flatMap(LocalVolume::owner);
         if (recorded.isPresent() && users.of(name).isEmpty()) {
@@ -159,7 +162,10 @@ public final class VolumeListing {
                         .filter(volume -> VolumeMount.refersTo(user.spec(), volume, name)));
     }
 
-    /** Describes a {@link DataDirectory}, which the engine does not list. */
+    /**
+     * Builds the listing entry for a {@link DataDirectory} (a host directory that is tracked like a volume), because
+     * the engine does not list it.
+     */
     static Optional<EngineVolumeMessage> directory(VolumeUsers users, String name) {
         return users.of(name).stream()
                 .flatMap(user -> DataDirectory.of(user.spec()).stream()

@@ -15,7 +15,7 @@ import java.util.TreeSet;
 
 /** Finds the node that a volume command refers to. */
 record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
-    /** The node of that name, or a removed node on which the volume is still recorded. */
+    /** Resolves a node name or ID. Also accepts the ID of a removed node on which the volume is still recorded. */
     NodeId resolveNode(String node) throws StatusException {
         var matches = NodesNamed.of(state.nodes().values().toList(), node);
         if (matches.only().isPresent()) {
@@ -33,7 +33,8 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
     }
 
     /**
-     * The given node, or else the only one with a current copy, or else the only one that has the volume at all.
+     * Returns the requested node if there is one; otherwise the node with the current copy, or failing that the node
+     * whose engine has the volume. Fails if several nodes qualify.
      *
      * @param flag the option that selects a node
      */
@@ -42,7 +43,7 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
             return Optional.of(resolveNode(requested));
         }
         var candidates = currentNodes();
-        // The copies of a global service have no recorded location.
+        // Query the nodes if no location is recorded, as is the case for the volumes of a global service.
         if (candidates.isEmpty() || (VolumeUsers.of(state).isGlobal(volume) && !isClaimed())) {
             nodes.survey(VolumeQuery.newBuilder().addNames(volume).build())
                     .volumes()

@@ -29,13 +29,13 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends volume commands to the nodes. */
 public final class VolumeNodes {
-    /** The log format of the first version whose agents know volume commands. */
+    /** An agent supports volume commands if it supports at least this log format. */
     private static final int FORMAT = 7;
 
-    /** The log format of the first version whose agents notice that a volume has disappeared. */
+    /** An agent detects that a volume has disappeared if it supports at least this log format. */
     private static final int LOSS_DETECTION_FORMAT = 8;
 
-    /** The log format of the first version whose agents send volume data to each other. */
+    /** An agent can exchange volume data directly with other agents if it supports at least this log format. */
     private static final int DIRECT_TRANSFER_FORMAT = 8;
 
     private final Publisher publisher;
@@ -61,7 +61,8 @@ public final class VolumeNodes {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
         }
         var id = UUID.randomUUID().toString();
-        // The stream does not detect a network partition, but the session does.
+        // Also check that the node's session is still open, because the command stream does not detect a network
+        // partition.
         Guard connected = () -> {
             guard.check();
             if (!agents.session(node).equals(Optional.of(session))) {
@@ -132,8 +133,9 @@ public final class VolumeNodes {
     }
 
     /**
-     * Lets tasks start with the node's volume as it is now. Skipped for an agent older than {@code LOSS_DETECTION_FORMAT},
-     * which never blocks tasks because of a missing volume.
+     * Tells the node to accept the volume's current data, so that tasks start even if the original data was lost.
+     * Skipped for an agent older than {@code LOSS_DETECTION_FORMAT}, which never blocks tasks because of a missing
+     * volume.
      */
     void accept(NodeId node, String name) throws StatusException, InterruptedException {
         if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).maxLogFormat() >= LOSS_DETECTION_FORMAT) {

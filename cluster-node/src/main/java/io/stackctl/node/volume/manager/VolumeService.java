@@ -67,14 +67,14 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
             var name = Refusals.validName(request.getName());
             var node = new NodeId(request.getNodeId());
             var reason = "remove volume " + name;
-            // Checked by the control loop, so that a deposed leader deletes nothing.
+            // Run the in-use check on the control loop, so that a deposed leader deletes nothing.
             var _ = new ChangeVolumes(
                             reason,
                             (state, _) -> VolumeOperations.inUse(state, name, node)
                                     .<VolumeOperations.Outcome>map(VolumeOperations.Outcome.Refused::new)
                                     .orElseGet(() -> new VolumeOperations.Outcome.Accepted(List.of())))
                     .apply(loop);
-            // The record is removed last, so that it remains if deleting the data fails.
+            // The volume's record in the cluster state is removed last, so that it remains if deleting the data fails.
             if (publisher.state().nodes().contains(node)) {
                 try (var call = nodes.open(node, VolumeCommand.newBuilder().setRemove(name), () -> {})) {
                     call.finish();
@@ -89,7 +89,11 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
         });
     }
 
-    /** Queries the nodes only if removing this copy would also delete the record of the volume's owner. */
+    /**
+     * Returns whether a node may have a copy that the cluster has not recorded. This matters only if removing the last
+     * recorded copy would also delete the record of which stack owns the volume; otherwise it returns false without
+     * querying the nodes.
+     */
     private boolean mayHaveUntrackedCopies(String name, NodeId removed) {
         if (publisher
                 .state()

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** Writes volumes on a node, from another node or from the client: stop the tasks, copy, verify, swap, commit. */
+/**
+ * Copies volumes to a node, from another node or from the client. It stops the tasks, copies and verifies the data,
+ * swaps it into the volume, and commits the new location.
+ */
 record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, ClientProgress client) {
     void move(MoveVolumeRequest request) throws StatusException, InterruptedException {
         var state = publisher.state();
@@ -142,7 +145,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                 var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease);
                 writers.add(writer);
                 if (write.hasSender()) {
-                    // The target is ready for the source's connection.
+                    // Wait until the target reports that it is ready for the source's connection.
                     var _ = writer.next();
                 }
                 verify(name, send(read, original.getSize(), from, writer, lease), writer);
@@ -165,7 +168,10 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                 .setToken(token);
     }
 
-    /** Runs the read command. If the source cannot reach the target, it returns the data, which is relayed. */
+    /**
+     * Runs the read command on the source node. If the source cannot reach the target, it sends the data to the leader,
+     * which relays it.
+     */
     private VolumeDigest send(VolumeRead.Builder read, long size, NodeId from, NodeCall writer, Guard guard)
             throws StatusException, InterruptedException {
         Guard combinedGuard = () -> {
@@ -214,7 +220,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                 .findFirst()
                 .ifPresent(mount -> write.addAllLabels(Pairs.toMessages(mount.labels()))
                         .addAllOptions(Pairs.toMessages(mount.maker().options())));
-        // No task is stopped for a client that has nothing to send yet.
+        // Wait for the first data before stopping any task, in case the client has nothing to send yet.
         var part = parts.next(client);
         try (var lease = new TransferLease(publisher, loop, client, to, List.of(name))) {
             lease.begin(Optional.empty(), target.nonEmptyVolumes());
