@@ -28,8 +28,8 @@ final class KeepDns {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     /**
-     * How long to wait, after the command has exited, for the daemon to serve DNS. By then, the managers have given up
-     * on the node's tasks.
+     * How long to wait, after the command has exited, for the daemon to serve DNS. A longer wait is pointless, because
+     * by then the managers consider the node's tasks lost.
      */
     private static final Duration DAEMON_TIMEOUT = Duration.ofSeconds(60);
 

@@ -95,7 +95,7 @@ public final class NodeDaemon implements AutoCloseable {
         return server.dial();
     }
 
-    /** Adds what a manager offers to remote clients. */
+    /** Registers the daemon service and the Docker Engine API that a manager serves to remote clients. */
     private void serveRemotely(Membership manager) {
         manager.serveToOperators(new RemoteDaemonService(operations));
         RemoteEngineApi.serve(config, manager, api);

@@ -67,8 +67,8 @@ public final class Agent implements AutoCloseable {
     private volatile Optional<AgentSession> current = Optional.empty();
 
     /**
-     * The desired state that the next session can resume from. Kept only in memory, like the secrets that belong to it.
-     * Used only by the session thread.
+     * The desired state that the next session can resume from. Kept only in memory, because the secrets that belong to
+     * it are not saved either. Used only by the session thread.
      */
     private Optional<AgentSession.ResumableState> resumable = Optional.empty();
 
@@ -86,7 +86,7 @@ public final class Agent implements AutoCloseable {
      * @param incarnation incremented each time the node starts over with new data
      * @param maxLogFormat the highest log format that the daemon reads
      * @param address the advertise address, HOST:PORT; without a host, the manager uses the connection's source
-     *     address; empty leaves it unchanged
+     *     address; if empty, the manager keeps the address that it has recorded
      */
     public record Settings(Owner owner, int incarnation, int maxLogFormat, String address) {}
 
@@ -201,7 +201,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * The node description is renewed whenever the engine's event stream disconnects or reconnects, and periodically.
+     * Reports an unresponsive engine, based on the latest node description. That description is rebuilt periodically
+     * and whenever the engine's event stream disconnects or reconnects.
      */
     private Optional<String> engineProblem() throws IOException {
         var latest = description.orElseThrow(() -> new IOException("the engine has not been queried yet"));
@@ -231,8 +232,8 @@ public final class Agent implements AutoCloseable {
     }
 
     /**
-     * The {@code DISK_LOW} condition is delayed and also covers the daemon's data directory, so this measures the
-     * engine's disk again.
+     * Returns whether image cleanup should free disk space. The {@code DISK_LOW} condition lags behind the actual usage
+     * and also covers the daemon's data directory, so this measures the engine's disk again.
      */
     private boolean needsSpace(ContainerRuntime runtime) {
         try {

@@ -258,7 +258,10 @@ final class AgentSession {
         }
     }
 
-    /** Raises the log format, and resends what was sent without the newer fields. */
+    /**
+     * Raises the log format, and resends the node description and task statuses, which were sent without the newer
+     * format's fields.
+     */
     private void raiseFormat(int next) {
         if (next <= maxLogFormat) {
             return;
@@ -276,7 +279,8 @@ final class AgentSession {
     }
 
     /**
-     * {@code number} is the heartbeat that a quorum of managers has confirmed, or 0 for the manager's own heartbeat.
+     * Renews the task leases when a heartbeat is acknowledged. {@code number} identifies the node's heartbeat that a
+     * quorum of managers has confirmed. It is 0 if the manager's message acknowledges no heartbeat.
      */
     private synchronized void acknowledged(long number) {
         Optional.ofNullable(pendingHeartbeats.get(number)).ifPresent(worker.leases()::renew);

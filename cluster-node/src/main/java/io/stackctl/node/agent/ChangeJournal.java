@@ -15,8 +15,8 @@ import java.util.zip.CRC32C;
 
 /*
  * An entry consists of a length, a checksum and a payload. Each checksum covers the previous one, and the first covers
- * the base file. Entries are therefore valid only for that exact file and only up to the first gap. This discards
- * entries truncated by a crash, and a journal left over after the base file was rewritten.
+ * the base file. Entries are therefore valid only for that exact file and only up to the first missing or damaged
+ * entry. This discards entries truncated by a crash, and a journal left over after the base file was rewritten.
  */
 /**
  * An append-only journal of changes to a base file. It is not synced to disk, so entries survive a daemon restart but

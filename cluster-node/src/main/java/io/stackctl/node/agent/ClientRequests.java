@@ -19,8 +19,8 @@ record ClientRequests(TaskLogs logs, TaskCommands commands, VolumeCommands volum
     }
 
     /**
-     * Cancels volume commands, and log requests, which the next manager repeats. Container commands have their own
-     * streams and may outlive the session.
+     * Cancels volume commands and log requests. The manager of the next session sends the log requests again. Container
+     * commands have their own streams and may outlive the session.
      */
     void sessionEnded() {
         volumes.cancelAll();

@@ -25,7 +25,7 @@ public interface DataPlane {
     }
 
     /**
-     * Updates the local members of cluster networks whose MAC addresses may be arbitrary.
+     * Updates the list of local containers that are attached to cluster networks and may have arbitrary MAC addresses.
      *
      * @param containers all attached containers that are not tasks
      */
@@ -45,7 +45,10 @@ public interface DataPlane {
         return Optional.empty();
     }
 
-    /** {@code tunnelPort} is the UDP port of the overlay tunnel; empty if no other node sends to it. */
+    /**
+     * Returns the problems found in the host's firewall. {@code tunnelPort} is the UDP port of the overlay tunnel, or
+     * empty if no other node sends to it.
+     */
     default FirewallFaults firewallFaults(Optional<Integer> tunnelPort) {
         return FirewallFaults.NONE;
     }

@@ -50,7 +50,10 @@ final class DesiredStateApplier implements AutoCloseable {
     private long savedAt;
     private boolean saveFailed;
 
-    /** A network was postponed or may have been removed: its bridge, tunnel and rules must be set up again although the desired state is unchanged. */
+    /**
+     * Set if the creation of a network was postponed, or if a network may have been removed. Its bridge, tunnel and
+     * rules must be set up again although the desired state is unchanged.
+     */
     private final AtomicBoolean networkMissing = new AtomicBoolean();
 
     /** {@code fromDisk} means that the state was read from disk and no manager has confirmed it yet. */
@@ -83,7 +86,10 @@ final class DesiredStateApplier implements AutoCloseable {
         return applyTimes.snapshot();
     }
 
-    /** Returns whether this precedence is at least that of every state applied so far, including before a restart. */
+    /**
+     * Returns whether a cluster state with this precedence (its rank by recency) is at least as recent as every state
+     * applied so far, including before a restart.
+     */
     boolean mayApply(long precedence) {
         return disk.acceptPrecedence(precedence);
     }
@@ -216,7 +222,8 @@ final class DesiredStateApplier implements AutoCloseable {
             onApplied.accept(nodeState.revision());
         } catch (IOException failure) {
             if (!pending.fromDisk() && backoff.attempts() > 0) {
-                // A retry has failed too. Everything else is applied, and the kernel may never accept the rest.
+                // A retry has failed too. Let tasks start anyway: the kernel may never accept the part that fails, and
+                // everything else is applied.
                 worker.readiness().applied(nodeState, networks.existing());
             }
             problem = Optional.of(failure.toString());

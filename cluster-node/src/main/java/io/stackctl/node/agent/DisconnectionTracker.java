@@ -6,9 +6,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /*
- * Managers do not wait for a node that they have marked down after a number of missed heartbeats. They may keep sending
- * messages until they close its session, so the node sees a shorter outage than they do and uses a lower threshold.
- * Overestimating an outage is safe: tasks only wait for other tasks to stop.
+ * Managers mark a node down after a number of missed heartbeats, and then replace its tasks without waiting for it.
+ * They may keep sending messages until they close its session, so the node sees a shorter outage than they do and uses
+ * a lower threshold. Overestimating an outage is safe: the only effect is that tasks wait for other tasks to stop.
  */
 /** Tracks how long the node was disconnected from the managers before each session. */
 public final class DisconnectionTracker {

@@ -21,7 +21,7 @@ import java.util.Optional;
  * namespace, so it reaches only what a command in the container could reach, including servers on its loopback address.
  */
 final class ForwardedConnection implements ContainerCommand {
-    /** A local connection takes this long only if the server's backlog is full. */
+    /** Connecting to a local port takes this long only if the server's backlog is full. */
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
 
     private static final int CHUNK_BYTES = 32 * 1024;

@@ -44,7 +44,7 @@ public final class LocalState {
 
     private final Path file;
     private final ChangeJournal journal;
-    /** The precedence of the newest desired state that the node has accepted. */
+    /** The precedence (rank by recency) of the newest desired state that the node has accepted. */
     private long precedence;
 
     /** The state last read or passed to {@link #write}, even if the write failed. */
@@ -126,8 +126,8 @@ public final class LocalState {
     }
 
     /**
-     * Accepts a precedence unless it is older than one already accepted. 0 means that the manager does not send a
-     * precedence, and is always accepted.
+     * Records the precedence of a desired state and returns true, unless it is lower than one already accepted. 0 means
+     * that the manager does not send a precedence, and is always accepted.
      */
     synchronized boolean acceptPrecedence(long next) {
         if (next > 0 && next < precedence) {
@@ -153,7 +153,7 @@ public final class LocalState {
 
     /**
      * Replaces the saved state. The new state survives a killed daemon. After a power failure, the host may have a
-     * consistent state up to 30 seconds older; the managers send the rest when the node reconnects.
+     * consistent state up to 30 seconds older; the managers send the newer changes when the node reconnects.
      */
     public synchronized void write(NodePicture nodeState, Map<TaskKey, Status> statuses) throws IOException {
         var next = new SavedState(nodeState, new TreeMap<>(statuses));

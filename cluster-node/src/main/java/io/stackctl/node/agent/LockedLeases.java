@@ -18,9 +18,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops tasks whose leases expire while a manager is locked. A locked manager has no session and starts nothing, but
- * its containers may still run, and the other managers rely on the leases. The data needed here, the node's last tasks
- * and the last lease renewal, is stored unencrypted.
+ * Stops tasks whose leases expire while this manager is locked (autolock) and waits for its unlock key. A locked
+ * manager has no session and starts nothing, but its containers may still run, and the other managers assume that they
+ * stop when their leases expire. The data needed here, the node's last tasks and the last lease renewal, is stored
+ * unencrypted.
  */
 public final class LockedLeases implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LockedLeases.class);

@@ -75,8 +75,8 @@ final class NodeDescriber {
     }
 
     /**
-     * Keeps the last result while the engine is unreachable, because the cluster's bridges would be mistaken for host
-     * networks.
+     * Keeps the last result while the engine is unreachable, because without the engine's list of networks the
+     * cluster's bridges would be mistaken for host networks.
      */
     private HostNetworks hostNetworks() {
         try {
@@ -85,7 +85,8 @@ final class NodeDescriber {
                     .scanExcluding(clusterNetworks)
                     .withRoutes(routes.outsideMainTable(clusterNetworks))
                     .withRoutes(runtime.hiddenSubnets());
-            // A bridge created or removed in the meantime would be mistaken for a host network.
+            // Discard the scan if the cluster's networks changed during it: a bridge created or removed in the meantime
+            // would be mistaken for a host network.
             if (found.equals(networks) || Set.copyOf(runtime.networks()).equals(clusterNetworks)) {
                 networks = found;
             }

@@ -112,7 +112,7 @@ final class TaskCommands {
                                 0,
                                 switch (kind) {
                                     case FILE -> "file";
-                                    case DIRECTORY -> "folder"; // The released protocol
+                                    case DIRECTORY -> "folder"; // Released clients expect this word.
                                 }))
                         .orElseGet(() -> new FixedResultCommand(1, ""));
             case TAKE -> container.getArchive(start.getTake());
@@ -211,7 +211,7 @@ final class TaskCommands {
                 applyInput(input.get(), command);
             }
         } catch (LinkBroken | InterruptedException gone) {
-            // Handled below.
+            // The client has disconnected, so the command gets a hangup signal below.
         } catch (RuntimeFailure failure) {
             LOG.info("cannot forward input to a command: {}", failure.text());
         }

@@ -212,8 +212,8 @@ public final class Worker implements AutoCloseable {
      * Applies the desired node state without blocking.
      *
      * @param received secret and config contents sent with it; earlier contents are kept while a task references them
-     * @param complete whether this is a full state rather than a delta; if so, the node's objects that it does not list
-     *     are removed, unless it is older than a state already applied
+     * @param complete whether this is a full state rather than a delta; if so, the node's objects that the state does
+     *     not list are removed, unless the state is older than a state already applied
      */
     public synchronized void apply(NodePicture nodeState, Map<ContentKey, Bytes> received, boolean complete) {
         context.contents().update(nodeState, received);
@@ -224,7 +224,8 @@ public final class Worker implements AutoCloseable {
             }
             var stale = staleTasks(nodeState, disconnections.pollPossiblyMarkedDown());
             context.staleTasks().begin(stale, first && sweeper.allowed());
-            // A task that just ended may have reported that before the barrier began waiting for it.
+            // A task that just ended may have reported its end before the stale task barrier began waiting for it, so
+            // check each task again.
             stale.keySet().forEach(task -> checkSoon(task.task().value()));
         }
         boolean sameNetworks = context.networks().matchesDesired(nodeState.networks());
@@ -240,7 +241,10 @@ public final class Worker implements AutoCloseable {
         }
     }
 
-    /** Applies the cluster's settings, which a session receives before its first task. Existing containers are unaffected. */
+    /**
+     * Applies the cluster's settings for log rotation and image cleanup, which a session receives before its first
+     * task. Existing containers are unaffected.
+     */
     void limitDiskUse(boolean rotateLogs, boolean cleanImages) {
         context.runtime().rotateLogs(rotateLogs);
         cleansImages = cleanImages;
@@ -256,9 +260,9 @@ public final class Worker implements AutoCloseable {
     }
 
     /**
-     * Returns the tasks that this state shuts down. Tasks already told to stop are
-     * omitted because the managers wait for them, unless the node was disconnected: managers do not wait for a node
-     * that is down.
+     * Returns the tasks that this state shuts down or no longer lists. Tasks already told to stop are omitted, because
+     * the managers wait for them to stop. After a disconnection they are included, because managers do not wait for a
+     * node that is down.
      */
     private Map<TaskKey, TaskAssignment> staleTasks(NodePicture nodeState, boolean wasDisconnected) {
         var stale = new TreeMap<TaskKey, TaskAssignment>();
@@ -292,7 +296,10 @@ public final class Worker implements AutoCloseable {
         return context.networks().all();
     }
 
-    /** Creates missing networks of the latest desired state, and leaves the rest for the next call if that is slow. */
+    /**
+     * Creates the missing networks of the latest desired state. If that takes too long, the remaining networks are left
+     * for the next call.
+     */
     Networks.SetupResult ensureNetworks() throws InterruptedException {
         var deadline = leases().now().plus(AgentLimits.NETWORK_SETUP_PASS_TIMEOUT);
         return context.networks().ensureAll(() -> leases().now().compareTo(deadline) >= 0);

@@ -127,7 +127,10 @@ public final class ControlPlane implements AutoCloseable {
         this(store, peers, digests, credentials, Optional.empty(), Optional.empty(), fatal);
     }
 
-    /** As above; {@code imageDirectory} is empty to store no images, and {@code safeMode} for normal operation. */
+    /**
+     * Wires the components without starting them. If {@code imageDirectory} is empty, no images are stored. {@code
+     * safeMode} is empty in normal operation.
+     */
     public ControlPlane(
             Store store,
             Peers peers,
@@ -360,12 +363,12 @@ public final class ControlPlane implements AutoCloseable {
      * Makes this node the only manager of the cluster, keeping everything in its Raft log.
      *
      * @return the managers that were removed from the cluster
-     * @throws StatusException if a quorum of managers responds after all, or this manager cannot take over; nothing is
-     *     changed in that case
+     * @throws StatusException if a quorum of managers still responds, so that no recovery is needed, or this manager
+     *     cannot take over; nothing is changed in that case
      */
     public List<Node> recover(RequestId id) throws StatusException, InterruptedException {
         new Recovery(peers.quorum(), publisher::state).becomeSoleVoter();
-        // This manager's leadership of the previous group may only now be ending.
+        // Wait until this manager leads the new Raft group: its leadership of the previous group may still be ending.
         return Replies.await(loop.submitWhenLeader(
                 new ForceNewCluster(id, peers.self().node()), LeaderLimits.FIRST_ELECTION_TIMEOUT));
     }

@@ -3,7 +3,10 @@ package io.stackctl.node.agent.condition;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Observes one thing that a node's tasks depend on. It has a thread of its own, so it may block. */
+/**
+ * Checks one prerequisite of a node's tasks, such as disk space or the clock. Each check runs on its own thread, so it
+ * may block.
+ */
 @FunctionalInterface
 public interface ConditionCheck {
     /**

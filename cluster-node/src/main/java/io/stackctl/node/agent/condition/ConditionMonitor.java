@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs the node's checks periodically and keeps their verdicts. Thread-safe. */
+/** Runs the node's checks periodically and keeps their debounced results. Thread-safe. */
 public final class ConditionMonitor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ConditionMonitor.class);
 
@@ -34,7 +34,7 @@ public final class ConditionMonitor implements AutoCloseable {
         this.onChange = onChange;
     }
 
-    /** Adds the check for a kind. Call it before {@link #start}. */
+    /** Adds the check for a kind of node condition. Call it before {@link #start}. */
     public void watch(Kind kind, ConditionCheck check) {
         watch(kind, ConditionLimits.CHECK_INTERVAL, check);
     }

@@ -66,7 +66,10 @@ public final class DiskCheck {
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join(", and ", parts));
     }
 
-    /** A daemon in a container may not see the engine's directory. */
+    /**
+     * Returns the directories to check. Omits the engine's directory if it is not visible, as for a daemon in a
+     * container.
+     */
     private List<Path> directories() throws InterruptedException {
         queryEngine();
         return engineDirectory

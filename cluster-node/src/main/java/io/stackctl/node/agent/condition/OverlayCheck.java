@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /*
- * A node is blamed only if it reaches none of the nodes that it tries, so a node whose port is closed is flagged and its
- * neighbors are not. A healthy node sends one packet per check, whatever the size of the cluster. A single broken path is
- * left to the doctor's connectivity check.
+ * A node reports a problem only if it reaches none of the nodes that it probes, so a node whose port is closed is
+ * flagged and its neighbors are not. A healthy node sends one packet per check, whatever the size of the cluster. A
+ * single broken path is left to the connectivity check of {@code stackctl doctor}.
  */
 /** Checks that packets pass through the tunnel to other nodes and back. */
 public final class OverlayCheck implements ConditionCheck {
@@ -57,7 +57,8 @@ public final class OverlayCheck implements ConditionCheck {
                         .anyMatch(other -> respondsThroughTunnel.test(network.get().own(), other.getKey()))) {
             return Optional.empty();
         }
-        // A host that is off or still booting does not respond either, and is probed until the leader marks it down.
+        // Blame the tunnel only if a daemon responds outside it. A host that is off or still booting also fails the
+        // probe, and is probed until the leader marks it down.
         if (others.stream().noneMatch(other -> daemonListens.test(other.getValue()))) {
             throw new IOException("the other nodes do not respond outside the tunnel either");
         }
@@ -82,7 +83,8 @@ public final class OverlayCheck implements ConditionCheck {
     /** A refused connection counts as a response. It comes from the other host's kernel, so its daemon need not run. */
     private static boolean responds(Ipv4Address localAddress, Ipv4Address other) {
         try (var socket = new Socket()) {
-            // Fails without the tunnel interface. The packet would otherwise leave by the default route.
+            // Binding fails if the tunnel interface is missing. Without the bind, the packet would leave by the default
+            // route.
             socket.bind(new InetSocketAddress(localAddress.toString(), 0));
             socket.connect(new InetSocketAddress(other.toString(), ProbeLimits.PORT), (int)
                     ProbeLimits.CONNECT_TIMEOUT.toMillis());

@@ -44,7 +44,7 @@ public final class LeaseKeeper implements AutoCloseable {
     private final Thread thread;
 
     /**
-     * Creates a keeper for one run of the node.
+     * Creates a keeper for one run of the daemon.
      *
      * @param tasks the tasks that have a lease and have not ended
      * @param onStopped called for each task that was stopped

@@ -84,7 +84,7 @@ public final class Leases {
         renewedAt = Optional.empty();
     }
 
-    /** Records that the node's tasks are those that its current session has assigned. */
+    /** Records that the node has received its task assignments in the current session, so they are up to date. */
     public void assignmentsReceived() {
         if (!assignmentsCurrent) {
             assignmentsCurrent = true;
@@ -94,13 +94,16 @@ public final class Leases {
 
     /**
      * Marks the assignments as outdated: the managers may now replace a task, and the next session can renew the lease
-     * before it reports the replacement.
+     * before the node learns of the replacement.
      */
     public void sessionEnded() {
         assignmentsCurrent = false;
     }
 
-    /** Returns whether the task may start: it has no lease, or it is known to be wanted and its lease is not about to expire. */
+    /**
+     * Returns whether the task may start: it has no lease, or the current session has confirmed its assignment and its
+     * lease is not about to expire.
+     */
     public boolean allowsStart(TaskAssignment task) {
         return untilStop(task)
                 .map(remaining -> assignmentsCurrent && remaining.compareTo(AgentLimits.MIN_LEASE_TO_START) > 0)
@@ -155,7 +158,8 @@ public final class Leases {
                 return Optional.empty();
             }
             var sentAt = Duration.ofMillis(Long.parseLong(fields[1]));
-            // A containerized host has its own uptime but shares the boot ID of the outer host.
+            // Ignore a time in the future: a restarted containerized host has a new uptime but keeps the boot ID of the
+            // outer host.
             return Optional.of(sentAt).filter(time -> time.compareTo(clock.uptime()) <= 0);
         } catch (IOException | NumberFormatException unreadable) {
             LOG.warn("treating leases as expired: cannot read {}: {}", file, unreadable.toString());

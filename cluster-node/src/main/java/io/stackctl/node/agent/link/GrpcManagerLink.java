@@ -80,7 +80,10 @@ public final class GrpcManagerLink implements ManagerLink {
                 .flatMap(problem -> problem.getDetailsList().stream().findFirst());
     }
 
-    /** Only a manager can report a removal, because the channel accepts no other certificate. */
+    /**
+     * If the failure reports that this node was removed, returns the precedence (rank by recency) of the cluster state
+     * that removed it. The report can only come from a manager, because the channel accepts no other certificate.
+     */
     private static Optional<Long> removalPrecedence(StatusException failure) {
         return detail(failure, ProblemKind.PROBLEM_KIND_NODE_REMOVED)
                 .filter(number -> number.matches("[1-9][0-9]{0,17}"))
@@ -98,7 +101,7 @@ public final class GrpcManagerLink implements ManagerLink {
         private final BlockingClientCall<AgentMessage, ManagerMessage> call;
         private final InboundActivityTracer activity;
 
-        /** The silence after which the manager counts as lost. */
+        /** How long the manager may send nothing before it counts as lost. */
         private volatile Duration timeout = Limits.MIN_MANAGER_TIMEOUT;
 
         private volatile boolean welcomed;
@@ -123,7 +126,8 @@ public final class GrpcManagerLink implements ManagerLink {
                 // The session's other thread has closed it.
                 throw new LinkBroken("the session has ended", cancelled);
             } catch (StatusException failure) {
-                // A send can also detect a dead manager, which must not be redialed forever.
+                // A send can also detect a dead manager. Report the failure, so that this manager is not redialed
+                // forever.
                 throw handleFailure(failure);
             }
         }

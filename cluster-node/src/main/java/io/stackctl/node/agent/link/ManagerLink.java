@@ -98,7 +98,10 @@ public interface ManagerLink {
             this.removalPrecedence = 0;
         }
 
-        /** The precedence of the state in which the node was removed from the cluster; empty for any other failure. */
+        /**
+         * The precedence (rank by recency) of the cluster state in which the node was removed from the cluster; empty
+         * for any other failure.
+         */
         public Optional<Long> removalPrecedence() {
             return removalPrecedence == 0 ? Optional.empty() : Optional.of(removalPrecedence);
         }

@@ -39,7 +39,10 @@ public final class ConnectivityProber implements AutoCloseable {
         this(self, port, _ -> Optional.empty());
     }
 
-    /** {@code encrypted} returns whether a node responds to encrypted packets; empty if this node sends it none. */
+    /**
+     * {@code encrypted} returns whether a node responds to encrypted packets; empty if this node sends that node no
+     * encrypted packets.
+     */
     public ConnectivityProber(NodeId self, int port, Function<Ipv4Address, Optional<Boolean>> encrypted) {
         this.encrypted = encrypted;
         this.self = self;
@@ -155,7 +158,7 @@ public final class ConnectivityProber implements AutoCloseable {
         });
     }
 
-    /** Returns the token that starts all data that nodes exchange for this probe. */
+    /** Returns the token that prefixes every packet and stream that nodes exchange for this probe. */
     private static byte[] probeToken(ProbeRequest request) {
         return request.getId().getBytes(StandardCharsets.UTF_8);
     }

@@ -30,7 +30,10 @@ final class MissingPaths {
                 .join();
     }
 
-    /** A daemon in a container shares the host's processes, but sees only the host paths that were mounted for it. */
+    /**
+     * Returns whether the daemon runs in a container, where it sees only the host paths mounted for it and so cannot
+     * check paths. Such a daemon shares the host's PID namespace, so its root differs from that of PID 1.
+     */
     private static boolean inContainer() {
         try {
             return !Files.isSameFile(Path.of("/"), Path.of("/proc/1/root"));

@@ -19,7 +19,7 @@ final class NetworkPathProbe {
     /** The size of the IPv4 and UDP headers. */
     private static final int HEADER_BYTES = 28;
 
-    /** The granularity of the path MTU search, which matches the MTUs that providers use. */
+    /** The granularity of the path MTU search in bytes. The MTUs that hosting providers use are multiples of it. */
     private static final int STEP = 10;
 
     private static final int SIZES_PER_ROUND = 24;
@@ -53,8 +53,8 @@ final class NetworkPathProbe {
     }
 
     /**
-     * Narrows the range in rounds. With an interface MTU of 9000 and a path MTU of 1500, a linear search would take 30
-     * seconds.
+     * Finds the path MTU by narrowing the range of packet sizes in rounds. With an interface MTU of 9000 and a path MTU
+     * of 1500, a linear search would take 30 seconds.
      */
     private int searchMtu(DatagramSocket socket, int passingSize, int failingSize) throws IOException {
         int largest = passingSize;

@@ -37,7 +37,7 @@ final class ProbeResponder implements AutoCloseable {
      *
      * @param localAddress the address to listen on
      * @param port the UDP and TCP port; 0 picks a free port
-     * @param token the token that starts all data of this probe
+     * @param token the token that prefixes every packet and stream of this probe
      */
     static ProbeResponder open(InetAddress localAddress, int port, byte[] token, Set<InetAddress> members)
             throws IOException {

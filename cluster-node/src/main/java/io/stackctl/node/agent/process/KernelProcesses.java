@@ -15,8 +15,8 @@ public final class KernelProcesses implements Processes {
     private static final String INITIAL_PID_NAMESPACE = "pid:[4026531836]";
 
     /**
-     * Field indexes count from after the process name, which may contain any character and ends at the last
-     * parenthesis.
+     * Field indexes in {@code /proc/PID/stat}. They count from after the process name, which may contain any character
+     * and ends at the last parenthesis.
      */
     private static final int STATE_FIELD = 0;
 
@@ -25,7 +25,8 @@ public final class KernelProcesses implements Processes {
     @Override
     public Optional<ProcessIdentity> mainProcess(ContainerState container) {
         try {
-            // If the daemon runs in another PID namespace, this PID belongs to a different process.
+            // If the daemon runs in another PID namespace, this PID belongs to a different process, so verify its
+            // cgroup.
             boolean inContainer = container.pid() > 0
                     && Files.readString(directory(container.pid()).resolve("cgroup"))
                             .contains(container.container());

@@ -22,7 +22,10 @@ public final class NetworkNamespace {
 
     private NetworkNamespace() {}
 
-    /** {@code work} gets a platform thread that ends with it. It must start no threads, which would inherit the namespace. */
+    /**
+     * Runs {@code work} on a dedicated platform thread, which then exits. {@code work} must start no threads, which
+     * would inherit the namespace.
+     */
     public static <T> T call(long pid, Callable<T> work) throws IOException, InterruptedException {
         var result = new FutureTask<>(() -> {
             if (!enter(pid)) {

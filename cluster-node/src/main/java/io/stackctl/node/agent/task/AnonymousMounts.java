@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Decides what backs the anonymous volumes of a container that is about to be created. */
+/** Chooses the engine volumes that store the anonymous volumes of a container that is about to be created. */
 final class AnonymousMounts {
     private final TaskRunnerContext context;
     private final TaskAssignment task;
@@ -110,8 +110,9 @@ final class AnonymousMounts {
     }
 
     /**
-     * Earlier versions did not record which services belong to a project. So the volumes of a container that they
-     * created pass to its replacements, until the service changes.
+     * Earlier versions of stackctl did not record which services belong to a project, whose anonymous volumes must
+     * persist. So if such a version created the slot's container, its replacements reuse its anonymous volumes until
+     * the service changes.
      */
     private ContainerDefinition inheritLegacyVolumes(ContainerDefinition container) throws RuntimeFailure {
         var version = Optional.of(Long.toString(task.version().value()));

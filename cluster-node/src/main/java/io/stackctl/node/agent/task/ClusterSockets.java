@@ -12,7 +12,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Optional;
 
-/** Gives the cluster's socket to tasks that bind the engine's socket, or the daemon's socket as a single file. */
+/**
+ * Mounts the cluster's Docker API socket into tasks that bind-mount the engine's socket, or that bind-mount the
+ * daemon's socket file (rather than its directory).
+ */
 public final class ClusterSockets implements TaskSockets {
     private final String engine;
     private final String daemon;

@@ -167,7 +167,7 @@ public final class ContainerDefinitions {
         var text = new StringBuilder("nameserver ")
                 .append(networks.getFirst().gateway())
                 .append('\n');
-        // Queries for external domains would get no response.
+        // Inherit no search domains on internal networks, where queries for external domains would get no response.
         boolean internalOnly = naming.servers().isEmpty()
                 && networks.stream().allMatch(network -> network.spec().internal());
         var inherited = new ResolverDefaults(

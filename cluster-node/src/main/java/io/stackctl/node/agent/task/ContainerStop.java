@@ -20,7 +20,10 @@ final class ContainerStop {
     private final TaskRunnerContext context;
     private Optional<StuckContainer> stuck = Optional.empty();
 
-    /** {@code graceEnd} is on the boot clock. {@code cause} is the first error, so that retries change no status. */
+    /**
+     * {@code graceEnd} is the host uptime at which the stop grace period ends. {@code cause} is the first error, which
+     * is kept so that retries do not change the task's status message.
+     */
     private record StuckContainer(ContainerState container, Duration graceEnd, String cause) {}
 
     ContainerStop(TaskRunnerContext context) {
@@ -54,14 +57,14 @@ final class ContainerStop {
         return stuck.isPresent();
     }
 
-    /** The container has stopped, or no longer has to. */
+    /** Forgets a failed stop. Call it when the container has stopped or no longer has to stop. */
     void reset() {
         stuck = Optional.empty();
     }
 
     /**
-     * Reports the failure of {@link #run}, and abandons the task once the kill timeout has passed, if that is safe. The
-     * runner keeps trying to stop the container.
+     * Reports the failure of {@link #run}, and once the kill timeout has passed, abandons the task if that is safe: the
+     * task is reported as ended although its container remains. The runner keeps trying to stop the container.
      */
     void report(Instructions instructions, TaskStatusTracker tracker) {
         var task = instructions.assignment();
@@ -96,7 +99,10 @@ final class ContainerStop {
         }
     }
 
-    /** Frees the container's addresses and ports, which the managers reuse once the task has ended. Returns what failed. */
+    /**
+     * Frees the container's addresses and ports, which the managers reuse once the task has ended. Returns an error
+     * message if that fails.
+     */
     private Optional<String> isolate(ContainerState container) {
         for (var network : container.networks()) {
             try {

@@ -36,8 +36,8 @@ public final class Contents {
     private Optional<Set<ContentKey>> retained = Optional.empty();
 
     /**
-     * The only contents that are written to disk: a project's files in a writable directory go to that directory's
-     * volume.
+     * Returns the volumes that store a project's uploaded files in writable directories. These files are the only
+     * configs that are written to disk.
      */
     ProjectVolumes volumes() {
         return volumes;
@@ -74,7 +74,8 @@ public final class Contents {
                 .filter(file -> ArchiveConfigs.storedImage(file.reference()).isPresent())
                 .map(AssignedFile::content)
                 .collect(Collectors.toSet());
-        // After a restart, the layers that tasks need are unknown until the contents have arrived again.
+        // After a restart, remove nothing until the archives have arrived again, because they list the layers that
+        // tasks need.
         if (retained.equals(Optional.of(large)) || !contents.keySet().containsAll(large)) {
             return;
         }

@@ -27,7 +27,9 @@ final class EngineOutage {
     /** The container may have been started, and the engine has not reported its state since. */
     private boolean mayHaveStarted;
 
-    /** The container runs but its process was not found, so not finding it later proves nothing. */
+    /**
+     * The container runs but its process was not found, so a missing process later does not prove that it has exited.
+     */
     private boolean processNotVisible;
 
     /** {@code newOnNode} means that the task has never been on this node. */

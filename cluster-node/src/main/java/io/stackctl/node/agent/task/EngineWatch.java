@@ -21,7 +21,7 @@ public final class EngineWatch implements AutoCloseable {
 
     private final TaskRunnerContext context;
     private final Listener listener;
-    /** The events with which a container joins or leaves its networks. */
+    /** The engine events that mean that a container has joined or left its networks. */
     private static final Set<String> ATTACHMENT_EVENTS = Set.of("start", "die");
 
     private final Thread thread;

@@ -15,8 +15,8 @@ import java.util.stream.Collectors;
 /*
  * A program needs time after starting before it accepts connections. A health check covers that gap. Without one, the
  * task would get traffic immediately and refuse connections. The service's published ports show where it will listen,
- * so the kernel can be checked. The image's EXPOSE is not used, because background workers often share a server's
- * image.
+ * so the agent can look for them in the kernel's socket tables. The image's EXPOSE is not used, because background
+ * workers often share a server's image.
  */
 /** Checks whether a task without a health check accepts connections yet. Used by one runner; not thread-safe. */
 final class ListeningPortCheck {
@@ -72,8 +72,9 @@ final class ListeningPortCheck {
     }
 
     /**
-     * Returns the ports of which the program must listen on at least one; empty if none is required. A service's ports
-     * can change while its tasks keep running with their original spec.
+     * Returns the ports of which the program must listen on at least one; empty if none is required. The load
+     * balancers' target ports take priority over the task's spec, because a service's ports can change while its tasks
+     * keep running with their original spec.
      */
     private Set<Integer> ports(TaskAssignment task) {
         var ports = new TreeSet<Integer>();
@@ -92,12 +93,18 @@ final class ListeningPortCheck {
         return ports;
     }
 
-    /** A custom runtime may have its own kernel, whose sockets are not visible to the host. */
+    /**
+     * A custom runtime may have its own kernel, whose sockets are not visible to the host, so its ports cannot be
+     * checked.
+     */
     private static boolean isSandboxed(TaskAssignment task) {
         return task.spec().container().access().runtime().isPresent();
     }
 
-    /** Capped at half the progress deadline, so that this wait alone does not fail the task. */
+    /**
+     * Returns how long to wait for the task to listen. The time is capped at half the progress deadline, so that this
+     * wait alone does not fail the task.
+     */
     private static Duration waitLimit(TaskAssignment task) {
         var half = task.spec().pace().progressDeadline().dividedBy(2);
         return half.compareTo(AgentLimits.LISTEN_TIMEOUT) < 0 ? half : AgentLimits.LISTEN_TIMEOUT;

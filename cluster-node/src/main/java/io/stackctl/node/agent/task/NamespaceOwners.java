@@ -33,7 +33,10 @@ public final class NamespaceOwners {
                 .toList();
     }
 
-    /** The engine's mode, such as {@code container:ID}, for each joined namespace; empty while an owner is not running. */
+    /**
+     * Returns the engine's mode, such as {@code container:ID}, for each Linux namespace that the task joins; empty
+     * while a container that owns one of them is not running.
+     */
     Optional<Map<SharedNamespaces.Kind, String>> modes(ContainerRuntime runtime, TaskAssignment task)
             throws RuntimeFailure {
         var modes = new EnumMap<SharedNamespaces.Kind, String>(SharedNamespaces.Kind.class);
@@ -54,11 +57,14 @@ public final class NamespaceOwners {
         return Optional.of(modes);
     }
 
-    /** The task that created the namespace, at the end of a chain of owners; the task itself if it joins none. */
+    /**
+     * Returns the task that created the namespace, following the chain if one task joins another that in turn joins a
+     * third. Returns {@code task} itself if it joins no namespace of this kind.
+     */
     Optional<TaskAssignment> owner(TaskAssignment task, SharedNamespaces.Kind kind) {
         var snapshot = tasks;
         var current = Optional.of(task);
-        // A longer chain is a cycle.
+        // A chain with more links than there are tasks is a cycle.
         for (int links = 0; links <= snapshot.size() && current.isPresent(); links++) {
             var spec = current.get().spec();
             var name = SharedNamespaces.of(spec).get(kind);

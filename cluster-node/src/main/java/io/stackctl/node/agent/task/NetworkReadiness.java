@@ -17,18 +17,27 @@ import java.util.concurrent.TimeUnit;
  * task starts. Only the node can enforce this order: the managers do not wait for a node that is out of sync, and allow
  * some tasks to run before they schedule them.
  */
-/** Tracks the tasks whose first DNS query and first connection this node can serve. Thread-safe. */
+/**
+ * Tracks for which tasks this node's DNS and load balancing are ready, so that a task's first DNS query and first
+ * connection succeed. Thread-safe.
+ */
 public final class NetworkReadiness {
     private boolean required;
     private Map<TaskKey, TaskAssignment> tasks = Map.of();
     private Set<NetworkId> networks = Set.of();
 
-    /** Makes tasks wait for {@link #applied}. A worker without a data plane has nothing to wait for. */
+    /**
+     * Makes tasks wait for {@link #applied}. Without this call tasks do not wait, which suits a {@code Worker} that has
+     * no data plane.
+     */
     public synchronized void blockTasksUntilApplied() {
         required = true;
     }
 
-    /** {@code existing} are the networks whose bridges existed before the state was applied. */
+    /**
+     * Records that the state was applied to DNS and load balancing. {@code existing} holds the networks whose bridges
+     * existed before it was applied.
+     */
     public synchronized void applied(NodePicture nodeState, Set<NetworkId> existing) {
         tasks = nodeState.tasks();
         networks = existing;

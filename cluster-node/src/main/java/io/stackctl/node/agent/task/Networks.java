@@ -19,7 +19,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 
-/** Creates the engine networks for this node's tasks before their first container, and removes them after the last. */
+/**
+ * Creates the engine networks for this node's tasks before the first container needs them, and removes them when no
+ * task uses them.
+ */
 public final class Networks {
     private final ContainerRuntime runtime;
     private final NetworkJoiner joiner;
@@ -30,7 +33,10 @@ public final class Networks {
     /** The networks known to exist. Changed only while {@link #engineLock} is held. */
     private final SortedMap<NetworkId, NetworkAssignment> created = new ConcurrentSkipListMap<>();
 
-    /** Removals of wanted networks that the engine has reported since {@link #created} was compared with its list. */
+    /**
+     * The number of removal events for desired networks since {@link #created} was last compared with the engine's
+     * network list.
+     */
     private final AtomicInteger reportedRemovals = new AtomicInteger();
 
     /** Counts creations and removals, to tell a busy engine from one that hangs. */
@@ -52,7 +58,7 @@ public final class Networks {
         desired = networks;
     }
 
-    /** Returns whether exactly these networks are already wanted. */
+    /** Returns whether these are exactly the current desired networks. */
     public boolean matchesDesired(SortedMap<NetworkId, NetworkAssignment> networks) {
         return desired.equals(networks);
     }
@@ -67,7 +73,7 @@ public final class Networks {
         return Optional.ofNullable(desired.get(id));
     }
 
-    /** Creates a wanted network unless it is known to exist. */
+    /** Creates a desired network unless it is known to exist. */
     void ensure(NetworkAssignment network) throws RuntimeFailure, InterruptedException {
         var _ = ensure(network, () -> false);
     }
@@ -110,7 +116,10 @@ public final class Networks {
         }
     }
 
-    /** Notes that the engine removed the network with this name, and returns whether it is wanted. Does not block. */
+    /**
+     * Notes that the engine removed the network with this name, and returns whether it is a desired network. Does not
+     * block.
+     */
     boolean recordRemoval(String name) {
         boolean needed = desired.values().stream()
                 .anyMatch(network -> network.id().value().equals(name)
@@ -122,8 +131,8 @@ public final class Networks {
     }
 
     /**
-     * A removal event may come from the agent's own recreation of a network; only the engine's network list shows which
-     * networks are missing.
+     * After a removal event, drops the missing networks from {@link #created}. This reads the engine's network list,
+     * because the event may come from the agent's own recreation of a network.
      */
     private void forgetRemoved() throws RuntimeFailure {
         int reported = reportedRemovals.get();
@@ -141,8 +150,8 @@ public final class Networks {
     }
 
     /**
-     * Creates the wanted networks. Once {@code overdue} is true, it postpones the rest, but only if the engine has made
-     * progress: a node whose engine hangs must fall out of sync.
+     * Creates the desired networks. Once {@code overdue} is true, the remaining networks are postponed, but only if the
+     * engine has made progress. If the engine hangs, this call blocks, so that the node is reported as out of sync.
      */
     public SetupResult ensureAll(BooleanSupplier overdue) throws InterruptedException {
         int before = completedOperations.get();
@@ -204,7 +213,8 @@ public final class Networks {
                 .filter(network -> network.range().isPresent())
                 .toList();
         attachable.forEach(network -> created.remove(network.id()));
-        // The applier reports other failures. Unused networks are still removed.
+        // Only an unreachable engine ends the sweep: DesiredStateApplier reports other failures. Unused networks are
+        // still removed.
         var outage = ensureEach(attachable, () -> false).failure().filter(RuntimeFailure::unreachable);
         if (outage.isPresent()) {
             throw outage.get();

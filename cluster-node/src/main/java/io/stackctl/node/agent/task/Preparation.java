@@ -52,7 +52,8 @@ final class Preparation {
     }
 
     Progress step(TaskAssignment task, StartQueue queue) throws RuntimeFailure, InterruptedException {
-        // Check this before slow steps: there is no point in pulling the image for an unreachable task.
+        // Check this before slow steps: there is no point in pulling the image if this node cannot serve the task's
+        // published ports.
         var obstacle = context.publishedPorts().obstacle(task.key().service());
         if (obstacle.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, obstacle.get());
@@ -67,7 +68,7 @@ final class Preparation {
             networks.add(network.get());
         }
         var container = task.spec().container();
-        // The pull policy is about registries. A stored image never changes, and has no other source.
+        // Ignore the pull policy for an image that the managers store: it never changes and is in no registry.
         var policy = StoredReference.parse(container.image()).isPresent() ? PullPolicy.MISSING : container.pull();
         if (!imageReady(task, policy)) {
             return new Progress.Waiting(pull.orElseThrow().message());
@@ -145,7 +146,7 @@ final class Preparation {
 
     private boolean largeFilesReady(TaskAssignment task) throws RuntimeFailure {
         for (var reference : ArchiveConfigs.storedImages(task.spec().container())) {
-            // A failed download is not kept, so that the next attempt starts another.
+            // A failed download is not kept, so that the next attempt starts a new download.
             var download = Optional.ofNullable(downloads.remove(reference))
                     .orElseGet(() -> context.images().pull(task, reference, Optional.empty(), signal));
             boolean done = download.done();

@@ -107,7 +107,10 @@ final class ProjectVolumes {
         }
     }
 
-    /** A rollback leaves old tasks running, so their files are restored when the last task of another revision ends. */
+    /**
+     * A rollback leaves old tasks running, so their files are restored in the volume when the last task of the other
+     * revision ends.
+     */
     void taskEnded(TaskRunnerContext context, TaskKey key) throws RuntimeFailure {
         var assigned = desired.map(nodeState -> nodeState.tasks().get(key));
         if (assigned.isPresent()) {
@@ -180,8 +183,8 @@ final class ProjectVolumes {
     }
 
     /**
-     * Imports into this task's volumes the writable copies that the slot's tasks on this node had at the same mount
-     * targets. A failed attempt leaves several copies.
+     * Earlier tasks of this slot on this node may have had writable copies of uploaded files where this task mounts a
+     * volume. Imports those copies into the volume. There can be several copies after a failed attempt.
      */
     private List<String> importCopies(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         var warnings = new ArrayList<String>();

@@ -31,8 +31,9 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
     }
 
     /**
-     * Runs before the container is created, because the engine then copies the image's files to its volumes. Runs again before it
-     * starts, because the image or a volume may have appeared in between.
+     * Call this before the container is created, because at creation the engine copies the image's files to the
+     * container's volumes. Call it again before the container starts, because the image or a volume may have appeared
+     * in between.
      */
     void run() throws RuntimeFailure {
         checkImage(task.spec().container().image());
@@ -96,7 +97,8 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
      * pull or registry lookup, or for an adopted container.
      */
     void recordAccess(String image) {
-        // Docker Hub's official images have no slash and are public. The managers check stored images.
+        // Skip Docker Hub's official images, which have no slash and are public, and stored images, which the managers
+        // check.
         if (ImageUsers.repository(image).contains("/") && !image.startsWith(StoredReference.PREFIX)) {
             context.images()
                     .users()
@@ -109,18 +111,24 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         }
     }
 
-    /** Records the images of a container that ran before the daemon started. An earlier version may have pulled them. */
+    /**
+     * Records the images of a container that ran before the daemon started. An earlier version of stackctl may have
+     * pulled them without recording that.
+     */
     void recordAdopted() {
         var container = task.spec().container();
         recordAccess(container.image());
-        // Under the deploy role, hooks record their images themselves, because those images may not have passed the
-        // check.
+        // Under the deploy role, a hook's image may not have passed checkImage yet, so it is recorded only when the
+        // hook runs.
         if (policy().isEmpty()) {
             container.command().hooks().preStart().forEach(hook -> hook.image().ifPresent(this::recordAccess));
         }
     }
 
-    /** Checks an image that is on the node. Another stack's credentials may have pulled it. */
+    /**
+     * Checks that the task may use an image that is already on the node, because the image may have been pulled with
+     * another stack's credentials.
+     */
     void checkImage(String image) throws RuntimeFailure {
         var policy = policy().filter(scoped -> !scoped.covers(""));
         if (policy.isEmpty()) {
@@ -139,8 +147,8 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
             throw refused("the engine resolves " + image + " as the ID of an image; ", permission);
         }
         var users = context.images().users();
-        // An image without a digest was built or loaded on this node. With the containerd image store, every image has
-        // one.
+        // An image without a digest was built or loaded on this node, so there is no registry to ask. With the
+        // containerd image store, every image has a digest.
         if (!repository.contains("/") || local.get().digests().isEmpty() || users.usedBy(image, policy.get()::covers)) {
             return;
         }

@@ -37,7 +37,8 @@ public final class StaleImageCheck {
                             !container.image().isEmpty() && !current.id().equals(container.image()))
                     .isPresent();
             var update = "stackctl service update --force " + task.spec().name();
-            // A status saved by an earlier version may still carry the warning in its old wording.
+            // A status saved by an earlier version may still carry the warning in its old wording, so clear that
+            // warning.
             tracker.setWarning(
                     "it runs an older image than the one that is named " + name + " on its node now; " + update
                             + " replaces it",

@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 /*
  * While a node is disconnected, a stack may be removed and redeployed. On reconnecting, the node is then told to start
  * a task while the old task still runs, possibly on the same volume. The managers cannot order the two, because they do
- * not wait for a lost node. They do order the changes that a connected node receives, so those never wait here.
+ * not wait for a lost node. They do order the changes that a connected node receives, so a connected node's tasks never
+ * wait here.
  */
 /**
  * Prevents a reconnecting node from starting tasks until its stale tasks have stopped. The wait has a timeout, which

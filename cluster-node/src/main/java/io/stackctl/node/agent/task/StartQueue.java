@@ -7,7 +7,10 @@ import io.stackctl.view.TaskAssignment;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Waits for a task's turn to have its container created or started. Used by one runner thread. */
+/**
+ * Makes a task wait for a permit to create or start its container, which limits concurrent starts on the node. Used by
+ * one runner thread.
+ */
 final class StartQueue {
     static final String WAITING = "waiting for other containers on this node to start";
     static final String WAITING_FOR_ENGINE = "waiting for the engine to start its container";

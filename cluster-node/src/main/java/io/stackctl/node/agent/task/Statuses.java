@@ -30,7 +30,10 @@ public final class Statuses {
                 container.anonymousVolumes());
     }
 
-    /** The container exists from before the daemon restarted. One that was never recorded as ready may lack networks, and is prepared again. */
+    /**
+     * Returns the status of a task whose container was created before the daemon restarted. A container that has not
+     * started and was never recorded as ready may lack networks, so it is prepared again.
+     */
     static Status adopted(Status recorded, ContainerState container, Instant at) {
         var observedPhase =
                 container.condition() == ContainerState.Condition.CREATED ? Phase.PREPARING : Phase.STARTING;
@@ -137,14 +140,15 @@ public final class Statuses {
     /** The task is temporarily blocked. It keeps its phase and shows the reason. */
     static Status blocked(Status before, Instant at, String reason) {
         var text = Strings.truncate(reason, io.stackctl.cluster.Limits.MESSAGE_LENGTH);
-        // The new error hides that the task is unhealthy, which must not bring its traffic back.
+        // The new error replaces the one that marks the task as unhealthy, so set the halted flag to keep the task out
+        // of the load balancers.
         boolean halted = before.halted() || (before.phase() == Phase.RUNNING && before.unhealthy());
         return waiting(before, at, text, Optional.of(text), halted);
     }
 
     /**
-     * Sets the message and error without changing the phase, and clears the halted flag because the engine is
-     * responding.
+     * Sets the message and error without changing the phase, and clears the halted flag (the process exited during an
+     * engine outage) because the engine is responding.
      */
     static Status withMessage(Status before, Instant at, String message, Optional<String> error) {
         return waiting(before, at, message, error, false);

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Removes this node's containers, networks and files that belong to no known task. Does nothing until {@link #allow} is
- * called, which requires a complete and current desired node state: after a restore, an unknown container may hold user
- * data.
+ * called, which requires a complete and current desired node state: after the cluster was restored from a backup, an
+ * unknown container may hold user data.
  */
 public final class Sweeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sweeper.class);
@@ -124,7 +124,7 @@ public final class Sweeper implements AutoCloseable {
             }
             context.staleTasks().sweepFinished();
         } catch (RuntimeFailure removalFailure) {
-            // A container that cannot be stopped must not keep the files and networks of others on the node.
+            // A container that cannot be stopped must not prevent the removal of other tasks' files and networks.
             failure = Optional.of(removalFailure);
         }
         checkInterrupted();
@@ -144,7 +144,10 @@ public final class Sweeper implements AutoCloseable {
         }
     }
 
-    /** An engine call can outlast an interrupt, and this sweeper would see a later worker's containers as unknown. */
+    /**
+     * Ends the sweep if the sweeper was closed. An engine call can outlast an interrupt, and a sweep that continued
+     * would remove a later worker's containers as unknown.
+     */
     private static void checkInterrupted() throws InterruptedException {
         if (Thread.interrupted()) {
             throw new InterruptedException();

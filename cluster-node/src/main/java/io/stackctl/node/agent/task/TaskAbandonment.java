@@ -12,7 +12,8 @@ import java.util.stream.Stream;
 
 /*
  * A process that waits for a dead NFS server or a failing disk survives SIGKILL, and completes its write when the
- * storage returns. Managers start a successor once a task has ended, so a task that may still write never ends.
+ * storage returns. Managers start a successor once a task has ended, so a task that may still write must not be
+ * reported as ended.
  */
 
 /** Decides whether a task may end although its container cannot be stopped. */
@@ -24,7 +25,7 @@ public final class TaskAbandonment {
     private TaskAbandonment() {}
 
     /**
-     * Returns why no other task may take this one's place while its container runs.
+     * Returns why the task must not be replaced while its container runs; empty if it may be replaced.
      *
      * @param anonymousVolumes the paths of the container's anonymous volumes, which include those of its image
      */

@@ -13,7 +13,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds a task's container and undoes what Docker commands on the node did to it. Only its public methods are thread-safe. */
+/**
+ * Finds a task's container and undoes manual changes to it, such as {@code docker rename}, {@code docker pause} or
+ * {@code docker start}. Only its public methods are thread-safe.
+ */
 public final class TaskContainer {
     private static final Logger LOG = LoggerFactory.getLogger(TaskContainer.class);
 
@@ -38,7 +41,7 @@ public final class TaskContainer {
         return id.filter(container::equals).isPresent();
     }
 
-    /** A client of the engine told the container to terminate. */
+    /** Records that a client of the engine, such as {@code docker stop}, told the container to terminate. */
     public void markTerminated() {
         terminated = true;
     }
@@ -74,7 +77,7 @@ public final class TaskContainer {
         return found;
     }
 
-    /** Logs, exec and DNS identify a container by its name. */
+    /** Renames the container back, because logs, exec and DNS identify a container by its name. */
     private void restoreName(ContainerState container, String name) throws RuntimeFailure {
         try {
             context.runtime().rename(container.container(), name);

@@ -24,7 +24,8 @@ import java.util.function.Function;
 
 /**
  * Produces the contents of a task's secret and config files, and renders those that are templates. A template can read
- * the task's environment, and its other files by target. The result is stored only in the task's in-memory file.
+ * the task's environment, and the task's other secrets and configs by their target paths. The result is stored only in
+ * the task's in-memory file.
  */
 final class TaskFiles {
     private final TaskAssignment task;
@@ -37,7 +38,7 @@ final class TaskFiles {
         this.contents = contents;
     }
 
-    /** Returns empty until all required contents have arrived. */
+    /** Returns the file's data, or empty until all secrets and configs that it needs have arrived. */
     Optional<Bytes> content(AssignedFile file) throws RuntimeFailure {
         var driver = file.reference().version().flatMap(ContentVersion::templating);
         var stored = contents.apply(file.content());

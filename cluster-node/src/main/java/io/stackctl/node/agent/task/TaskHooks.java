@@ -50,8 +50,8 @@ final class TaskHooks {
     }
 
     /**
-     * Runs the {@code post_start} hooks of a started container whose task is not running yet. A daemon restart in that
-     * phase repeats the hooks.
+     * Runs the {@code post_start} hooks of a started container whose task has not reached the {@code RUNNING} phase
+     * yet. A daemon restart in that phase repeats the hooks.
      */
     PostStart afterStart(TaskAssignment task, ContainerState container) throws RuntimeFailure {
         if (!preStartRemoved) {
@@ -70,7 +70,10 @@ final class TaskHooks {
         return run.failure().<PostStart>map(PostStart.Failed::new).orElseGet(PostStart.Succeeded::new);
     }
 
-    /** The hooks count against the stop grace period, because managers and leases rely on it as the time to stop. */
+    /**
+     * The hooks count against the stop grace period, because managers and leases assume that a task stops within that
+     * period.
+     */
     PreStop beforeStop(TaskAssignment task, ContainerState container) throws InterruptedException {
         var grace = task.spec().container().stopGrace();
         if (hooks(task).preStop().isEmpty() || preStopRan) {

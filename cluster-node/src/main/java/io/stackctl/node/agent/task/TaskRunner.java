@@ -239,7 +239,7 @@ public final class TaskRunner implements Runnable {
             return tracker.phase() == Phase.PREPARING ? advance(Phase.READY, "prepared") : Next.SIGNAL;
         }
         tracker.setMessage(NamespaceOwners.WAIT_MESSAGE);
-        // The engine's events wake only the owner's runner.
+        // Poll, because the engine's events wake only the runner of the task that owns the namespace.
         recheckDelay = Optional.of(AgentLimits.NAMESPACE_POLL_INTERVAL);
         return Next.SIGNAL;
     }
@@ -253,7 +253,10 @@ public final class TaskRunner implements Runnable {
         return mustWait;
     }
 
-    /** The container may wait here for a long time, during which a prune may remove it or an operator may start it. */
+    /**
+     * Handles the {@code READY} phase. The created container may wait in this phase for a long time, during which a
+     * prune may remove it or an operator may start it.
+     */
     private Next stepReady(Instructions instructions) throws RuntimeFailure, InterruptedException {
         var found = inspect(instructions);
         if (found.isPresent() && found.get().condition() != Condition.CREATED) {
@@ -389,7 +392,7 @@ public final class TaskRunner implements Runnable {
     /** Reports only the first failed health check's output, because every report is a write to the cluster state. */
     private Next keepUnhealthy(ContainerState container) {
         if (tracker.isBlocked()) {
-            return Next.AGAIN; // This step clears the engine failure, and with it any error that is set now.
+            return Next.AGAIN; // Repeat the step first: clearing the engine failure would erase an error set now.
         }
         if (!tracker.status().unhealthy()) {
             tracker.setError(Optional.of(Statuses.failingCheck(container.lastProbe())));
@@ -400,7 +403,7 @@ public final class TaskRunner implements Runnable {
     private Next checkPorts(TaskAssignment task, ContainerState container) {
         failures = 0; // This step is polled often, so occasional failures must not add up to the limit.
         if (tracker.isBlocked()) {
-            return Next.AGAIN; // This step clears the engine failure. Check again, because the earlier error may still
+            return Next.AGAIN; // The engine failure is cleared after this step. Check again, because the earlier error may still
             // apply.
         }
         if (tracker.phase() == Phase.STARTING || tracker.status().error().isPresent()) {

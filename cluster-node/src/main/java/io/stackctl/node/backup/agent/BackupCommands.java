@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a manager's backup commands for as long as their streams are open. */
+/** Runs the backup commands that a manager sends to this node. A command is aborted when its stream closes. */
 public final class BackupCommands {
     private static final Logger LOG = LoggerFactory.getLogger(BackupCommands.class);
 
@@ -74,7 +74,7 @@ public final class BackupCommands {
                         Supervised.deadline(BackupLimits.ACTIVATION_TIMEOUT, unconfirmed))) {
                     throw new IOException(unconfirmed);
                 }
-                // An interrupt could leave a new volume without its data.
+                // Activate without interruption, because an interrupt could leave a new volume without its data.
                 return staged.toBuilder()
                         .setKept(Supervised.uninterrupted(restore::activate).orElse(""))
                         .build();

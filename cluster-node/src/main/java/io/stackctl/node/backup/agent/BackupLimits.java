@@ -11,10 +11,13 @@ final class BackupLimits {
 
     static final Duration MEASURE_TIMEOUT = Duration.ofMinutes(10);
 
-    /** How long a staged restore waits for its activation. */
+    /** How long restored data waits in a temporary directory for the manager's order to swap it into the volume. */
     static final Duration ACTIVATION_TIMEOUT = Duration.ofDays(2);
 
-    /** A copy that takes longer is updated once more before the pause, which leaves fewer changes for the pause. */
+    /**
+     * If the first copy of the volumes takes longer than this, a second pass runs before the containers are paused,
+     * which leaves fewer changes to copy while they are paused.
+     */
     static final Duration SECOND_PASS_THRESHOLD = Duration.ofSeconds(3);
 
     static final int MAX_PAUSE_ATTEMPTS = 3;

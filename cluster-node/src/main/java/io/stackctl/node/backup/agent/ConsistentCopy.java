@@ -16,7 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
 /**
- * Makes the mirrors of several volumes a consistent point-in-time copy, by pausing the containers that write to them.
+ * Brings the local copies (mirrors) of several volumes to one consistent point in time, by pausing the containers that
+ * write to the volumes.
  *
  * @param pauseLock held during a pause, because two backups may involve the same container
  */
@@ -26,7 +27,10 @@ record ConsistentCopy(
         Lock pauseLock,
         Map<String, Mirror> mirrors,
         Duration maxPause) {
-    /** File times lag behind the clock by up to one tick of the kernel. */
+    /**
+     * File timestamps lag behind the clock by up to one kernel timer tick, so the final copy waits this long before it
+     * starts.
+     */
     private static final Duration KERNEL_TICK = Duration.ofMillis(15);
 
     record Result(Instant time, Duration pause) {}
@@ -126,7 +130,7 @@ record ConsistentCopy(
         return !activeWriters().isEmpty();
     }
 
-    /** Omits paused containers, so that one that an operator has paused stays paused. */
+    /** Omits paused containers, so that a container that an operator has paused is not unpaused after the backup. */
     private List<String> activeWriters() throws RuntimeFailure {
         var writers = new TreeSet<String>();
         for (var volume : mirrors.keySet()) {

@@ -21,7 +21,10 @@ import java.util.concurrent.locks.Lock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Saves the output of a command. It goes to a file first, because restic would commit whatever a broken pipe had delivered. */
+/**
+ * Backs up the output of a dump command that runs in a container. The output goes to a file first, because if a pipe
+ * broke, restic would save the partial output as a snapshot.
+ */
 record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes, Lock pauseLock, DumpBackup command) {
     private static final Logger LOG = LoggerFactory.getLogger(Dump.class);
 
@@ -84,7 +87,8 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
         int code = exec.exitCode();
         long size = Files.size(file);
         if (code != 0 || size == 0) {
-            // Only the first line is stored and sent to webhooks. Stderr may contain secrets.
+            // Stderr may contain secrets, so it starts on the second line. Only the first line is stored and sent to
+            // webhooks.
             throw new IOException(("the dump command "
                             + (code == 0 ? "wrote nothing to its standard output" : "exited with code " + code) + "\n"
                             + errors)

@@ -19,16 +19,19 @@ import java.util.Set;
 
 /*
  * A pass deletes from the copy whatever may have changed since the previous pass began, and lets GNU cp add what is
- * missing. Changes are found by ctime, which a program cannot set. A write through mmap updates it only if the page was
- * clean, so a pass begins by syncing the file system. On file systems where that is not known to work, the last pass
- * copies everything.
+ * missing. Changes are found by ctime, which a program cannot set. A write through mmap updates the ctime only if the
+ * page was clean, so a pass begins by syncing the file system. On file systems where that is not known to work, the
+ * last pass copies everything.
  */
 /** A local copy of a directory that is in use, which can be brought up to date quickly once its writers are paused. */
 final class Mirror {
     /** The magic numbers of ext4, XFS and btrfs, on which ctime is known to reflect writes through mmap. */
     private static final Set<String> MMAP_TRACKING_FILE_SYSTEMS = Set.of("ef53", "58465342", "9123683e");
 
-    /** Covers coarse timestamps, and a write that has set the ctime but not yet stored its data. */
+    /**
+     * How long before a pass a file's ctime may be and still count as a change. Allows for coarse timestamps, and for a
+     * write that has set the ctime but not yet stored its data.
+     */
     private static final Duration MARGIN = Duration.ofSeconds(2);
 
     private final Path source;
@@ -52,7 +55,10 @@ final class Mirror {
         }
     }
 
-    /** Copies while the files change. That causes errors, and {@link #complete} reports those that persist. */
+    /**
+     * Copies the files while they are still being written. Errors are expected and ignored; {@link #complete} reports
+     * those that persist.
+     */
     void preCopy() throws IOException, InterruptedException {
         var now = Instant.now();
         long nanos = System.nanoTime();
@@ -78,7 +84,10 @@ final class Mirror {
         }
     }
 
-    /** Whether anything was written after the instant. A ctime in the future stems from a clock that was set back. */
+    /**
+     * Whether anything was written after the instant. A ctime in the future is ignored, because it stems from a clock
+     * that was set back.
+     */
     boolean changedSince(Instant instant) throws IOException, InterruptedException {
         try (var find = Program.start(List.of(
                 "find",
@@ -129,11 +138,15 @@ final class Mirror {
                 !incremental || (changed && hasChanged(attributes(source.resolve("..")), since)));
     }
 
-    /** Renaming a directory changes its ctime and its parent's, but not that of its files. So if both have changed, all its files are dropped. */
+    /**
+     * Renaming a directory changes its ctime and its parent's, but not that of its files. So if both ctimes have
+     * changed, all of the directory's files are deleted from the copy.
+     */
     private static void dropChanged(
             Path original, Path directory, FileTime since, boolean parentChanged, boolean dropAll)
             throws IOException, InterruptedException {
-        // New directories would inherit a setgid bit, which cp does not clear. It restores this mode when it is done.
+        // New directories would inherit a setgid bit, which cp does not clear. So reset the mode; cp restores the
+        // original mode when it is done.
         Files.setAttribute(directory, "unix:mode", 0700);
         try (var entries = Files.newDirectoryStream(directory)) {
             for (var entry : entries) {

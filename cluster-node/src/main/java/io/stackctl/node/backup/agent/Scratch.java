@@ -16,7 +16,10 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A private temporary directory beside the engine's volumes, where reflinks and renames work. It is not a volume, so no task or prune can reach it. */
+/**
+ * A private temporary directory next to the engine's volumes, on the same file system so that reflinks and renames
+ * work. It is not a volume, so no task or prune can reach it.
+ */
 record Scratch(Path path) implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Scratch.class);
     private static final String PREFIX = "stackctl-scratch-";
@@ -34,7 +37,8 @@ record Scratch(Path path) implements AutoCloseable {
                 var name = String.valueOf(entry.getFileName());
                 if (NAME.matcher(name).matches() && !name.startsWith(PROCESS_PREFIX)) {
                     try (var _ = new Scratch(entry)) {
-                        // An engine that has restarted treats every directory here as a volume.
+                        // An engine that has restarted treats every directory here as a volume, so remove it from the
+                        // engine too.
                         engine.remove(name);
                     } catch (RuntimeFailure failure) {
                         LOG.warn("cannot remove volume {}: {}", name, failure.text());
@@ -46,7 +50,7 @@ record Scratch(Path path) implements AutoCloseable {
 
     /**
      * Fails unless, after {@code bytes} are written, the free space and inodes stay above half of the low-disk
-     * threshold. That reserve is for the live data.
+     * threshold. That reserve is for the volumes that tasks are using.
      */
     void requireSpace(long bytes) throws IOException {
         var disk = DiskUsage.of(path);
@@ -57,7 +61,7 @@ record Scratch(Path path) implements AutoCloseable {
         }
     }
 
-    /** Aborts the work if disk space runs low, even if the cause is growth of the live data. */
+    /** Aborts the work if disk space runs low, even if the cause is growth of the volumes that tasks are using. */
     <T> T runWithSpaceCheck(Supervised.Work<T> work) throws IOException, InterruptedException {
         requireSpace(0);
         return Supervised.call(work, () -> requireSpace(0));

@@ -24,7 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Restores a volume in two steps. The first neither changes nor creates the volume. */
+/**
+ * Restores a volume in two steps. {@link #stage} downloads the data to a temporary directory, and neither changes nor
+ * creates the volume. {@link #activate} moves the data into the volume.
+ */
 record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scratch, VolumeRestore command) {
     private static final DateTimeFormatter TIMESTAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss", Locale.ROOT).withZone(ZoneOffset.UTC);
@@ -104,7 +107,10 @@ record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scra
         return replacedVolume;
     }
 
-    /** The new data becomes a volume first, so that the old data is in a volume at every moment. */
+    /**
+     * Creates a second volume with the restored data and then exchanges the two directories, so that the old data is in
+     * a volume at every moment. Returns the second volume's name.
+     */
     private String swap(VolumeDirectory volume, Map<String, String> labels) throws IOException, RuntimeFailure {
         var time = Instant.now();
         while (engine.find(replacedPrefix() + TIMESTAMP.format(time)).isPresent()) {

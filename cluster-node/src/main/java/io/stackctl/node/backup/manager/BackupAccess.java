@@ -18,7 +18,10 @@ import java.util.List;
  * cannot decide this on its own.
  */
 record BackupAccess(Principal caller, ClusterState state) {
-    /** A stack of another cluster may have the same name and another owner. */
+    /**
+     * Only an admin sees the snapshots of another cluster, because a stack there may have the same name but a different
+     * owner.
+     */
     boolean canSee(BackupSnapshot snapshot) {
         return caller.grant().isAdmin()
                 || (snapshot.kind() != Kind.CLUSTER && snapshot.isFromCluster(state) && covers(snapshot.stacks()));

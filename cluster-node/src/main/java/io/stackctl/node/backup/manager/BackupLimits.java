@@ -6,16 +6,16 @@ import java.time.Duration;
 final class BackupLimits {
     static final int MAX_REPOSITORIES = 10;
 
-    /** The size of a repository's location, credentials and CA certificate. */
+    /** The maximum combined size of a repository's location, credentials and CA certificate. */
     static final int MAX_ACCESS_BYTES = 64 << 10;
 
     /** The maximum number of concurrent client commands. Each may run restic on the leader. */
     static final int MAX_CALLS = 8;
 
-    /** Scheduled backups and resumed restores that run at a time, for each repository. */
+    /** The maximum number of scheduled backups and resumed restores that run concurrently for one repository. */
     static final int MAX_JOBS = 4;
 
-    /** How often the leader checks what is due. */
+    /** How often the leader checks which backups are due. */
     static final Duration SCHEDULE_INTERVAL = Duration.ofSeconds(1);
 
     /** How often a waiting operation checks whether it can continue or was canceled. */

@@ -21,7 +21,7 @@ import java.util.UUID;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs one job, and records its result. The caller holds its reservation. */
+/** Runs one backup job and records its result. The caller must hold the job's locks in {@link Reservations}. */
 record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
     private static final Logger LOG = LoggerFactory.getLogger(BackupRunner.class);
 

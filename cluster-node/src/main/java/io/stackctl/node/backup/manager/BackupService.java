@@ -59,7 +59,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
     }
 
     public void start() {
-        // A leader in safe mode could not record the results.
+        // Schedule no backups in safe mode, in which the leader could not record their results.
         if (!loop.inSafeMode()) {
             scheduler.start();
         }

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * Saves the cluster state and the stored images as one snapshot. The state is saved in the encrypted file format of
  * {@code cluster backup}, so the nodes' repository key cannot decrypt it.
  *
- * @param images this manager's directory of image layers; empty if it has no disk
+ * @param images this manager's directory of image layers; empty if the manager has no data directory
  */
 record ClusterArchive(NodeId self, Optional<Path> images) {
     static final String STATE_FILE = BackupSnapshot.path(Subject.of(Kind.CLUSTER));
@@ -81,7 +81,7 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
                 Files.deleteIfExists(file);
             }
         });
-        // A layer can also be garbage-collected during the upload.
+        // Check again, because a layer can be garbage-collected during the upload.
         missing.addAll(incompleteImages(state, layers));
         if (!missing.isEmpty()) {
             throw Refusals.refused("the state was saved without image " + missing.first()

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A repository with its decrypted secrets. */
+/** A backup repository with its decrypted secrets. */
 final class OpenRepository {
     private final String name;
     private final BackupRepositorySecrets secrets;
@@ -40,7 +40,10 @@ final class OpenRepository {
                 .orElseThrow(() -> Replies.notFound("no such backup repository; see `stackctl backup repository ls`"));
     }
 
-    /** The name of that repository, or the names of all repositories if {@code name} is empty. */
+    /**
+     * Returns {@code name} after checking that the repository exists, or the names of all repositories if {@code name}
+     * is empty.
+     */
     static List<String> names(ClusterState state, String name) throws StatusException {
         if (state.backupRepositories().isEmpty()) {
             throw Refusals.refused(
@@ -106,7 +109,10 @@ final class OpenRepository {
         });
     }
 
-    /** Runs work that blocks on a program, and interrupts it when the guard fails. */
+    /**
+     * Runs work that blocks on an external program. Polls {@code guard}, and interrupts the work if the guard throws,
+     * for example because the client disconnected.
+     */
     static <T> T run(Guard guard, Supervised.Work<T> work) throws StatusException, InterruptedException {
         try {
             return Supervised.call(work, () -> {

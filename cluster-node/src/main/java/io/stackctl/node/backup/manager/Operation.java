@@ -36,7 +36,7 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         return new Operation(publisher, loop, loop.leaderTerm(), client);
     }
 
-    /** For steps that must complete even if the client disconnects. */
+    /** Returns this operation without its client, for steps that must complete even if the client disconnects. */
     Operation withoutClient() {
         return new Operation(publisher, loop, term, Optional.empty());
     }
@@ -105,7 +105,7 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         TimeUnit.NANOSECONDS.sleep(BackupLimits.POLL_INTERVAL.toNanos());
     }
 
-    /** Skips a node's heartbeats, and forwards its warnings. */
+    /** Waits for a node's backup result, skipping its heartbeats, and forwards its warnings. */
     BackupResult awaitResult(NodeCall call) throws StatusException, InterruptedException {
         var output = call.next();
         while (!output.hasBackup()) {

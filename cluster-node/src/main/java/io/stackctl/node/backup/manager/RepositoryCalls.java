@@ -25,7 +25,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Adds, changes and removes repositories. */
+/** Adds, changes and removes backup repositories. */
 final class RepositoryCalls {
     private RepositoryCalls() {}
 

@@ -48,7 +48,10 @@ public final class RepositoryRecovery implements AutoCloseable {
         this.staging = images.toAbsolutePath().resolveSibling("recovery-staging");
     }
 
-    /** Returns the saved state, with a restore for each volume of a node that does not stay in the cluster. */
+    /**
+     * Downloads the saved cluster state, and adds to it a pending volume restore for each volume of a node that does
+     * not stay in the cluster.
+     */
     public BackupFile.Content download() throws StatusException, StoreException, IOException, InterruptedException {
         if (options.getReadOnly() && options.getKeepWorkers()) {
             throw Refusals.refused(
@@ -102,8 +105,8 @@ public final class RepositoryRecovery implements AutoCloseable {
     }
 
     /**
-     * Updates the repository, whose location or credentials may have changed since the backup. A recovery drill ({@code
-     * --read-only}) also makes all repositories read-only and removes the webhooks.
+     * Updates the saved state's entry for the repository, whose location or credentials may have changed since the
+     * backup. A recovery drill ({@code --read-only}) also makes all repositories read-only and removes the webhooks.
      */
     private ClusterState withRepositories(ClusterState saved, String id, BackupRepositorySecrets secrets) {
         var existing = saved.backupRepositories()

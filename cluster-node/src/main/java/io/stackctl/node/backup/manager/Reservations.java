@@ -16,7 +16,10 @@ final class Reservations {
 
     /** The names of the resources that an operation locks exclusively, and of those that it can share with others. */
     record LockSet(List<String> exclusive, List<String> shared) {
-        /** A node takes one backup at a time, which limits the space for mirrors. Restic prunes only an unused repository. */
+        /**
+         * A backup locks its node exclusively, which limits the disk space used for temporary copies. A prune locks its
+         * repository exclusively, because restic prunes only an unused repository.
+         */
         static LockSet of(BackupJob job) {
             var repository = List.of("repository " + job.repository());
             return job.source().kind() == Kind.PRUNE
@@ -45,8 +48,8 @@ final class Reservations {
         }
 
         /**
-         * Keeps a swap and a cancellation from overlapping: the cancellation would let a task start on a directory that
-         * is about to be swapped out.
+         * Keeps the cancellation of a restore from overlapping the swap of the restored data into the volume: the
+         * cancellation would let a task start on a directory that is about to be swapped out.
          */
         static LockSet forSwap(List<PlannedRestore> restores) {
             return new LockSet(

@@ -38,11 +38,17 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Restores volumes: download and verify all of them, stop their tasks, swap, commit. The caller holds the reservation. */
+/**
+ * Restores volumes: downloads and verifies all backups, stops the tasks that use the volumes, swaps in the restored
+ * data, and commits the result. The caller must hold the volumes' locks in {@link Reservations}.
+ */
 record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation operation, List<PlannedRestore> restores) {
     private static final Logger LOG = LoggerFactory.getLogger(RestoreRunner.class);
 
-    /** Until the downloads are complete, a failure changes nothing. After that, the leader resumes the restore. */
+    /**
+     * Until the downloads are complete, a failure changes nothing. If it fails after that, the leader retries the
+     * restore.
+     */
     void start(ClusterState stateAtPlanning, List<BackupSnapshot> snapshots) throws StatusException, InterruptedException {
         if (RestoreOperations.begin(operation.state(), stateAtPlanning, restores) instanceof Outcome.Refused(var reason)) {
             throw Refusals.refused(reason);
@@ -150,8 +156,8 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
     }
 
     /**
-     * The stack of the restored volume: the prefix of its name that replaces the stack name in the backed-up volume's
-     * name.
+     * Derives the restored volume's stack from its name. For example, if {@code shop_data} of stack {@code shop} is
+     * restored as {@code test_data}, the stack is {@code test}.
      */
     private static Optional<String> stack(PlannedRestore planned, BackupSnapshot snapshot) {
         var directory = planned.restore().directory();

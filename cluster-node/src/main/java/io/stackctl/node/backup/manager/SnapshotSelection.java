@@ -17,7 +17,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The snapshots that a selector allows and the caller may see, oldest first.
+ * The snapshots that match a selector and that the caller may see, oldest first.
  *
  * @param snapshots the matching snapshots, not yet filtered by the selector's target
  * @param failures why repositories could not be read
@@ -48,7 +48,8 @@ record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots
     static List<BackupSnapshot> filter(BackupSelector selector, List<BackupSnapshot> snapshots) throws StatusException {
         try {
             var at = selector.hasAt() ? BackupCodec.time(selector.getAt()) : Instant.MAX;
-            // Listings show whole seconds, and such a time must select the backup that it was copied from.
+            // Listings show whole seconds, so compare in whole seconds if the given time has no fraction. A time copied
+            // from a listing then selects that backup.
             return snapshots.stream()
                     .filter(snapshot -> !snapshot.time()
                                     .truncatedTo(

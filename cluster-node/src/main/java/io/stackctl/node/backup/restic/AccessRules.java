@@ -36,7 +36,10 @@ final class AccessRules {
     private static final Pattern SECRET_VARIABLE = Pattern.compile("KEY|SECRET|TOKEN|PASSWORD|SAS");
     private static final Pattern USER = Pattern.compile("(?s)(https?://)(.*)@");
 
-    /** Without these, the clients of some backends query the cloud's metadata service. */
+    /**
+     * The credential variables that each storage backend requires. Without them, some backends would query the cloud's
+     * metadata service.
+     */
     private static final Map<String, List<String>> REQUIRED = Map.of(
             "s3",
             List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"),
@@ -96,7 +99,10 @@ final class AccessRules {
         }
     }
 
-    /** Restic before 0.16.1 takes the credentials of a REST server only from its URL. */
+    /**
+     * Returns the location with any REST credentials added to the URL, because restic before 0.16.1 takes the
+     * credentials of a REST server only from its URL.
+     */
     static String location(ResticAccess access) {
         var location = access.getLocation();
         var variables = Pairs.fromMessages(access.getEnvironmentList());
@@ -135,7 +141,10 @@ final class AccessRules {
         return text.replaceAll("(https?://)\\S*@", "$1").replaceAll("sig=[^&\\s]+", "sig=***");
     }
 
-    /** The error for a malformed URL quotes the password up to its first reserved character. */
+    /**
+     * Returns the URL's password and its prefix before the first reserved character, because restic's error for a
+     * malformed URL quotes that prefix.
+     */
     private static List<String> passwordsIn(String url) {
         var user = USER.matcher(url);
         var password = user.find() ? user.group(2).substring(user.group(2).indexOf(':') + 1) : "";

@@ -12,7 +12,10 @@ import java.util.regex.Pattern;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** Opens or initializes a repository, and gives it a key for the nodes. The passphrase also encrypts the cluster state, so nodes must not learn it. */
+/**
+ * Opens or initializes a repository, and adds a separate restic key for the nodes. Nodes must not learn the
+ * repository's passphrase, because it also encrypts the cluster state.
+ */
 record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
     /** The PBKDF2 iteration count. It is part of the stored format: changing it changes the nodes' password. */
     private static final int ROUNDS = 600_000;

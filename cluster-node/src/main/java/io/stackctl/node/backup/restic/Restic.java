@@ -28,10 +28,16 @@ public final class Restic {
     private static final Duration LOCK_POLL_INTERVAL = Duration.ofSeconds(5);
     private static final int EXIT_INCOMPLETE = 3;
 
-    /** The tag of a snapshot whose other tag is the ID of an incomplete snapshot that could not be removed. */
+    /**
+     * Tags a marker snapshot that hides an incomplete snapshot that could not be removed. The marker's second tag is
+     * the ID of the incomplete snapshot.
+     */
     private static final String INCOMPLETE_MARKER_TAG = "stackctl-incomplete";
 
-    /** Mounts pairs of source and target. Without nosymfollow, a container could redirect restic to the host's files. */
+    /**
+     * A shell script that bind-mounts each pair of source and target arguments, and then runs the command after {@code
+     * --}. Without nosymfollow, a container could redirect restic to the host's files.
+     */
     private static final String MOUNT =
             "while [ \"$1\" != -- ]; do mount -n -o bind,ro,nosymfollow \"$1\" \"$2\" || exit 1; shift 2; done; shift; exec \"$@\"";
 
@@ -141,7 +147,7 @@ public final class Restic {
     private String backup(Path directory, List<String> names, List<String> tags, Source source)
             throws IOException, InterruptedException {
         for (var name : names) {
-            // Restic would skip it, and succeed.
+            // Restic would skip a missing entry and still report success.
             if (!Files.exists(directory.resolve(name), LinkOption.NOFOLLOW_LINKS)) {
                 throw new IOException("cannot back up " + directory.resolve(name) + ": it does not exist");
             }
@@ -150,8 +156,8 @@ public final class Restic {
     }
 
     /**
-     * Saves directories that are in use, each under its key. Restic cannot rename paths, so the directories are
-     * bind-mounted under {@code scratch}, in restic's own mount namespace.
+     * Saves directories that are in use, each under its key in {@code directories}. Restic cannot rename paths, so the
+     * directories are bind-mounted under {@code scratch}, in restic's own mount namespace.
      */
     public String backupLive(Path scratch, Map<String, Path> directories, List<String> tags)
             throws IOException, InterruptedException {
@@ -220,7 +226,7 @@ public final class Restic {
         restore(snapshot, List.of(), target);
     }
 
-    /** Restores only these entries of the snapshot's root, or all if there are none. */
+    /** Restores only these entries of the snapshot's root, or all entries if {@code names} is empty. */
     public void restore(String snapshot, List<String> names, Path target) throws IOException, InterruptedException {
         var arguments = new ArrayList<>(List.of(
                 "restore", requireValidId(snapshot), "--no-lock", "--verify", "--target=" + target.toAbsolutePath()));

@@ -12,8 +12,8 @@ final class ResticFailure extends IOException {
     private static final int EXIT_NOT_FOUND = 127;
 
     /**
-     * Restic before 0.17 has one exit code for all of these, and prints the same hint about a missing repository after
-     * any error.
+     * The cause of a failure, recognized by restic's message. Restic before 0.17 has one exit code for all causes, and
+     * prints the same hint about a missing repository after any error.
      */
     enum Reason {
         PASSWORD("wrong password or no key found", "check the passphrase"),

@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * How long restic may take.
  *
- * @param query how long it may make no progress while it opens a repository or lists snapshots
- * @param transfer the same for all other commands
+ * @param query how long restic may make no progress while it opens a repository or lists snapshots
+ * @param transfer how long restic may make no progress in any other command
  * @param lock how long a command waits for the lock of another process
  */
 record ResticLimits(Duration query, Duration transfer, Duration lock) {

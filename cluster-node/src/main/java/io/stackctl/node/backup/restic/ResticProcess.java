@@ -20,9 +20,9 @@ import java.util.regex.Pattern;
 /**
  * Runs one restic command.
  *
- * @param stallTimeout how long it may make no progress
+ * @param stallTimeout how long restic may make no progress
  * @param launcher a wrapper command that runs its remaining arguments; empty for none
- * @param input its stdin
+ * @param input the text that restic reads from stdin
  */
 record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory, List<String> launcher, String input) {
     /**
@@ -37,7 +37,10 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
     END
     """;
 
-    /** Restic 0.17 and later would try for 15 minutes to open a repository. */
+    /**
+     * Matches a failed attempt to open the repository. Restic is stopped after a few of them, because 0.17 and later
+     * would retry for 15 minutes.
+     */
     private static final Pattern OPEN_RETRY = Pattern.compile("Stat\\(<config/[0-9]*>\\) returned error");
 
     private static final int MAX_OPEN_ATTEMPTS = 3;
@@ -63,7 +66,10 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
         return requireSuccess(attempt(List.of(arguments), ResticProcess::text));
     }
 
-    /** Some versions exit with 0 although they could not list or remove snapshots. */
+    /**
+     * Also checks the error output, because some restic versions exit with 0 although they could not list or remove
+     * snapshots.
+     */
     <T> T requireSuccess(Exit<T> exit) throws ResticFailure {
         if (exit.result().code() != 0
                 || exit.result()
@@ -114,13 +120,15 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
         var variables = Pairs.fromMessages(access.getEnvironmentList());
         variables.put("RESTIC_KEY_HINT", access.getKeyId());
         variables.put("CERTIFICATE", access.getCaCertificate());
-        // For the configuration of ssh and rclone.
+        // ssh and rclone read their configuration from HOME.
         variables.put("HOME", System.getProperty("user.home"));
         Optional.ofNullable(System.getenv("TMPDIR")).ifPresent(path -> variables.put("TMPDIR", path));
         return variables;
     }
 
-    /** Restic 0.14 removes its lock only on SIGINT, which Java cannot send. */
+    /**
+     * Sends SIGINT through the shell, because restic 0.14 removes its lock only on that signal and Java cannot send it.
+     */
     private static void stop(Process restic) {
         if (!restic.isAlive()) {
             return;
@@ -130,7 +138,7 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
                     .completeOnTimeout(restic, ResticLimits.STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();
         } catch (IOException _) {
-            // Its lock becomes stale.
+            // Restic is killed below, and leaves a stale repository lock.
         }
         restic.destroyForcibly();
     }

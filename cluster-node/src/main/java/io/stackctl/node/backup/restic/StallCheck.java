@@ -7,7 +7,7 @@ import java.time.Duration;
 
 /** Notices a process that neither transfers data nor computes. Restic waits forever for a server that does not respond. */
 final class StallCheck {
-    /** More than an idle restic uses. */
+    /** The least I/O and CPU time that count as progress. Both are more than an idle restic uses. */
     private static final long MIN_PROGRESS_BYTES = 16 << 10;
 
     private static final Duration MIN_PROGRESS_CPU = Duration.ofSeconds(2);

@@ -49,9 +49,9 @@ final class CallRules {
     }
 
     /**
-     * Whether a permitted call is logged. Diagnoses are not: a waiting CLI and the other managers request them
-     * automatically, and they contain no key or user data. This depends only on the method, not on anything that a
-     * client sends, so a client cannot hide a call.
+     * Whether a permitted call is logged. Diagnose calls are not logged: a waiting CLI and the other managers make them
+     * automatically, and their results contain no key or user data. This depends only on the method, not on anything
+     * that a client sends, so a client cannot hide a call.
      */
     static boolean isAudited(CallRule<?> rule) {
         return rule.minRole() == Grant.Role.ADMIN && !rule.method().equals(ControlGrpc.getDiagnoseMethod());
@@ -90,7 +90,10 @@ final class CallRules {
                                 input.hasStart() ? task(state, input.getStart().getTaskId()) : Stream.empty()));
     }
 
-    /** The same call serves {@code top}, which only reads resource usage. */
+    /**
+     * Returns the role that an Exec message needs. The view role suffices for {@code top}, which uses the same call but
+     * only reads resource usage.
+     */
     private static Grant.Role execRole(ExecInput input) {
         var start = input.getStart();
         if (start.getPrivileged()) {
@@ -113,7 +116,8 @@ final class CallRules {
                 deploy(
                         OperationsGrpc.getOperateMethod(),
                         (request, state) -> stacksOrServices(state, request.getNamesList())),
-                // Without names, a rebalance applies to every service, so it needs the pattern that covers everything.
+                // Without names, a rebalance applies to every service, so it needs a grant whose stack pattern covers
+                // everything, including the empty stack name.
                 deploy(
                         OperationsGrpc.getRebalanceMethod(),
                         (request, state) -> request.getNamesCount() == 0
@@ -190,7 +194,10 @@ final class CallRules {
                 (request, _) -> Stream.of(stack.apply(request)));
     }
 
-    /** Only the repository knows the stacks of a backup, so the handlers check them. */
+    /**
+     * These rules name no stacks: only the backup repository records which stacks a backup belongs to, so the handlers
+     * check the caller's access to them.
+     */
     private static List<CallRule<?>> backups() {
         return List.of(
                 view(BackupsGrpc.getDescribeBackupsMethod()),

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 final class NamedStacks {
     private NamedStacks() {}
 
-    /** For a field that is empty if the request names no stack. */
+    /** Returns the stack name, or nothing if it is empty because the request names no stack. */
     static Stream<String> optionalStack(String stack) {
         return Stream.of(stack).filter(name -> !name.isEmpty());
     }

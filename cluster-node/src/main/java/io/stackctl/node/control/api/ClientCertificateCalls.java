@@ -59,8 +59,8 @@ final class ClientCertificateCalls {
                         issued.client(), Certificates.trust(publisher.state()))) {
                     throw refused;
                 }
-                // A root rotation began after the certificate was issued. It would become invalid with the old root
-                // within seconds, so issue a new one.
+                // A root rotation began after the certificate was issued. The certificate would become invalid within
+                // seconds, when the old root is dropped, so issue a new one.
             }
         }
     }

@@ -132,7 +132,7 @@ final class ClusterCalls {
                 : Optional.empty();
         var id = new RequestId(message.getRequestId());
         var before = publisher.state();
-        // A retry means that the response with the key was lost, so send the key again.
+        // A retry means that the response with the unlock key was lost, so send the key again.
         boolean revealsKey = UnlockKeys.of(before).isEmpty()
                 || (message.getAutolock() && before.requests().get(id).isPresent());
         var revision = Replies.await(loop.submit(new ClusterRequests.Update(

@@ -89,8 +89,8 @@ final class ContentListings {
     }
 
     /**
-     * The retained versions of a few archives would exceed the message size limit, so only a lookup by name or ID
-     * returns their content.
+     * Omits the data of a config that is an archive of project files, because a few such archives with their retained
+     * versions would exceed the message size limit. A lookup by name or ID returns the data.
      */
     private static ContentSummaryMessage listingSummary(ClusterState state, StoredConfig config) {
         var summary = summary(state, config);

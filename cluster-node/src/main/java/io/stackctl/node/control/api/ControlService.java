@@ -200,8 +200,8 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     }
 
     /**
-     * A retry of a completed request bypasses the lock, regardless of the current holder, and gets the original
-     * response.
+     * Locks the stacks for a write. A retry of a completed request bypasses the lock, regardless of the current holder,
+     * and gets the original response.
      */
     private StackLocks.WriteLock lockForWrite(
             String requestId, List<String> stacks, String token, String holder, String purpose) throws StatusException {

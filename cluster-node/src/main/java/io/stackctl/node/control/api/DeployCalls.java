@@ -73,7 +73,8 @@ final class DeployCalls {
                 .clearDataLoss()
                 .addAllDataLoss(volumes.withoutEmptyVolumes(planned.getDataLossList(), state))
                 .build();
-        // The result names a program on a node, so it is only for callers that may deploy.
+        // A port conflict names the process that holds the port on a node, so only callers that may deploy get this
+        // check.
         if (message.getCheckPorts()
                 && !message.getInheritsPorts()
                 && Principal.current().grant().role() != Grant.Role.VIEW) {
@@ -91,7 +92,10 @@ final class DeployCalls {
                 : plan;
     }
 
-    /** Returns warnings. The planner's reasons for a refusal take precedence over a missing bind mount source. */
+    /**
+     * Checks that the bind mount sources exist, and returns warnings for those missing on some nodes. If the planner
+     * also refuses the deploy, its reasons are reported instead of a missing source.
+     */
     private List<String> checkBinds(DeployRequest message, StackSpec stack, Supplier<Planned> plan)
             throws StatusException, InterruptedException {
         var findings = bindFindings(message, stack);
@@ -102,7 +106,7 @@ final class DeployCalls {
         return findings.missingOnSomeNodes();
     }
 
-    /** A retry of an applied request must get the original response. */
+    /** Skips the bind mount check for a retry of an applied request, which must get the original response. */
     private BindCheck.Findings bindFindings(DeployRequest message, StackSpec stack) throws InterruptedException {
         var state = publisher.state();
         boolean retry =
@@ -112,7 +116,10 @@ final class DeployCalls {
                 : ports.bindCheck().check(probeableServices(stack, state), state);
     }
 
-    /** The result tells whether a host path exists, so it is limited to the paths that the caller may bind. */
+    /**
+     * Returns the services whose bind mounts the caller is permitted to use. Only these are checked, because the check
+     * reveals whether a host path exists.
+     */
     private static List<ServiceSpec> probeableServices(StackSpec stack, ClusterState state) {
         var grant = Principal.current().grant();
         var policy = new SpecPolicy(grant);

@@ -103,8 +103,8 @@ final class DeployReplies {
     }
 
     /**
-     * The warnings of tasks that a deploy leaves unchanged, such as an image that was rebuilt under the same name. New
-     * tasks report their own warnings as they start.
+     * Returns the warnings of tasks that a deploy leaves unchanged, such as that their image was rebuilt under the same
+     * name. New tasks report their own warnings as they start.
      */
     private static List<String> unchangedTaskWarnings(ClusterState state, StackPlan plan) {
         return plan.steps().stream()

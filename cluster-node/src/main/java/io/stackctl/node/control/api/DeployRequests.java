@@ -42,7 +42,7 @@ import java.util.TreeMap;
  * encrypted so that their plaintext goes no further.
  */
 final class DeployRequests {
-    /** Keeps the deadline within the range of an instant. */
+    /** Caps the deploy timeout, so that its deadline cannot overflow an {@code Instant}. */
     private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     private final ContentVault vault;
@@ -89,8 +89,9 @@ final class DeployRequests {
     }
 
     /**
-     * An older CLI uploads every bind-mounted directory that has files, even one that is stored in a volume. It is
-     * recognized by a missing label: only a current CLI labels a project's services to keep their anonymous volumes.
+     * Refuses a deploy from an older CLI that would replace a volume with an uploaded copy. Such a CLI uploads every
+     * bind-mounted directory that has files, even one that is stored in a volume. It is recognized by a missing label:
+     * only a current CLI labels a project's services to keep their anonymous volumes.
      */
     static void refuseOlderClient(List<ServiceSpec> requested, List<ServiceSpec> running) throws DecodeException {
         for (var spec : requested) {

@@ -123,8 +123,8 @@ public final class Diagnosis {
     }
 
     /**
-     * Queries a manager at depth 0 first, for an accurate clock reading, and then for its own view of the other
-     * managers.
+     * Queries a manager first at depth 0, where it responds without querying other managers, for an accurate clock
+     * reading, and then for its own view of the other managers.
      */
     private OtherManagerMessage query(NodeId node, String name, int depth) {
         var other = OtherManagerMessage.newBuilder().setNodeId(node.value()).setHostname(name);
@@ -134,7 +134,7 @@ public final class Diagnosis {
         }
         var control = ControlGrpc.newBlockingStub(channel.get());
         try {
-            // The first call may have to connect.
+            // The first call may have to connect, so it is not used for the clock reading.
             call(control, 0);
             other.setRequestedAt(Nanos.of(clock.instant()));
             var shallowReply = call(control, 0);
@@ -152,7 +152,10 @@ public final class Diagnosis {
                 .diagnose(DiagnoseRequest.newBuilder().setDepth(depth).build());
     }
 
-    /** Each level must allow for three calls at the level below. */
+    /**
+     * Returns the timeout for a query of this depth. It must cover the three calls that the queried manager makes at
+     * the next lower depth.
+     */
     private static Duration timeout(int depth) {
         return depth == 0
                 ? ClientLimits.DIAGNOSIS_TIMEOUT

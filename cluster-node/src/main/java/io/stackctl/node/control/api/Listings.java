@@ -59,7 +59,7 @@ public final class Listings {
         this.quarantines = quarantines;
     }
 
-    /** Includes the quarantines that the leader has not stored yet, or cannot store. */
+    /** Creates listings that include the quarantines that the leader has not stored yet, or cannot store. */
     static Listings of(ClusterState state, Quarantines quarantines) {
         return new Listings(state, quarantines.forClients(state));
     }

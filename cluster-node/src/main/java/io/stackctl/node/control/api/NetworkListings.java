@@ -110,7 +110,10 @@ final class NetworkListings {
         return message.build();
     }
 
-    /** An overlay network assigns each service a virtual IP immediately, unless it has run out of addresses. */
+    /**
+     * Returns whether the network has run out of addresses for this service. An overlay network otherwise assigns each
+     * service a virtual IP immediately.
+     */
     private boolean lacksAddress(Network network, Service service) {
         return network.vxlan().isPresent()
                 && state.spec(service).endpointMode() == EndpointMode.VIP

@@ -82,10 +82,10 @@ final class ServiceMessages {
             throws DecodeException {
         var requested = SpecCodec.fromMessage(message);
         RequestLimits.check(List.of(requested), state);
-        // The manager determines the platforms from the image, which may have changed.
+        // Drop the requested image platforms: the manager determines them from the image, which may have changed.
         var spec = requested.withPlacement(requested.placement().withImagePlatforms(List.of()));
-        // An update that keeps the image does not switch to a stored image of the same name, unless it asks for a
-        // lookup.
+        // An update that keeps the image does not switch to a stored image of the same name, unless the client asks to
+        // resolve the image.
         boolean sameImage = Lookup.serviceByName(state, spec.name())
                 .map(state::spec)
                 .filter(live -> live.container().image().equals(spec.container().image()))

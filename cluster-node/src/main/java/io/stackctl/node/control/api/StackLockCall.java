@@ -11,7 +11,10 @@ import io.stackctl.wire.proto.LockStacksRequest;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Holds a client's claim on stack locks for the duration of the call, and streams the claim's status to the client. */
+/**
+ * Holds a client's claim (its request for stack locks) for the duration of the call, and tells the client whether the
+ * claim is waiting or granted.
+ */
 final class StackLockCall implements Runnable {
     private final StackLocks locks;
     private final StackLocks.Claim claim;

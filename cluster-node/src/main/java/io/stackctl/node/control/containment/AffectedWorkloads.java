@@ -5,13 +5,13 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Workload;
 import java.util.Optional;
 
-/** Maps a change to its workload. */
+/** Finds the workload (stack or standalone service) that a change to the cluster state affects. */
 public final class AffectedWorkloads {
     private AffectedWorkloads() {}
 
     /**
-     * Returns empty if the change does not affect a stack, a service or one of their parts, or if the workload is not
-     * in that state.
+     * Returns empty if the change does not affect a stack, a service or one of their parts, or if the workload does not
+     * exist in {@code state}.
      */
     public static Optional<Workload> of(ClusterState state, Change change) {
         return switch (change) {

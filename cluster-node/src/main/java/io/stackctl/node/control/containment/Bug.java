@@ -32,7 +32,9 @@ public final class Bug {
         return new Bug(cause, new IllegalStateException(cause));
     }
 
-    /** Runs {@code work}. If it throws, returns what {@code onBug} returns. Running out of memory is not contained. */
+    /**
+     * Runs {@code work}. If it throws, returns what {@code onBug} returns. An {@code OutOfMemoryError} is not caught.
+     */
     public static <T> T attempt(Supplier<T> work, Function<Bug, T> onBug) {
         try {
             return work.get();
@@ -41,7 +43,7 @@ public final class Bug {
         }
     }
 
-    /** Runs {@code work}, and returns the bug that it hit. */
+    /** Runs {@code work}, and returns the bug if it throws. */
     public static Optional<Bug> catching(Runnable work) {
         return attempt(
                 () -> {

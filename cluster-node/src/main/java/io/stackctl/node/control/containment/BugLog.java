@@ -10,7 +10,7 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Counts the bugs that a manager has contained, and logs them without flooding the log when one repeats. */
+/** Counts the bugs that a manager has caught and survived, and logs them without flooding the log when one repeats. */
 final class BugLog {
     private static final Logger LOG = LoggerFactory.getLogger(BugLog.class);
 

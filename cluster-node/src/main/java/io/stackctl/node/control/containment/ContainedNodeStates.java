@@ -24,7 +24,7 @@ import java.util.function.Supplier;
  *
  * <p>Desired node states are built from views, which are data derived from the cluster state. A bug in the views of one
  * service leaves its previous views in place. A bug in a view that services share is traced to workloads by bisection,
- * and they are left out of that view; every transaction then costs a full computation.
+ * and those workloads are left out of that view; every transaction then costs a full computation.
  */
 public final class ContainedNodeStates {
     private final Quarantines quarantines;
@@ -72,14 +72,14 @@ public final class ContainedNodeStates {
                 });
     }
 
-    /** Why the last result was empty. */
+    /** Returns the bug that belongs to no workload, if one made the last computation return empty. */
     public Optional<Bug> unattributedBug() {
         return unattributedBug;
     }
 
     /**
-     * Reports the failing workloads. Also called on a new leader, because its reports as a follower quarantined
-     * nothing.
+     * Reports the failing workloads. Also called when a manager becomes the leader, because the reports that it made as
+     * a follower did not quarantine any workload.
      */
     public void reportFailing(ClusterState state) {
         failing.forEach((service, bug) -> Workload.of(state, service)

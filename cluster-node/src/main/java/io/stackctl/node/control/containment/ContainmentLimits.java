@@ -6,21 +6,24 @@ import java.time.Duration;
 public final class ContainmentLimits {
     private ContainmentLimits() {}
 
-    /** Trials in one search for failing workloads. After that, a failing group is blamed as a whole. */
+    /**
+     * The maximum number of trial runs in one bisection for failing workloads. After that, all workloads of a failing
+     * group count as failing.
+     */
     static final int MAX_TRIALS = 256;
 
     /** How often the leader retries a workload that failed in the reconciler. */
     public static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
-    /** Workloads that are retried in one iteration of the control loop. */
+    /** The maximum number of workloads that are retried in one iteration of the control loop. */
     public static final int RETRIES_PER_TURN = 16;
 
-    /** How often the same bug is logged. */
+    /** The minimum interval between two log entries for the same bug. */
     static final Duration LOG_INTERVAL = Duration.ofMinutes(10);
 
-    /** Distinct bugs that are logged in one such interval. */
+    /** The maximum number of distinct bugs that are logged in one {@link #LOG_INTERVAL}. */
     static final int MAX_LOGGED_BUGS = 100;
 
-    /** Causes of an exception that are logged. */
+    /** The maximum number of an exception's chained causes that are logged. */
     static final int MAX_LOGGED_CAUSES = 8;
 }

@@ -35,7 +35,7 @@ public final class FailingWorkloads<E extends Exception> {
     /**
      * Searches all workloads except those in {@code knownFailing}, which every trial skips.
      *
-     * @throws IllegalStateException if the computation fails without any workload
+     * @throws IllegalStateException if the computation fails even with all workloads skipped
      */
     public static <E extends Exception> SortedMap<Workload, Bug> find(
             List<Workload> all, SortedSet<Workload> knownFailing, Activity activity, Trial<E> trial) throws E {

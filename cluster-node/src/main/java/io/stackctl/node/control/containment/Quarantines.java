@@ -20,10 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects bug reports from all threads of a manager, and tracks the workloads that it has quarantined as the leader.
+ * Collects bug reports from all threads of a manager, and tracks the workloads (stacks and standalone services) that it
+ * has quarantined as the leader. The reconciler skips a quarantined workload.
  *
- * <p>The leader's memory is authoritative, so containment works at every log format and does not depend on a write. The
- * state holds a copy for followers and events. A new leader starts without quarantines: it may run a fixed version.
+ * <p>The leader's memory is authoritative, so quarantining works at every log format and does not depend on a write.
+ * The state holds a copy for followers and events. A new leader starts without quarantines: it may run a fixed version.
  */
 public final class Quarantines {
     private static final Logger LOG = LoggerFactory.getLogger(Quarantines.class);
@@ -48,7 +49,7 @@ public final class Quarantines {
         this.bugs = new BugLog(clock);
     }
 
-    /** Whether followers can read quarantines from that state. */
+    /** Whether the state's log format can store quarantines, so that followers can read them. */
     public static boolean areStored(ClusterState state) {
         return state.settings().format() >= STORED_FORMAT;
     }
@@ -70,7 +71,10 @@ public final class Quarantines {
         bugs.record(activity, subject, bug);
     }
 
-    /** Records a bug that another thread hit in that state. The leader quarantines the workload unless it has changed since. */
+    /**
+     * Records a bug that another thread hit while it processed {@code state}, which may be outdated. The leader
+     * quarantines the workload unless it has changed since.
+     */
     public synchronized void report(ClusterState state, Workload workload, Activity activity, Bug bug) {
         if (state.revision().compareTo(changedIn.getOrDefault(workload, Revision.ZERO)) >= 0) {
             quarantine(state, workload, activity, bug);
@@ -89,7 +93,7 @@ public final class Quarantines {
         }
     }
 
-    /** Records that a request changes the workload in that revision, and lifts its quarantine. */
+    /** Records that a request changes the workload in {@code revision}, and lifts its quarantine. */
     public synchronized void changed(Workload workload, Revision revision) {
         changedIn.put(workload, revision);
         lift(workload);
@@ -108,7 +112,7 @@ public final class Quarantines {
                 : new TreeSet<>(current.keys().toList());
     }
 
-    /** Returns the quarantines to show to clients together with that state. */
+    /** Returns the quarantines to show to clients together with {@code state}. */
     public Table<Workload, Quarantine> forClients(ClusterState state) {
         return leading ? active : state.quarantines();
     }
@@ -133,7 +137,7 @@ public final class Quarantines {
         return changes.stream().limit(Limits.CHANGES_PER_TICK).toList();
     }
 
-    /** Bugs that this manager has contained since it started. */
+    /** Returns the number of bugs, by activity, that this manager has caught since it started. */
     public Map<Activity, Long> bugCounts() {
         return bugs.counts();
     }

@@ -16,8 +16,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps the events of the last hour. Each manager derives them from the Raft log, so a leader change loses none. Sits
- * between the store and its listener. The lock guards the list.
+ * Keeps the events of the last hour. Each manager derives them from the Raft log, so a leader change loses none. This
+ * class wraps the store's listener and forwards every callback to it. The lock guards the event list.
  */
 public final class EventLog implements Store.Listener {
     private final Store.Listener next;

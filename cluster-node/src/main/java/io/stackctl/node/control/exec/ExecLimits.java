@@ -4,7 +4,10 @@ import java.time.Duration;
 
 /** Limits for the commands that a manager relays. */
 final class ExecLimits {
-    /** How long a node may take to connect, and then to call back. It normally calls back immediately. */
+    /**
+     * How long a node may take to connect, and then to open the command's stream to this manager. It normally opens the
+     * stream immediately.
+     */
     static final Duration NODE_TIMEOUT = Duration.ofSeconds(10);
 
     /** How often a manager checks whether a node has connected. */

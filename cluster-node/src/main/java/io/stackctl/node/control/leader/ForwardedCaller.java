@@ -33,8 +33,8 @@ public final class ForwardedCaller {
     }
 
     /**
-     * Adds the caller's identity to the headers of a forwarded call. A local caller acts as the forwarding manager
-     * itself.
+     * Adds the caller's identity to the headers of a forwarded call. A caller on the local socket gets no header, and
+     * so has the forwarding manager's identity.
      */
     static void addIdentity(Caller caller, Metadata headers) {
         switch (caller) {

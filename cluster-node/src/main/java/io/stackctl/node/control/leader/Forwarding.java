@@ -104,7 +104,9 @@ public final class Forwarding implements ServerInterceptor {
         }
     }
 
-    /** Blocks the call's own thread while waiting for a quorum. */
+    /**
+     * Routes a call that was not forwarded. For a read, this blocks the call's own thread while waiting for a quorum.
+     */
     private <Q, R> ServerCall.Listener<Q> read(
             ReadRouter router, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
@@ -182,7 +184,7 @@ public final class Forwarding implements ServerInterceptor {
                 return;
             }
             relay.start(channel.get());
-            // A leader behind packet loss neither responds nor fails the call, so watch for a new leader.
+            // If packets to the leader are dropped, the call neither completes nor fails, so watch for a new leader.
             while (!relay.awaitEnd(LEADER_CHECK_INTERVAL)) {
                 if (leaders.hasChanged(channel.get())) {
                     relay.abandon();

@@ -36,7 +36,10 @@ public record Peers(
         return group.isPresent() ? group.get().confirmLeadership(LeaderLimits.READ_INDEX_TIMEOUT) : raft.isEmpty();
     }
 
-    /** Returns the incarnation in which a node votes, or empty if the committed configuration excludes the node. */
+    /**
+     * Returns the node's incarnation as a Raft voter (a number that grows each time the node rejoins the group), or
+     * empty if the committed configuration excludes the node.
+     */
     public Optional<Integer> voterIncarnation(NodeId node) {
         return quorum.get()
                 .flatMap(group -> group.possibleVoters().stream()

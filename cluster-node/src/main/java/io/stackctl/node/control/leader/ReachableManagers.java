@@ -51,8 +51,9 @@ public final class ReachableManagers {
     }
 
     /**
-     * Excludes managers that respond as an earlier incarnation. A manager that was demoted and promoted again counts
-     * only once it votes with its new log; until then, losing another manager could break the quorum.
+     * Excludes managers that respond as an earlier incarnation, that is, under a previous membership in the Raft group.
+     * A manager that was demoted and promoted again counts only once it votes with its new log; until then, losing
+     * another manager could break the quorum.
      */
     static SortedSet<NodeId> currentVoters(List<Peer> responsive, ClusterState state) {
         return new TreeSet<>(responsive.stream()

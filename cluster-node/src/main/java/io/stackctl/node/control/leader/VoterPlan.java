@@ -46,8 +46,8 @@ sealed interface VoterPlan {
         if (obsolete.isPresent()) {
             return Optional.of(new Remove(obsolete.get()));
         }
-        // A node may be needed in a different incarnation than its current one. It is added again only after it has
-        // been removed.
+        // A node that is still a voter under an old incarnation (an earlier membership) is added with its new
+        // incarnation only after the old one has been removed.
         var missing = desired.stream()
                 .filter(peer -> voters.stream().noneMatch(voter -> voter.node().equals(peer.node())))
                 .toList();

@@ -36,8 +36,8 @@ import java.util.concurrent.TimeUnit;
 
 /*
  * When following, no node is ever dropped, however often its session or engine fails: an interrupted stream is
- * requested again, starting at the last forwarded line. That happens once all lines received from the stream have been
- * forwarded, because a crashed node may never report why the stream ended.
+ * requested again, starting at the last forwarded line. The new request is sent once all lines received from the stream
+ * have been forwarded, because a crashed node may never report why the stream ended.
  */
 /** Merges the log lines of one request from all nodes in timestamp order. Not thread-safe. */
 final class LogAggregator implements AutoCloseable {
@@ -72,7 +72,7 @@ final class LogAggregator implements AutoCloseable {
     /**
      * A node that has not connected yet.
      *
-     * @param source reserves the node's place in the merge
+     * @param source the node's input to the timestamp merge, opened early so that the merge waits for the node's lines
      */
     private record PendingNode(int source, long since) {}
 
@@ -121,7 +121,7 @@ final class LogAggregator implements AutoCloseable {
     }
 
     /**
-     * Creates the reader.
+     * Creates the aggregator.
      *
      * @param positions the positions that the client has already read up to
      */
@@ -236,7 +236,8 @@ final class LogAggregator implements AutoCloseable {
         for (var stream : List.copyOf(streams)) {
             var session = agents.session(stream.node);
             boolean lost = !session.equals(Optional.of(stream.session));
-            // Lines from a lost node may still be arriving, and they cannot be requested again until the node is back.
+            // When following, keep a lost node's stream until it ends or the node is back: its lines may still be
+            // arriving, and cannot be requested again before then.
             boolean shouldDrop = options.getFollow()
                     ? (lost && session.isPresent())
                             || (stream.ended

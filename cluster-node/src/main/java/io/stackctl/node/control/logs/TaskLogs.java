@@ -82,7 +82,8 @@ public final class TaskLogs {
     }
 
     /**
-     * Nodes disconnect from a former leader, so the client must resume on the new leader. It tracks its own position.
+     * Fails if this manager is no longer the leader. Nodes disconnect from a former leader, so the client must resume
+     * on the new leader, from the log position that the client tracks.
      */
     private void requireLeader(OptionalLong term) throws StatusException {
         if (term.isEmpty() || !leadership.get().equals(term)) {

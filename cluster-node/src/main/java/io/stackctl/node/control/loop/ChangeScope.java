@@ -24,7 +24,8 @@ final class ChangeScope {
         var after = before.with(changes);
         return changes.stream()
                 .flatMap(change -> Stream.of(
-                        // Whether a standalone object may be adopted is decided by the spec policy.
+                        // Skip the previous owner of a standalone object that a stack adopts: SpecPolicy decides
+                        // whether that is allowed.
                         stack(before, change)
                                 .filter(stack ->
                                         !stack.isEmpty() || stack(after, change).isEmpty()),
@@ -35,7 +36,10 @@ final class ChangeScope {
                 .map(stack -> RequestError.of(RequestError.Kind.DENIED, principal.deniedStack(stack)));
     }
 
-    /** Returns the stack of the changed object; empty if the object is not in the state, or is created on behalf of all stacks. */
+    /**
+     * Returns the stack of the changed object; empty if the object is not in the state, or is the ingress network,
+     * which all stacks share.
+     */
     private static Optional<String> stack(ClusterState state, Change change) {
         return switch (change) {
             case Change.PutStack(var stack) -> Optional.of(stack.name());

@@ -21,8 +21,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Runs the reconciler for one term, and quarantines the workloads on which it throws. It isolates them from outside, by
- * repeating the tick on subsets, so the stages need no error handling and a tick that succeeds costs nothing extra.
+ * Runs the reconciler for one term, and quarantines the workloads on which it throws. It finds those workloads by
+ * repeating the tick (one reconciler run) on subsets of the workloads, so the reconciler's stages need no error
+ * handling and a tick that succeeds costs nothing extra.
  */
 final class ContainedReconciler {
     private final Supplier<TickSource> reconcilers;
@@ -55,7 +56,7 @@ final class ContainedReconciler {
                 bug -> isolate(state, observed, skipped, bug));
     }
 
-    /** A tick that neither uses nor affects what the reconciler has cached. */
+    /** Runs a tick on a new reconciler, so that it neither uses nor affects the main reconciler's cache. */
     Tick trial(ClusterState state, Observed observed, SortedSet<Workload> skipped) {
         return reconcilers.get().tick(state, observed.skipping(skipped), ids);
     }

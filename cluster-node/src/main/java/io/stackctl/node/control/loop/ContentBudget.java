@@ -13,7 +13,7 @@ import java.util.Optional;
  * copies while it reads a snapshot. Without a limit, one more secret could crash every manager that has less memory
  * than the leader, again on every restart. The manager with the smallest heap therefore sets the limit.
  *
- * @param bytes the total size that the leader can hold
+ * @param bytes the total size of secrets and configs that fits in the leader's heap
  */
 public record ContentBudget(long bytes) {
     private static final int HEAP_DIVISOR = 4;

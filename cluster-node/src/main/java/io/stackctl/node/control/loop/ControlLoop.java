@@ -27,8 +27,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The only writer of the cluster state. All input arrives as messages in one bounded queue. While this manager is the
- * leader, one thread processes the queued messages in batches, one per iteration (turn). On a follower, requests get a not-leader
- * response and other messages are dropped; agents resend them to the next leader.
+ * leader, one thread processes the queued messages in batches, one batch per iteration. On a follower, requests get a
+ * not-leader response and other messages are dropped; agents resend them to the next leader.
  */
 public final class ControlLoop implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ControlLoop.class);
@@ -69,7 +69,7 @@ public final class ControlLoop implements AutoCloseable {
         this(store, ids, wallClock, nanos, reconcilers, Optional.empty(), fatal);
     }
 
-    /** As above; {@code safeMode} is empty for normal operation. */
+    /** Creates the loop without starting it. {@code safeMode} is empty for normal operation. */
     public ControlLoop(
             Store store,
             Ids ids,
@@ -105,12 +105,12 @@ public final class ControlLoop implements AutoCloseable {
         return safeMode.isPresent();
     }
 
-    /** Terminates the process after a bug that cannot be contained. */
+    /** Terminates the process after a bug that cannot be isolated to one request or workload. */
     void fail(Throwable cause) {
         fatal.accept(cause);
     }
 
-    /** Triggers a turn. If the queue is full, a turn follows anyway. */
+    /** Triggers an iteration. If the queue is full, an iteration follows anyway. */
     private void wake() {
         var _ = queue.offer(new Message.Fence(() -> {}));
     }
@@ -133,7 +133,7 @@ public final class ControlLoop implements AutoCloseable {
         return leaderClock.map(LeaderClock::now);
     }
 
-    /** The histogram of turn durations. */
+    /** The histogram of iteration durations. */
     public DurationHistogram.Snapshot iterationTimes() {
         return iterationTimes.snapshot();
     }
@@ -161,8 +161,8 @@ public final class ControlLoop implements AutoCloseable {
     }
 
     /**
-     * Submits a request of the current {@link Principal}, waiting for space in the queue. The outcome completes when the request's turn has been
-     * applied.
+     * Submits a request of the current {@link Principal}, waiting for space in the queue. The outcome completes when
+     * the transaction that contains the request has been applied.
      */
     public <T> CompletableFuture<Outcome<T>> submit(Request<T> request) throws InterruptedException {
         var outcome = new CompletableFuture<Outcome<T>>();

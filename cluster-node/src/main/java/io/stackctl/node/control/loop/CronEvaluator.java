@@ -15,7 +15,8 @@ public final class CronEvaluator implements Timetable {
         try {
             return CronExpression.parse(schedule.cron()).next(after, ZoneId.of(schedule.zone()));
         } catch (IllegalArgumentException | DateTimeException unknown) {
-            // Validated at deploy time, but possibly by a manager of another version.
+            // The schedule was validated at deploy time, but possibly by a manager of another version that accepts
+            // more.
             return Optional.empty();
         }
     }

@@ -29,13 +29,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * A turn (one iteration of the control loop) takes the queued messages, computes one transaction from the state that
- * the previous turn left, proposes it, waits for the result and notifies the waiters. Only one proposal is ever in
- * flight, so no change is computed from speculative state. A rejected transaction (unreadable or too large) must not
- * block other work, so its messages are retried in halves, without the leader's own changes. This isolates the message
- * that the Raft log rejects, and only that message fails: a request gets an error, and a node's report is dropped. If
- * the reconciler's own changes are rejected, their workload is quarantined. Any other rejection that involves no
- * message terminates the process, which would otherwise propose the same transaction forever.
+ * An iteration of the control loop takes the queued messages, computes one transaction from the state that the previous
+ * iteration left, proposes it, waits for the result and notifies the waiters. Only one proposal is ever in flight, so
+ * no change is computed from speculative state. A rejected transaction (unreadable or too large) must not block other
+ * work, so its messages are retried in halves, without the leader's own changes (housekeeping and reconciliation). This
+ * isolates the message that the Raft log rejects, and only that message fails: a request gets an error, and a node's
+ * report is dropped. If the reconciler's own changes are rejected, their workload is quarantined. Any other rejection
+ * that involves no message terminates the process, which would otherwise propose the same transaction forever.
  */
 /** This manager's work during one term as leader. Used only by the control loop's thread. */
 final class Leadership {
@@ -54,7 +54,10 @@ final class Leadership {
     private final DurationHistogram writeTimes;
 
     private final RetryBatches retries = new RetryBatches();
-    /** After a rejected turn, the leader's own changes are proposed separately. */
+    /**
+     * Set after a rejected transaction, so that the leader's own changes (housekeeping and reconciliation) are proposed
+     * separately.
+     */
     private boolean ownChangesPending;
 
     private boolean lost;
@@ -98,7 +101,7 @@ final class Leadership {
     /**
      * Processes the messages and reconciles once. Must not be called while {@link #hasPendingRetries} is true.
      *
-     * @return when to run the next turn if no message arrives; empty for never
+     * @return when to run the next iteration if no message arrives; empty for never
      */
     Optional<Instant> process(List<Message> messages) throws InterruptedException {
         var iteration = newIteration(messages);
@@ -119,12 +122,12 @@ final class Leadership {
         return iteration.size() > messageChanges ? Optional.of(clock.now()) : nextWakeUp(tick);
     }
 
-    /** Whether part of a turn remains, which must be processed before anything else. */
+    /** Whether work from an earlier iteration remains to be retried, which must happen before anything else. */
     boolean hasPendingRetries() {
         return ownChangesPending || !retries.isEmpty();
     }
 
-    /** Processes one remaining part of a turn. */
+    /** Retries the next part of the work that remains from an earlier iteration. */
     void processNextRetry() throws InterruptedException {
         if (!retries.isEmpty()) {
             var messages = retries.next();
@@ -149,7 +152,10 @@ final class Leadership {
         }
     }
 
-    /** Proposes the reconciler's changes for subsets of the workloads. The parts that the log accepts are committed. */
+    /**
+     * Quarantines the workloads whose changes the Raft log rejects, which it finds by proposing the reconciler's
+     * changes for subsets of the workloads. The parts that the log accepts are committed.
+     */
     private void isolateRefusal() throws InterruptedException {
         reconciler.reset();
         FailingWorkloads.find(
@@ -300,7 +306,7 @@ final class Leadership {
 
     private <T> void plan(Message.Submission<T> submission, LoopIteration iteration) {
         if (submission.outcome().isDone()) {
-            // The request already got its response in a turn that was then rejected.
+            // The request already got its response in an iteration whose transaction was then rejected.
             return;
         }
         var request = submission.request();
@@ -310,7 +316,7 @@ final class Leadership {
             return;
         }
         if (iteration.hasResult(request.id())) {
-            // A duplicate request in the same turn gets the first request's response once that has been applied.
+            // A duplicate request in the same iteration gets the first request's response once that has been applied.
             retries.addLast(submission);
             return;
         }
@@ -324,10 +330,10 @@ final class Leadership {
         }
     }
 
-    /** Proposes the turn to the Raft log. Returns the reason if the log rejects it. */
+    /** Proposes the iteration's transaction to the Raft log. Returns the reason if the log rejects it. */
     private Optional<String> commit(LoopIteration iteration) throws InterruptedException {
         if (iteration.isEmpty()) {
-            // No changes: the state already satisfies everything in this turn.
+            // No changes: the state already satisfies everything in this iteration.
             iteration.applied(store.state().revision());
             return Optional.empty();
         }

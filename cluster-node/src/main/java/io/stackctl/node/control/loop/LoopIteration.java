@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The transaction being built in one iteration of the control loop, and the waiters to notify of its result. */
 final class LoopIteration {
-    /** Receives the result of the turn. A null revision means that the result is unknown. */
+    /** Receives the result of the iteration. A null revision means that the result is unknown. */
     interface Waiter {
         void done(@Nullable Revision revision, String reason);
     }

@@ -10,14 +10,15 @@ public final class LoopLimits {
     public static final int QUEUE_CAPACITY = 8192;
 
     /**
-     * Maximum messages per turn (control loop iteration), and therefore per transaction. {@code RevisionApplied} and
+     * Maximum messages per control loop iteration, and therefore per transaction. {@code RevisionApplied} and
      * {@code UpdateDelayed} messages change no state and do not count.
      */
     public static final int MESSAGES_PER_TURN = 1024;
 
     /**
-     * How long a turn collects messages from nodes, per node of the cluster. Every turn visits all nodes, and every
-     * revision is checked by all sessions. A request ends the wait.
+     * How long an iteration waits to batch messages from nodes, per node of the cluster. The wait grows with the
+     * cluster because every iteration visits all nodes, and all sessions check every revision. A client request ends
+     * the wait.
      */
     public static final Duration BATCH_DELAY_PER_NODE = Duration.ofNanos(50_000);
 

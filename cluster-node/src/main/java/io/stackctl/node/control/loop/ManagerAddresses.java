@@ -8,7 +8,7 @@ import java.util.List;
 public final class ManagerAddresses {
     private ManagerAddresses() {}
 
-    /** Returns each as HOST:PORT. */
+    /** Returns each manager's address as HOST:PORT. */
     public static List<String> of(ClusterState state) {
         return state.nodes()
                 .values()

@@ -63,11 +63,15 @@ public sealed interface Message {
     /**
      * A node has applied a revision to its DNS and load balancing.
      *
-     * @param latest read when the message is processed, so that each session needs only one place in the queue
+     * @param latest supplies the newest applied revision when the message is processed, so that each session needs only
+     *     one such message in the queue
      */
     record RevisionApplied(NodeId node, Supplier<Revision> latest) implements OfNode {}
 
-    /** A node's update has waited this long for CPU time on the leader. */
+    /**
+     * An update for a node has waited this long for CPU time on the leader before it was sent. The delay does not count
+     * toward the node being out of sync.
+     */
     record UpdateDelayed(NodeId node, Duration delay) implements OfNode {}
 
     /** A barrier: {@code onReached} runs once all earlier messages have been committed or discarded. */

@@ -31,10 +31,10 @@ final class NodeLiveness {
     /** When a probe last reached the daemon of each node. */
     private final Map<NodeId, Instant> lastReached = new HashMap<>();
 
-    /** When a node last opened its first session of this term. */
+    /** The most recent time at which any node connected for the first time in this term. */
     private Instant lastConnected;
 
-    /** The reconciler's view of {@link #records}. Kept sorted, because it is copied for every turn. */
+    /** The reconciler's view of {@link #records}. Kept sorted, because it is copied in every control loop iteration. */
     private final SortedMap<NodeId, Observed.NodeSight> observations = new TreeMap<>();
 
     /**
@@ -145,7 +145,7 @@ final class NodeLiveness {
 
     /**
      * Returns changes for nodes whose stored state does not match their session. Large numbers of nodes are spread over
-     * several turns.
+     * several control loop iterations.
      */
     List<Change> changes(ClusterState state, Instant now) {
         var changes = new ArrayList<Change>();
@@ -249,7 +249,10 @@ final class NodeLiveness {
                         termStart.plus(NodeLimits.maxReconnectTimeout(nodes)))));
     }
 
-    /** A node that has not connected to this leader yet may still be searching for it. */
+    /**
+     * Returns how long a node may be silent. A node that has not connected to this leader yet gets at least the time
+     * needed to find the leader.
+     */
     private static Duration downTimeout(ClusterState state, boolean hadSession) {
         var configured = NodeLimits.nodeDownTimeout(
                 state.settings().nodeDownAfter(), state.nodes().size());

@@ -22,10 +22,11 @@ final class NodeReports {
         return state.nodes().get(id).stream()
                 .map(node -> node.with(mergeHello(node.description(), description), now)
                         .with(new Node.NodeStatus(Node.State.READY, Lag.of(node).message(), address), now))
-                // A daemon that was downgraded to a version without conditions would never clear them.
+                // A daemon that was downgraded to a version without conditions would never clear its stored conditions,
+                // so clear them here.
                 .map(node -> description.formats() < NodeCondition.FORMAT ? node.withConditions(List.of(), now) : node)
-                // Every node reconnects after a leader change, and each changed node makes the reconciler examine its
-                // services.
+                // Write only nodes that really changed: every node reconnects after a leader change, and each changed
+                // node makes the reconciler examine its services.
                 .filter(node -> state.nodes()
                         .get(id)
                         .filter(existing ->

@@ -12,7 +12,10 @@ import io.stackctl.spec.ServiceSpec;
 import java.util.List;
 import java.util.Optional;
 
-/** Applies the {@link SpecPolicy} to callers with the deploy role. Admins are exempt, and the view role changes nothing. */
+/**
+ * Applies the {@link SpecPolicy} to callers with the deploy role. Admins are exempt, and callers with the view role
+ * cannot change anything.
+ */
 public final class PolicyRefusals {
     /** With {@link #MAX_TEXT_LENGTH}, keeps a refusal within the size of gRPC metadata. */
     private static final int MAX_VIOLATIONS = 20;
@@ -34,7 +37,7 @@ public final class PolicyRefusals {
                 : Optional.empty();
     }
 
-    /** For running a command or copying files in a container with this spec. */
+    /** Returns a refusal if the caller may not run a command or copy files in a container with this spec. */
     public static Optional<RequestError> ofAccess(Grant grant, ClusterState state, ServiceSpec spec) {
         return grant.role() == Grant.Role.DEPLOY
                 ? refusal(

@@ -42,7 +42,7 @@ public final class Publisher implements Store.Listener {
     private volatile Pictures nodeStates = Pictures.of(ClusterState.EMPTY);
     private final Comparisons comparisons = new ComparisonCache();
 
-    /** Written before {@link #nodeStates}, so it covers at least the revision that a reader has seen. */
+    /** Written before {@link #nodeStates}, so that it is never older than the node states that a reader has seen. */
     private volatile LastChanges lastChanges = LastChanges.everything(Revision.ZERO);
 
     private volatile List<String> managers = List.of();
@@ -198,12 +198,14 @@ public final class Publisher implements Store.Listener {
             quarantines().startLeading();
             if (hasNodeStates) {
                 containedStates.reportFailing(state());
-                // Nodes cannot resume during a quarantine: the fallback views of that workload differ between managers.
+                // During a quarantine, reconnecting nodes must get the full state instead of only the changes, because
+                // the node states that managers derive for the quarantined workload may differ.
                 if (quarantines().workloads().isEmpty() && state().quarantines().isEmpty()) {
                     termStart.termStarted(nodeStates, lastChanges);
                 }
             } else {
-                // The cause may have been removed since: a manager replays old entries when it starts.
+                // Compute the node states again. The bug may have come from an old log entry that was replayed at
+                // startup, and whose cause has since been removed.
                 publish(state(), containedStates.compute(state()));
             }
         }

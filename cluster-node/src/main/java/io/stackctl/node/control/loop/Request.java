@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /**
  * A client's request to change the cluster state. It is planned on the control loop's thread, against the state left by
- * earlier requests in the same turn, so planning must not block or use anything but its arguments.
+ * earlier requests in the same iteration, so planning must not block or use anything but its arguments.
  *
  * @param <T> the type of the response
  */

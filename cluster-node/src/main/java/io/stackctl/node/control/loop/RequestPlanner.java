@@ -18,7 +18,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Adds requests to a turn and responds to them. A bug in a request's code fails that request and nothing else. */
+/**
+ * Adds requests to a control loop iteration and responds to them. A bug in a request's code fails that request and
+ * nothing else.
+ */
 final class RequestPlanner {
     private static final String SAFE_MODE =
             "the leader runs in safe mode, which serves only reads, backups and rm: restart its stackd without --safe-mode";
@@ -84,7 +87,10 @@ final class RequestPlanner {
         liftQuarantines(submission.request(), iteration.draft(), changes);
     }
 
-    /** A workload that an operator has changed gets a new attempt. If the bug persists, it is quarantined again. */
+    /**
+     * A workload that an operator has changed is released from quarantine. If the bug persists, it is quarantined
+     * again.
+     */
     private void liftQuarantines(Request<?> request, ClusterState draft, List<Change> changes) {
         var revision = draft.revision().next();
         changes.forEach(change ->

@@ -11,8 +11,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Holds the messages of a rejected turn, split into smaller batches in their original order, to be retried before
- * anything else. Repeated halving isolates the message that the Raft log rejects, and all other messages are processed.
+ * Holds the messages of a control loop iteration whose transaction was rejected, split into smaller batches in their
+ * original order, to be retried before anything else. Repeated halving isolates the message that the Raft log rejects,
+ * and all other messages are processed.
  */
 final class RetryBatches {
     private final Deque<List<Message>> batches = new ArrayDeque<>();
@@ -30,7 +31,7 @@ final class RetryBatches {
         batches.addLast(List.of(message));
     }
 
-    /** Requeues the messages unsplit, to be retried without the other changes of their turn. */
+    /** Requeues the messages unsplit, to be retried without the leader's own changes from the same iteration. */
     void requeue(List<Message> messages) {
         batches.addFirst(messages);
     }
@@ -55,7 +56,7 @@ final class RetryBatches {
         return Optional.of(messages.getFirst());
     }
 
-    /** Splits a status report. The node is acknowledged when the second half is committed. */
+    /** Splits a status report. The node receives its acknowledgment when the second half is committed. */
     private void split(Message.StatusesReported reported) {
         var first = new TreeMap<TaskKey, Status>();
         var second = new TreeMap<TaskKey, Status>();

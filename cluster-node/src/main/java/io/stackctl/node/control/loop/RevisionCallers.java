@@ -20,7 +20,10 @@ final class RevisionCallers {
                 .toList();
     }
 
-    /** A revision that a later call of {@code docker stack deploy} extends keeps its first caller. */
+    /**
+     * Sets the caller of the stack's newest revision. {@code docker stack deploy} builds one revision in several API
+     * calls, and such a revision keeps its first caller.
+     */
     private static Stack record(ClusterState before, Stack stack, String caller) {
         var revisions = new ArrayList<>(stack.revisions());
         var current = revisions.removeLast();

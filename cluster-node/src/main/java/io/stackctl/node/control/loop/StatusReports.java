@@ -17,8 +17,8 @@ import java.util.TreeMap;
 
 /**
  * Converts an agent's task status reports into changes. A report applies only to a task on that node and can only
- * advance it: late or duplicate reports, and reports for deleted tasks, are ignored. Timestamps come from the leader's
- * clock.
+ * advance the task's phase: late or duplicate reports, and reports for deleted tasks, are ignored. Timestamps come from
+ * the leader's clock.
  */
 public final class StatusReports {
     private static final int ANONYMOUS_VOLUMES_FORMAT = 8;

@@ -17,7 +17,10 @@ import java.util.Optional;
  * Followers compute the same desired node states as the leader. If no change affected a node between its last update
  * and the start of this term, this manager therefore knows what the node has, and can send only the changes since then.
  */
-/** The desired node states at the start of this manager's term, from which nodes resume. Only the store's thread updates it. */
+/**
+ * The desired node states at the start of this manager's term as leader, which let a reconnecting node receive only the
+ * changes. Only the store's thread updates it.
+ */
 public final class TermStartState {
     /** How long the state is kept. It costs memory, and the nodes that were up have reconnected by then. */
     private static final Duration RETENTION = Duration.ofMinutes(10);
@@ -29,8 +32,8 @@ public final class TermStartState {
     private static final String BUILD_ID = Build.CURRENT.toString();
 
     /**
-     * The times of the latest revisions, indexed by revision. A restore or a recovery from loss of quorum reuses
-     * revisions, so only the timestamp shows that a resume point belongs to this history.
+     * The timestamps of the latest revisions, in a ring buffer indexed by revision. A restore or a recovery from loss
+     * of quorum reuses revision numbers, so only the timestamp shows that a resume point belongs to this history.
      */
     private final long[] revisionTimes = new long[REMEMBERED_REVISIONS];
 

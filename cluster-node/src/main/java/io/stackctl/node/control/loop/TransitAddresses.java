@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Assigns a transit address to each node that has a data path. Other nodes use it to forward routing mesh traffic to
- * the node's tasks.
+ * Assigns a transit address to each node that takes part in overlay networks. Other nodes use this address to forward
+ * routing mesh traffic to the node's tasks.
  */
 final class TransitAddresses {
     private TransitAddresses() {}

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.function.UnaryOperator;
 import tools.jackson.databind.node.JsonNodeFactory;
 
-/** Renders a notification as the body of a request. */
+/** Renders a notification as the body of a webhook's HTTP request. */
 final class NotificationBodies {
     /** The kind of the notification that {@code notify test} sends. */
     static final String TEST = "test";
@@ -62,8 +62,9 @@ final class NotificationBodies {
     }
 
     /**
-     * A code span turns off formatting, and the entities turn off Slack's links and mentions. Slack-compatible services
-     * also treat a plain {@code @name} as a mention, which a zero-width space prevents.
+     * Escapes text for Slack. A code span turns off formatting, and the HTML entities turn off Slack's links and
+     * mentions. Slack-compatible services also treat a plain {@code @name} as a mention, which a zero-width space
+     * prevents.
      */
     private static String slackLiteral(String line) {
         return "`"

@@ -58,7 +58,7 @@ public final class Notifier implements AutoCloseable {
     }
 
     public void start() {
-        // A leader in safe mode could not record what it has sent.
+        // Send no notifications in safe mode, in which the leader could not record what it has sent.
         if (!loop.inSafeMode()) {
             thread.start();
         }
@@ -138,7 +138,8 @@ public final class Notifier implements AutoCloseable {
                 failures == 0
                         ? "the notification is dropped"
                         : "retrying in " + limits.retryDelay(failures).toSeconds() + " s"));
-        // The result is kept through an election, so that this manager does not post again if it is reelected.
+        // Keep trying to commit the result, even during an election, so that this manager does not post again if it is
+        // reelected.
         var id = newId();
         while (isFirst(name, notification)
                 && !commit(
@@ -153,7 +154,8 @@ public final class Notifier implements AutoCloseable {
             if (!sleep(limits.pollInterval())) {
                 return false;
             }
-            // A webhook that replaces this one under the same name must not wait for its retry.
+            // Stop waiting if the queue has changed: a webhook that replaces this one under the same name must not wait
+            // for the old one's retry delay.
         } while (System.nanoTime() - due < 0 && isFirst(name, notification));
         return true;
     }

@@ -20,7 +20,7 @@ record NotifyLimits(Duration pollInterval, Duration postTimeout, Duration firstR
     /** How long a stopping manager waits for requests in flight, whose notifications the next leader would repeat. */
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** The pause after that many failed attempts. */
+    /** Returns the pause after the given number of failed attempts. */
     Duration retryDelay(int failures) {
         return new Backoff(firstRetryDelay, MAX_RETRY_DELAY).after(failures);
     }

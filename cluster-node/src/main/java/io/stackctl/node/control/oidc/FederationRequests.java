@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Requests that change the trust rules and the record of used tokens. */
+/** Requests that change the OIDC trust rules and the record of used OIDC tokens. */
 final class FederationRequests {
     private FederationRequests() {}
 
@@ -104,7 +104,10 @@ final class FederationRequests {
         }
     }
 
-    /** Admits a certificate and marks its token as used in one transaction, so that no manager accepts the token again. */
+    /**
+     * Adds a client certificate to the cluster state and marks the OIDC token that was exchanged for it as used, in one
+     * transaction, so that no manager accepts the token again.
+     */
     record Exchange(
             RequestId id, TrustRule rule, Instant usableUntil, Federation.Exchange exchange, Trust.Client client)
             implements Request<Boolean> {
@@ -120,7 +123,8 @@ final class FederationRequests {
                 return refused(
                         RequestError.Kind.DENIED, "Permission denied: trust rule " + rule.name() + " was removed");
             }
-            // The token may have expired since it was verified, and the record of its use expires at the same time.
+            // Check the expiry again: the token may have expired since it was verified. The record of its use expires
+            // at the same time, so an expired token could otherwise be used twice.
             if (!context.now().isBefore(usableUntil)) {
                 return refused(
                         RequestError.Kind.DENIED,
