@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Persists how this node routes clients to published ports. The mode is chosen once, based on whether the host filters
- * incoming traffic, and only the operator changes it afterwards. Otherwise an upgrade could open ports that a firewall
- * blocks, and enabling a firewall could close all of them.
+ * Persists how this node routes clients to published ports: with nftables or through the proxy. The mode is chosen
+ * once, based on whether the host filters incoming traffic, and only the operator changes it afterwards. Otherwise an
+ * upgrade could open ports that a firewall blocks, and enabling a firewall could close all of them.
  */
 public final class ClientPathFile {
     private static final Logger LOG = LoggerFactory.getLogger(ClientPathFile.class);

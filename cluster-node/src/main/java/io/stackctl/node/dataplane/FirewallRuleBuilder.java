@@ -34,7 +34,7 @@ final class FirewallRuleBuilder {
     private final NodePicture nodeState;
     private final StartingRoutes starting;
 
-    /** {@code hosts} is the index for that state. */
+    /** {@code hosts} must be built from {@code nodeState}. */
     FirewallRuleBuilder(NodePicture nodeState, HostIndex hosts) {
         this.nodeState = nodeState;
         this.starting = new StartingRoutes(nodeState, hosts);
@@ -43,7 +43,7 @@ final class FirewallRuleBuilder {
     /**
      * @param engineSubnets the engine's networks on this host
      * @param resolverPort the port on which the node's resolver listens
-     * @param forwarding what the engine's firewall allows
+     * @param forwarding which forwarded packets the engine's firewall allows
      */
     NodeRules ipv4(SortedSet<EngineSubnet> engineSubnets, int resolverPort, List<PortRules> ports, Forwarding forwarding) {
         return new NodeRules(
@@ -62,7 +62,8 @@ final class FirewallRuleBuilder {
     /** Returns the rules for networks with IPv6 addresses. {@code bound} lists the ports that the daemon has bound. */
     Ipv6Rules ipv6(SortedSet<EngineSubnet> engineSubnets, List<Ipv6Port> ports, Collection<PublishedPort> bound) {
         var addresses = new Ipv6Addresses(nodeState);
-        // Networks must be isolated even when DNS does not return these addresses.
+        // Include every network with an IPv6 subnet: it must be isolated even when DNS returns no IPv6 addresses for
+        // it.
         var bridges = nodeState.networks().values().stream()
                 .flatMap(network -> network.ipv6().stream()
                         .map(subnet -> new Ipv6Bridge(

@@ -21,8 +21,8 @@ record HostIndex(SortedMap<NetworkId, ZoneIndex> networks) {
     /**
      * The index of one zone.
      *
-     * @param all the zone's hosts
-     * @param starting those of them in the state {@link DnsHost.State#STARTING}
+     * @param all the zone's containers, by address
+     * @param starting the containers in the state {@link DnsHost.State#STARTING}
      */
     record ZoneIndex(
             Table<Ipv4Address, DnsHost> all,

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** The checks behind the node conditions for the host's firewall, forwarding and routes. */
+/** Checks the host's firewall, packet forwarding and routes. A problem is reported as a node condition. */
 public final class HostNetworkChecks {
-    /** Each check starts a few processes. */
+    /** The time between checks. It is long because each check starts a few processes. */
     public static final Duration INTERVAL = Duration.ofSeconds(10);
 
     private static final Path INTERFACES = Path.of("/sys/class/net");
@@ -49,7 +49,7 @@ public final class HostNetworkChecks {
         var devices = new ArrayList<String>();
         existingNetworks().forEach(bridge -> devices.add(Bridge.name(bridge.id())));
         if (devices.isEmpty() && !engineFirewall.getAsBoolean()) {
-            // Nothing shows that this host is meant to forward packets.
+            // Without a bridge or an engine firewall, this host may not need to forward packets, so report no problem.
             return Optional.empty();
         }
         devices.add(Tunnels.TRANSIT);

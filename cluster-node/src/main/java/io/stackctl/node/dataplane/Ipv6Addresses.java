@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The IPv6 addresses at which this node's containers can reach other containers. An address is left out if either node
- * has no IPv6 for containers, because connecting to it would time out.
+ * The IPv6 addresses at which this node's containers can reach other containers. An address is left out if this node or
+ * the target's node has no IPv6 for containers, because connecting to it would time out.
  */
 final class Ipv6Addresses {
     private final NodePicture nodeState;
@@ -54,8 +54,8 @@ final class Ipv6Addresses {
 
     /**
      * Whether the address may belong to a standalone container. The engine chooses the IPv6 address of such a
-     * container, usually the one derived from its IPv4 address. Tasks get addresses from that half of the subnet only
-     * when the other half is full.
+     * container, usually the one derived from its IPv4 address. Standalone containers use the upper half of the subnet;
+     * tasks get addresses there only when the lower half is full.
      */
     private boolean mayBeStandalone(NetworkId network, Ipv4Address address) {
         return Optional.ofNullable(nodeState.networks().get(network))

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Reduces a desired node state to the published ports that this node serves and the tasks that it can reach. States
- * from older managers, or saved to disk by an older version, have no tunnels.
+ * Reduces a desired node state to the published ports that this node serves and the tasks that it can reach. A state
+ * from an older manager, or saved to disk by an older version, has no tunnels, so only local tasks are reachable.
  */
 final class LocalPortFilter {
     private final NodePicture nodeState;
@@ -33,8 +33,8 @@ final class LocalPortFilter {
 
     /**
      * Nodes in the routing mesh serve every port, except a port bound to a single address. Outside the mesh, a node
-     * without a serving task refuses connections while other nodes have one, so that clients try the next node. While
-     * no task is serving anywhere, the nodes with tasks of the service hold connections for the next task.
+     * without a serving task refuses connections while other nodes have a serving task, so that clients try the next
+     * node. While no task is serving anywhere, the nodes with tasks of the service hold connections for the next task.
      */
     private Optional<Frontend> frontend(Frontend frontend) {
         boolean reachable = frontend.backends().isEmpty()

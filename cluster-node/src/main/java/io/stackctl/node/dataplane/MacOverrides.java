@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Tracks the MAC addresses of local containers that other nodes cannot derive. */
+/** Tracks the MAC addresses of local containers that other nodes cannot derive from the container's IP address. */
 final class MacOverrides {
     private static final Logger LOG = LoggerFactory.getLogger(MacOverrides.class);
 
@@ -23,7 +23,7 @@ final class MacOverrides {
     private Optional<NodePicture> nodeState = Optional.empty();
     private Map<Ipv4Address, String> applied = Map.of();
 
-    /** Redirects frames to those MAC addresses. */
+    /** Redirects the frames for each IP address to the given MAC address. */
     interface FrameRedirect {
         void redirect(Map<Ipv4Address, String> macByAddress) throws IOException;
     }
@@ -32,7 +32,9 @@ final class MacOverrides {
         this.frames = frames;
     }
 
-    /** Records the engine's complete current list. */
+    /**
+     * Replaces the known interfaces of standalone containers and tasks with those that the engine currently reports.
+     */
     synchronized void setInterfaces(List<StandaloneAttachment> attachments, List<TaskInterface> tasks) {
         this.attachments = List.copyOf(attachments);
         this.tasks = List.copyOf(tasks);

@@ -32,7 +32,10 @@ record NodeClients(
         SortedMap<NetworkId, NetworkAssignment> networks,
         Table<Ipv4Address, LocalTask> byAddress,
         HostIndex hosts) {
-    /** The engine's resolver forwards to ours, so listing it under {@code dns} is the same as the default. */
+    /**
+     * The engine's resolver forwards to the daemon's DNS server, so listing it under {@code dns} is the same as the
+     * default.
+     */
     private static final String EMBEDDED_RESOLVER = "127.0.0.11";
 
     static final NodeClients NONE =
@@ -42,7 +45,7 @@ record NodeClients(
     record LocalTask(TaskAssignment task, NetworkId network, DnsTable.Client client) {}
 
     NodeClients next(NodePicture nodeState) {
-        // A container's upstream resolvers depend on its networks.
+        // A container's upstream resolvers depend on its networks, so rebuild the whole index when the networks change.
         var previous = networks.equals(nodeState.networks()) ? this : NONE;
         var changed = new HashSet<TaskAddress>();
         for (var task : nodeState.tasks().values()) {

@@ -54,7 +54,10 @@ final class NodeDnsDirectory implements Directory {
         return find(client).map(LocalTask::client).or(() -> standaloneClient(client));
     }
 
-    /** A standalone container has an address from the engine's own range of the network. */
+    /**
+     * Recognizes a standalone container by its address, which is in the part of the subnet that the engine allocates
+     * from.
+     */
     private Optional<DnsTable.Client> standaloneClient(InetAddress client) {
         return Ipv4Address.parse(client.getHostAddress())
                 .flatMap(address -> nodeState.networks().values().stream()
@@ -103,7 +106,10 @@ final class NodeDnsDirectory implements Directory {
         return zone != null && zone.hasService(name);
     }
 
-    /** The engine names most networks by their ID, and that is the suffix in its own answers to reverse lookups. */
+    /**
+     * Returns the network's name and ID. The ID is included because the engine names most networks by their ID, and
+     * uses that name as the suffix in its responses to reverse lookups.
+     */
     @Override
     public List<String> domains(String network) {
         return Stream.concat(nameOf(network).stream(), Stream.of(network))
@@ -136,7 +142,10 @@ final class NodeDnsDirectory implements Directory {
                         .flatMap(subnet -> Ipv6Address.parse(text).flatMap(subnet::ipv4)));
     }
 
-    /** {@code CONTAINER.NETWORK}, as Docker answers; empty if that is not a valid host name. */
+    /**
+     * Returns {@code CONTAINER.NETWORK} for a reverse lookup, as Docker does, or empty if that is not a valid host
+     * name.
+     */
     @Override
     public Optional<String> host(String network, InetAddress address) {
         return ipv4(network, address)
@@ -146,7 +155,7 @@ final class NodeDnsDirectory implements Directory {
                         && HOST_NAME.matcher(name).matches());
     }
 
-    /** Older managers send no hosts; the node then still knows its own tasks. */
+    /** Falls back to this node's own tasks, because older managers send no container entries in DNS zones. */
     private Optional<String> containerName(NetworkId network, Ipv4Address address) {
         return hosts.zone(network)
                 .all()

@@ -47,8 +47,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(NodeNetwork.class);
 
     /**
-     * Retry interval for a port that another process holds, on a node without a task of the service. Other nodes serve
-     * the port, and that process may only be restarting.
+     * Retry interval for a port that another process holds, on a node without a task of the service. It is long because
+     * other nodes serve the port, and this node should not take it from a process that is only restarting.
      */
     private static final Duration REMOTE_RETRY_INTERVAL = Duration.ofSeconds(30);
 
@@ -177,11 +177,12 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         var nodeState = LocalPortFilter.apply(desired);
         clients = clients.next(desired);
         if (before.isEmpty()) {
-            // The kernel still has the previous daemon's rules, so DNS is all that clients are waiting for.
+            // The kernel still has the previous daemon's rules, so clients are waiting only for DNS. Start serving it
+            // first.
             dns.use(new NodeDnsDirectory(desired, clients));
         }
         boolean dnsListening = listenDns(nodeState);
-        // Nothing routes to other nodes before the first state is applied, so nothing has to wait for the tunnels.
+        // Nothing routes to other nodes before the first state is applied, so the tunnels can be set up in parallel.
         var tunnelSetup = before.isEmpty()
                 ? CompletableFuture.supplyAsync(() -> applyTunnels(desired), Thread::startVirtualThread)
                 : CompletableFuture.completedFuture(applyTunnels(desired));
@@ -195,7 +196,8 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         before.ifPresent(previous -> {
             firewall.resetConnections(RemovedAddresses.between(previous, desired));
             firewall.resetIpv6Connections(RemovedAddresses.ipv6Between(previous, desired));
-            // The task that reuses the address starts once this state is confirmed.
+            // Wait until connections to reassigned addresses are reset, because the task that reuses an address starts
+            // once this state is confirmed.
             firewall.awaitReset(address -> RemovedAddresses.isReassigned(previous, desired, address));
         });
         unreachableHosts.probeSoon(desired);
@@ -323,7 +325,10 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         return tunnels.respondsEncrypted(other);
     }
 
-    /** Never runs during {@link #apply}, whose sockets would look like those of another process. */
+    /**
+     * Returns why the port cannot be bound. Synchronized so that it never runs during {@link #apply}, whose sockets
+     * would look like those of another process.
+     */
     @Override
     public synchronized Optional<String> obstacle(io.stackctl.view.Frontend frontend) {
         return ServedPorts.publishedPort(frontend).flatMap(proxy::probe);

@@ -41,7 +41,10 @@ final class RemovedAddresses {
         return Immutable.sorted(removed);
     }
 
-    /** Whether the address has been reassigned to another task. A task's IPv6 address ends with its IPv4 address. */
+    /**
+     * Whether the address has been reassigned to another task. The last four bytes of a task's IPv6 address are its
+     * IPv4 address, so this works for both.
+     */
     static boolean isReassigned(NodePicture before, NodePicture after, InetAddress address) {
         var bytes = address.getAddress();
         var ipv4 = new Ipv4Address(ByteBuffer.wrap(bytes).getInt(bytes.length - Integer.BYTES));

@@ -41,7 +41,8 @@ final class ServedPorts {
     }
 
     /**
-     * {@code ranks} ranks the networks as they exist in the engine, where they may have a different name or lack IPv6.
+     * {@code ranks} determines which network provides a container's default route. It describes the networks as they
+     * exist in the engine, where they may have a different name or lack IPv6.
      */
     ServedPorts(NodePicture nodeState, Function<NetworkId, Optional<GatewayRank>> ranks) {
         this.ranks = ranks;
@@ -118,7 +119,7 @@ final class ServedPorts {
                 .flatMap(assigned -> addresses.addressOf(assigned.network(), assigned.address()).stream());
     }
 
-    /** On encrypted and internal networks, nodes exchange responses only for tasks. */
+    /** Skips encrypted and internal networks, on which nodes exchange only responses that are addressed to tasks. */
     private Stream<Ipv6Address> remoteAddresses(io.stackctl.view.Frontend.Backend backend, Ipv6Addresses addresses) {
         return nodeState.networks().values().stream()
                 .filter(network -> network.subnet().contains(backend.address())
@@ -187,7 +188,7 @@ final class ServedPorts {
                 : List.of();
     }
 
-    /** The nftables table handles neither IPv6 nor loopback traffic. */
+    /** The IPv4 nftables table cannot route a port that is bound to an IPv6 or loopback address. */
     private static boolean isFirewallRoutable(PublishedPort port) {
         return port.address()
                 .map(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
@@ -232,7 +233,9 @@ final class ServedPorts {
                 : Optional.empty();
     }
 
-    /** {@code hasFirewall} is whether the node has a firewall. */
+    /**
+     * Returns the addresses that this node and the other nodes use to forward routing mesh connections to each other.
+     */
     static Transit transit(NodePicture nodeState, boolean hasFirewall) {
         return nodeState
                 .transit()

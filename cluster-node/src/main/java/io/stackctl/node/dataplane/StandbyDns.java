@@ -16,15 +16,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /*
- * The daemon keeps its sockets, so this works with a daemon of any version. An nftables table rewrites the port of each UDP
- * query after connection tracking has seen it, and that of each response before. Tracked flows are therefore unaffected,
- * and switching in either direction loses no query. The diversion expires unless it is renewed, in case this process dies.
+ * The daemon keeps its sockets, so this works with a daemon of any version. An nftables table rewrites the port of each
+ * UDP query after connection tracking has seen it, and the port of each response before connection tracking sees it.
+ * Tracked flows are therefore unaffected, and switching in either direction loses no query. The diversion expires
+ * unless it is renewed, in case this process dies.
  */
 /** A second DNS server that takes the queries of this node's containers while the daemon restarts. */
 public final class StandbyDns implements AutoCloseable {
     private static final int PORT = NodeNetwork.RESOLVER_PORT + 1;
 
-    /** A daemon would remove a table with the prefix {@code stackctl-} as abandoned. */
+    /**
+     * The name has an underscore, because a daemon would remove a table with the prefix {@code stackctl-} as abandoned.
+     */
     private static final String TABLE = "ip stackctl_dns";
 
     private static final Duration EXPIRY = Duration.ofSeconds(10);

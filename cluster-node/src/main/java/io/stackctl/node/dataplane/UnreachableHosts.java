@@ -36,7 +36,8 @@ final class UnreachableHosts {
     private final TreeSet<Ipv4Address> reported = new TreeSet<>();
 
     /**
-     * @param responds tests whether a host responds at its transit address
+     * @param responds tests whether a host responds at its transit address, which carries routing mesh traffic between
+     *     nodes
      * @param onUnreachable receives the addresses of unreachable hosts and of their tasks
      */
     UnreachableHosts(Predicate<Ipv4Address> responds, Consumer<SortedSet<Ipv4Address>> onUnreachable) {

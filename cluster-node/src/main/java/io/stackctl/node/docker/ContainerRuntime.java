@@ -70,8 +70,8 @@ public interface ContainerRuntime extends AutoCloseable {
     }
 
     /**
-     * Creates the network unless it already exists as specified. An attachable network gets its cluster name as soon as
-     * no container is attached, unless another network has that name.
+     * Creates the network unless it already exists as specified. In the engine, an attachable network is given its name
+     * in the cluster instead of its ID as soon as no container is attached, unless another network has that name.
      */
     void ensureNetwork(NetworkAssignment network) throws RuntimeFailure;
 
@@ -91,7 +91,10 @@ public interface ContainerRuntime extends AutoCloseable {
         return List.of();
     }
 
-    /** Returns the gateway rank of a network after {@link #ensureNetwork}; empty before that. Does not block. */
+    /**
+     * Returns the network's rank in the engine's choice of a container's default route; empty until {@link
+     * #ensureNetwork} has run. Does not block.
+     */
     default Optional<GatewayRank> rank(NetworkId network) {
         return Optional.empty();
     }
@@ -114,8 +117,8 @@ public interface ContainerRuntime extends AutoCloseable {
     List<String> networks() throws RuntimeFailure;
 
     /**
-     * Creates a container without starting it. An existing container of the same task is completed if necessary and
-     * returned. Any other name clash fails with {@link RuntimeFailure.Kind#CONFLICT}.
+     * Creates a container without starting it. If the task already has a container, finishes any interrupted setup and
+     * returns that container. Any other name clash fails with {@link RuntimeFailure.Kind#CONFLICT}.
      */
     Created create(ContainerDefinition definition) throws RuntimeFailure;
 
@@ -167,7 +170,7 @@ public interface ContainerRuntime extends AutoCloseable {
     /** Opens a container's logs. Without {@code follow}, the stream stops at the current end. */
     LogStream logs(String container, LogQuery query) throws RuntimeFailure;
 
-    /** Returns the client operations on a container, without checking that it exists. */
+    /** Returns the exec, attach, file copy and stats operations for a container, without checking that it exists. */
     ContainerOperations operations(String container);
 
     /** Returns the operations for stored images; empty if the runtime cannot load images. */
@@ -183,7 +186,7 @@ public interface ContainerRuntime extends AutoCloseable {
     @Override
     void close();
 
-    /** Paused containers. Closing it again has no effect. */
+    /** A handle for paused containers. Closing it resumes them; closing it again has no effect. */
     interface Pause extends AutoCloseable {
         @Override
         void close();

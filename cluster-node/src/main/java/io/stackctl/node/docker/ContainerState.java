@@ -21,7 +21,8 @@ import java.util.SortedMap;
  * @param image the ID of the container's image
  * @param paused whether its processes are frozen; the condition is still {@link Condition#RUNNING}
  * @param addresses its addresses on all networks; absent unless it has a process
- * @param anonymousVolumes the names of its anonymous volumes by path, including those that are kept for the next task
+ * @param anonymousVolumes the names of its anonymous volumes by path, including those that the next task of the service
+ *     reuses
  */
 public record ContainerState(
         String container,

@@ -15,7 +15,7 @@ public final class EngineLimits {
     /** The size of one log file of a task whose log is rotated. */
     public static final int LOG_FILE_MEGABYTES = 20;
 
-    /** The number of log files that such a task keeps. */
+    /** The number of log files of a task whose log is rotated. */
     public static final int LOG_FILES = 5;
 
     /** How long a stop may take beyond its grace period. Recent engines give up on a killed container after 12 s. */
@@ -30,7 +30,10 @@ public final class EngineLimits {
     /** The maximum number of engine connections. Each call in flight and each event stream uses one. */
     public static final int MAX_CONNECTIONS = 256;
 
-    /** The maximum number of connections in each pool for long calls: clients' events, their logs and usage, and container stops. */
+    /**
+     * The maximum number of connections in each pool for long-running calls. There is one pool for clients' event
+     * streams, one for their log and stats streams, and one for container stops.
+     */
     public static final int MAX_LONG_CALLS = 2_048;
 
     /** The timeout for connecting to the engine's socket. */
@@ -42,7 +45,10 @@ public final class EngineLimits {
     /** The maximum number of bytes read from an error response. */
     public static final int MAX_ERROR_BYTES = 64 * 1024;
 
-    /** The maximum length of a response that is edited for a client, enough for about 4,000 containers. */
+    /**
+     * The maximum length of an engine response that the daemon rewrites before passing it to a Docker API client,
+     * enough for about 4,000 containers.
+     */
     public static final int MAX_EDITED_CHARS = 8 << 20;
 
     /** The read size for a command's output, in bytes. */

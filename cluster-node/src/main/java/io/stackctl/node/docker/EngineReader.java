@@ -51,7 +51,7 @@ public final class EngineReader {
         return false;
     }
 
-    /** {@code ["key=value", ...]} */
+    /** Parses labels of the form {@code ["key=value", ...]}. */
     private static SortedMap<String, String> labels(JsonNode json) {
         var labels = new TreeMap<String, String>();
         for (var label : json) {

@@ -16,18 +16,21 @@ public final class Labels {
     public static final String VERSION = "io.stackctl.version";
     public static final String NETWORK = "io.stackctl.network";
 
-    /** Set on a container that has the cluster's socket. The value is the source of the bind mount. */
+    /**
+     * Set on a container that mounts the cluster's Docker API socket in place of the engine's. The value is the source
+     * of the bind mount.
+     */
     public static final String SOCKET_MOUNT = "io.stackctl.socket-mount";
 
     /**
-     * Set on a container with anonymous volumes that are not kept for the next task, unless an earlier version of
-     * stackctl created the container.
+     * Set to {@link #NEW_VOLUMES} or {@link #INHERITED_VOLUMES} on a container whose anonymous volumes are not backed
+     * by named volumes that persist across tasks. Containers created by an earlier version of stackctl lack it.
      */
     public static final String ANONYMOUS_VOLUMES = "io.stackctl.anonymous-volumes";
 
     public static final String NEW_VOLUMES = "new";
 
-    /** The container mounts the anonymous volumes of its predecessor by name. */
+    /** The label value for a container that mounts the anonymous volumes of the container that it replaces, by name. */
     public static final String INHERITED_VOLUMES = "inherited";
 
     private Labels() {}

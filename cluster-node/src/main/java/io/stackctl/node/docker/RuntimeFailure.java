@@ -8,7 +8,10 @@ import java.util.regex.Pattern;
 public final class RuntimeFailure extends Exception {
     private static final long serialVersionUID = 1;
 
-    /** Engine versions differ in the status code for these errors, and use 404 for missing plugins too. */
+    /**
+     * Matches the messages for a missing object. The status code cannot be used: engine versions differ in the code for
+     * these errors, and use 404 for missing plugins too.
+     */
     private static final Pattern REMOVED =
             Pattern.compile("(?i)network \\S+ not found|no such (network|image|container)|marked for removal");
 

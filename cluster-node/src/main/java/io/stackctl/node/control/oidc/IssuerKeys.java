@@ -56,7 +56,8 @@ final class IssuerKeys {
             if (!issuer.equals(JSONObjectUtils.getString(document, "issuer"))) {
                 throw new IOException("its discovery document names another issuer");
             }
-            // A remote issuer must not direct the manager to a port on the manager's own host.
+            // Require the scheme of the discovery URL, so that a remote issuer cannot direct the manager to a plain
+            // HTTP port on the manager's own host.
             if (keys == null
                     || !TrustRule.isSecure(keys)
                     || !URI.create(keys).getScheme().equals(discovery.getProtocol())) {

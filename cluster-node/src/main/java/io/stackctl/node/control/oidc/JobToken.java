@@ -27,7 +27,7 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
     private static final List<String> UNMERGED_EVENTS =
             List.of("pull_request_target", "merge_request_event", "external_pull_request_event");
 
-    /** Unique among all issuers. */
+    /** Returns an ID of the token that is unique among all issuers. */
     String id() {
         return claims.getIssuer() + " " + claims.getJWTID();
     }
@@ -53,7 +53,10 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
         return matching.getFirst();
     }
 
-    /** Names the rule and the job, so that history and events lead to the job's log. */
+    /**
+     * Returns the rule's name plus the job's run ID, so that an entry in the history or events can be traced to the CI
+     * job.
+     */
     String certificateName(TrustRule rule) {
         return rule.name()
                 + claim(names(rule).run)
@@ -68,8 +71,8 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
 
         return rule.issuer().equals(claims.getIssuer())
                 && claim(names.repository).equals(Optional.of(id))
-                // In a GitLab merge request, project_id is the source project, and this claim is the project that runs
-                // the job.
+                // In a GitLab merge request, project_id is the source project, and job_project_id is the project that
+                // runs the job.
                 && claim("job_project_id").map(id::equals).orElse(true)
                 && rule.acceptsRef(claim(names.ref).orElse(""))
                 && acceptsEvent(rule, claim(names.event).orElse(""))
@@ -86,7 +89,10 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
                 && rule.grant().role() != Grant.Role.VIEW);
     }
 
-    /** The claim is {@code OWNER/NAME/PATH@REF} or {@code HOST/PROJECT//PATH@REF}. A file of another repository never matches. */
+    /**
+     * Whether the job runs the workflow file at {@code path}. The workflow claim is {@code OWNER/NAME/PATH@REF} on
+     * GitHub and {@code HOST/PROJECT//PATH@REF} on GitLab. A file of another repository never matches.
+     */
     private boolean runsWorkflow(TrustRule rule, String path) {
         var actual = claim(names(rule).workflow).orElse("");
         var file = path + "@refs/";
@@ -96,7 +102,8 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
                         .filter(name -> actual.startsWith(name + "/" + file))
                         .isPresent();
             case GITLAB -> {
-                // The issuer includes the relative URL root of a self-managed instance. The claim may lack the port.
+                // The issuer includes the relative URL root of a self-managed instance. The claim may lack the port, so
+                // only the paths are compared.
                 var location = actual.substring(Math.max(0, actual.indexOf('/')));
                 var root = URI.create(rule.issuer()).getPath();
                 yield claim("project_path")

@@ -5,13 +5,19 @@ import java.time.Duration;
 /** Limits of trust rules and the token exchange. */
 final class OidcLimits {
     static final int MAX_RULES = 200;
-    /** Valid certificates of one rule, so that one busy repository cannot lock out the others. */
+    /**
+     * The limit on unexpired certificates issued under one rule, so that one busy repository cannot lock out the
+     * others.
+     */
     static final int MAX_CERTIFICATES_PER_RULE = 100;
-    /** Valid certificates of all rules. The rest of the cluster's limit stays free for admins. */
+    /**
+     * The limit on unexpired certificates issued under all rules. The rest of the cluster's certificate limit stays
+     * free for admins.
+     */
     static final int MAX_CERTIFICATES = 800;
-    /** Used tokens that have not expired. Each is stored in the cluster state. */
+    /** The limit on tokens that have been exchanged and have not expired. Each is stored in the cluster state. */
     static final int MAX_USED_TOKENS = 2_000;
-    /** Exchanges in progress on one manager. Anyone can start one. */
+    /** The limit on token exchanges in progress on one manager, because unauthenticated callers can start them. */
     static final int MAX_CONCURRENT_EXCHANGES = 64;
 
     static final int MAX_TOKEN_LENGTH = 16 * 1024;
@@ -20,10 +26,13 @@ final class OidcLimits {
     /** Tolerated difference between the clocks of the issuer and the manager. */
     static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(1);
 
-    /** For connecting to an issuer, and for each read. */
+    /** The timeout for connecting to an issuer, and for each read. */
     static final Duration FETCH_TIMEOUT = Duration.ofSeconds(4);
 
-    /** How long a failed fetch of one document is retried. Two documents must fit in {@link #FORWARD_TIMEOUT}. */
+    /**
+     * How long a failed fetch of one document is retried. Fetching both the discovery document and the key set must fit
+     * in {@link #FORWARD_TIMEOUT}.
+     */
     static final Duration RETRY_TIMEOUT = Duration.ofSeconds(5);
 
     static final int MAX_DOCUMENT_BYTES = 256 * 1024;

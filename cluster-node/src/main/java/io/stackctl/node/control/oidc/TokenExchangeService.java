@@ -80,7 +80,10 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
         });
     }
 
-    /** Does not use the forwarding interceptor, which trusts headers that an anonymous caller could set. */
+    /**
+     * Forwards the request to the leader. Does not use the forwarding interceptor, which trusts headers that an
+     * anonymous caller could set.
+     */
     private IssueClientCertificateReply forward(ExchangeTokenRequest request)
             throws StatusException, InterruptedException {
         if (request.getForwarded()) {
@@ -109,8 +112,8 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
             throw denied(unmatched);
         }
         var signingRequest = request.getSigningRequest().toByteArray();
-        // A repeated request ID succeeds without planning, so the ID must depend on the signing request and the rule,
-        // and the caller must not choose it.
+        // The control loop treats a repeated request ID as a successful retry and skips its checks, so the ID must
+        // depend on the signing request and the rule, and the caller must not choose it.
         var id = "oidc-"
                 + digest(token.id() + "\n" + rule.name() + "\n" + HexFormat.of().formatHex(signingRequest));
         var issued = certificates.issueClient(
@@ -122,7 +125,7 @@ public final class TokenExchangeService extends TokenExchangeGrpc.TokenExchangeI
                 client.id(),
                 Collections.max(List.of(token.usableUntil(), client.expires())));
         var exchange = new FederationRequests.Exchange(new RequestId(id), rule, token.usableUntil(), used, client);
-        // The audit log omits requests whose caller has no name.
+        // Name the anonymous caller, because the audit log omits requests whose caller has no name.
         var context = Principal.withName(Context.current(), "oidc:" + client.name());
         var previous = context.attach();
         try {

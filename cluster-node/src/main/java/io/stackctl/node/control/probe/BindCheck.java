@@ -98,7 +98,10 @@ public final class BindCheck {
         return nodes.isEmpty() ? Optional.empty() : Optional.of(new RequiredBinds(service.name(), sources, nodes));
     }
 
-    /** Omits sources that the node creates, expands for each task, or replaces with its own socket. */
+    /**
+     * Returns the bind sources to check. Omits sources that the node creates, expands for each task, or replaces with
+     * its own socket.
+     */
     private static List<String> sources(ServiceSpec service) {
         var sources = new ArrayList<String>();
         for (var mount : service.container().mounts()) {
@@ -112,7 +115,10 @@ public final class BindCheck {
         return sources;
     }
 
-    /** A running task with the same sources and constraints makes the query, and its delay, unnecessary. */
+    /**
+     * Whether a task of the service already runs with these bind sources and the same constraints. If so, the deploy
+     * need not wait for a query to the nodes.
+     */
     private static boolean hasRunningTaskWithSources(ServiceSpec service, List<String> sources, ClusterState state) {
         return Lookup.serviceByName(state, service.name()).stream()
                 .flatMap(live -> state.tasks().of(live.id()).values())

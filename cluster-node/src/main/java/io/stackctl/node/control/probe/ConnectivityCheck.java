@@ -97,7 +97,10 @@ public final class ConnectivityCheck {
 
     private record Pair(Node from, Node to) {}
 
-    /** Each node tests as many of the following nodes as the limits allow, wrapping around at the end of the list. */
+    /**
+     * Chooses the network paths to test. Each node tests the nodes after it in {@code members}, as many as the limits
+     * allow, wrapping around at the end of the list.
+     */
     private static List<Pair> pairs(List<Node> members, Optional<NodeId> onlyNode) {
         int count = members.size();
         var pairs = new ArrayList<Pair>();

@@ -65,8 +65,8 @@ public final class PortCheck {
         if (inUse.isEmpty()) {
             return List.of();
         }
-        // Check again. A node tests a port by binding it briefly, which another daemon on the same host may have seen.
-        // Also, an earlier attempt of this request may have been applied in the meantime.
+        // Check again. A node tests a port by binding it briefly, so another daemon on the same host may have reported
+        // it as in use. Also, an earlier attempt of this request may have been applied in the meantime.
         var confirmed = query(
                 inUse.stream().map(PortInUse::node).distinct().toList(),
                 inUse.stream().map(PortInUse::port).distinct().toList());
@@ -131,7 +131,10 @@ public final class PortCheck {
         return inUse;
     }
 
-    /** Lists the ports that would block the change first, because a node reports only a limited number. */
+    /**
+     * Returns the ports to check on a node. Ports where a conflict would reject the change come first, because a node
+     * reports only a limited number of conflicts.
+     */
     private static List<NewPort> portsToCheck(Node node, List<NewPort> ports) {
         return Stream.concat(
                         ports.stream().filter(entry -> entry.mayRunOn(node)),

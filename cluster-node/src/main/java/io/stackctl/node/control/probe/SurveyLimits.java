@@ -34,13 +34,13 @@ final class SurveyLimits {
     /** How long a deploy waits for nodes to report whether they have its bind sources. */
     static final Duration BIND_CHECK_TIMEOUT = Duration.ofSeconds(2);
 
-    /** Maximum paths in one query. */
+    /** Maximum bind source paths in one query. */
     static final int MAX_BIND_PATHS = 256;
 
     /** The longest path in a query. Linux accepts none that is longer. */
     static final int MAX_PATH_LENGTH = 4_096;
 
-    /** Maximum paths in one line of a response, and nodes for each path. */
+    /** Maximum bind source paths that one line of a message lists, and maximum nodes that it lists for each path. */
     static final int MAX_NAMES = 3;
 
     private SurveyLimits() {}

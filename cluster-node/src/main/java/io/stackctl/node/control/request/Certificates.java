@@ -47,7 +47,7 @@ public final class Certificates {
     /**
      * Creates the issuer.
      *
-     * @param voterIncarnation the incarnation in which a node votes; empty if it is not a voter
+     * @param voterIncarnation returns a node's incarnation as a Raft voter, or empty if it is not a voter
      * @param credentials the credentials that this manager presents to external CAs; empty while it has no certificate
      */
     public Certificates(
@@ -76,7 +76,7 @@ public final class Certificates {
                         .withDescription("Permission denied: node " + id + " was removed from swarm")
                         .asException());
         // A node deletes its Raft log if its certificate names a worker or a different incarnation. A voter must keep
-        // its log.
+        // its log, so its certificate always names it as a manager with its current incarnation.
         var subject = voterIncarnation
                 .apply(id)
                 .map(voter -> new Subject(id, Node.Role.MANAGER, voter, cluster))

@@ -136,7 +136,7 @@ public final class ClusterRequests {
         return UnlockKeys.seal(state.settings().contentKey().orElseThrow(), key);
     }
 
-    /** Replaces the key that managers lock their data with. */
+    /** Replaces the autolock key, with which managers encrypt their data at rest. */
     public record RotateUnlockKey(RequestId id, UnlockKey newUnlockKey) implements Request<Boolean> {
         @Override
         public String reason() {

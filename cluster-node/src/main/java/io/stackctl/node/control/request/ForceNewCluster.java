@@ -16,7 +16,8 @@ import java.util.List;
  * removed node. Returns the removed managers.
  *
  * <p>The removed managers could return with their old data, form a quorum of the old configuration and elect a leader.
- * They are therefore blocked permanently: they have the CA key and can keep issuing certificates to themselves.
+ * They are therefore blocked. The block is permanent, because they have the CA key and can keep issuing certificates to
+ * themselves.
  */
 public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<List<Node>> {
     @Override
@@ -36,8 +37,8 @@ public record ForceNewCluster(RequestId id, NodeId survivor) implements Request<
         var settings = state.settings();
         for (var node : removed) {
             changes.add(new Change.RemoveNode(node.id()));
-            // Block permanently: they can issue their own certificates with the CA key, and an unknown node would be
-            // accepted as new.
+            // Block permanently: removed managers can issue their own certificates with the CA key, and an unknown node
+            // would be accepted as new.
             settings = settings.withRemovedNode(node.id(), Instant.MAX, now);
         }
         if (!removed.isEmpty()) {

@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param address the address that this node advertises to other nodes
  * @param unlockKey empty if autolock is off
  * @param dataPathPort the UDP port for overlay network traffic
- * @param dataPathRange the range from which each node gets its transit address
+ * @param dataPathRange the range from which each node gets its address on the network that carries routing mesh traffic
+ *     between nodes
  * @param wireguardPort the UDP port for encrypted network traffic; 0 for the default
  */
 public record InitializeCluster(
@@ -47,7 +48,7 @@ public record InitializeCluster(
         Subnet dataPathRange,
         int wireguardPort)
         implements Request<Boolean> {
-    /** Docker's message. */
+    /** The error for a node that is already in a cluster, worded as in Docker. */
     public static final String ALREADY_MEMBER =
             "This node is already part of a swarm. Use \"stackctl swarm leave\" to leave"
                     + " this swarm and join another one.";

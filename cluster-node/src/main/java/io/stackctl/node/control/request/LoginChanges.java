@@ -22,8 +22,8 @@ final class LoginChanges {
     private LoginChanges() {}
 
     /**
-     * A pre-deploy job or a {@code run} that the request creates inherits the credentials of the service that it was
-     * derived from.
+     * Returns the planned changes plus those that store registry credentials. A pre-deploy job or a {@code stackctl
+     * run} job that the request creates inherits the credentials of the service that it was derived from.
      *
      * @param credentials the credentials sent with the request, by service name and registry
      */

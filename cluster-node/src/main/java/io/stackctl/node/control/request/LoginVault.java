@@ -37,8 +37,8 @@ public final class LoginVault {
     }
 
     /**
-     * Decrypts credentials. Also accepts a pre-deploy job's credentials that version b0a0f09 encrypted under the name
-     * of the job's service.
+     * Decrypts credentials. Also accepts a pre-deploy job's credentials that an older daemon (commit b0a0f09) encrypted
+     * under the name of the service that the job was derived from.
      */
     public RegistryLogin open(ClusterState state, String service, String registry, SealedLogin login) {
         try {
@@ -60,7 +60,9 @@ public final class LoginVault {
         }
     }
 
-    /** Cannot collide with a secret name. */
+    /**
+     * Returns the name to encrypt the credentials under. It contains slashes, so it cannot collide with a secret name.
+     */
     private static String name(String service, String registry) {
         return "login/" + service + "/" + registry;
     }

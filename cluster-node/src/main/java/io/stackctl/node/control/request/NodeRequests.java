@@ -120,8 +120,8 @@ public final class NodeRequests {
     }
 
     /**
-     * Whether the remaining managers would have a quorum. Without one, nothing could be committed, not even a change
-     * that undoes the demotion.
+     * Whether the remaining managers would have a quorum. Without a quorum, nothing could be committed, not even a
+     * change that undoes the demotion.
      */
     public static boolean hasQuorumWithout(ClusterState state, Node demoted, SortedSet<NodeId> reachable) {
         var remaining = state.nodes()
@@ -174,8 +174,9 @@ public final class NodeRequests {
 
         /**
          * Returns how long a removed node stays blocked. Without the block, managers would accept it as a new node
-         * while its certificate is valid, and that certificate may predate a reduction of the certificate lifetime. A
-         * former manager may have the CA key on disk and can issue itself a certificate at any time.
+         * while its certificate is valid. That certificate may predate a reduction of the certificate lifetime, so the
+         * block lasts at least the default lifetime. A former manager is blocked for longer, because it may have the CA
+         * key on disk and can issue itself a certificate at any time.
          */
         private static Duration blockDuration(ClusterState state, Node target) {
             if (target.incarnation() > 1) {

@@ -9,7 +9,10 @@ import io.stackctl.cluster.TaskKey;
 import io.stackctl.node.control.loop.Request;
 import java.util.List;
 
-/** Records an access to a task's container, so that it appears in the events of all managers. */
+/**
+ * Records that a user accessed a task's container, such as with {@code exec}, so that it appears in the events of all
+ * managers.
+ */
 public record RecordTaskAccess(RequestId id, TaskKey task, String operation, String user) implements Request<Revision> {
     /** The first log format that can store this change. */
     private static final int FORMAT = 3;

@@ -70,7 +70,7 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
 
     /**
      * Gives this host a new node ID, so that the cluster does not assume that it has the old manager's volumes, and
-     * removes the workers that are not kept.
+     * removes the workers that {@code keep} rejects.
      */
     public RestoredState onNewHost(NodeId id, Predicate<Node> keep, Instant now) {
         var renamed = new Node(

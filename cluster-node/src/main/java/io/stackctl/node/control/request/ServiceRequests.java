@@ -73,7 +73,10 @@ public final class ServiceRequests {
         }
     }
 
-    /** {@code recordUnchanged}: see {@link #withUnchangedRecorded}. */
+    /**
+     * Updates a service. With {@code recordUnchanged}, an update that changes nothing still replaces the previous spec;
+     * see {@link #withUnchangedRecorded}.
+     */
     public record Update(
             RequestId id,
             ServiceId service,
@@ -106,8 +109,9 @@ public final class ServiceRequests {
         }
 
         /**
-         * As in swarm mode, an update that changes nothing still makes the current spec the previous one, and clears the status of a
-         * rollback. An unfinished rollout keeps its previous spec, because a failure returns to it.
+         * As in swarm mode, an update that changes nothing still makes the current spec the previous one, and clears
+         * the status of a rollback. An unfinished rollout keeps its previous spec, because a failed rollout is rolled
+         * back to that spec.
          */
         private static ServicePlans.Outcome withUnchangedRecorded(Service live, ServicePlans.Outcome outcome) {
             boolean finished =

@@ -121,7 +121,7 @@ public final class StackRequests {
         }
     }
 
-    /** The removal of one stack and its objects. The steps are empty if the stack did not exist. */
+    /** The removal of one stack and its objects. {@code steps} is empty if the stack did not exist. */
     public record Removal(String stack, Optional<List<PlanStep>> steps) {}
 
     /** The result of a removal, per stack. The list is empty for a retry of a completed request. */

@@ -15,7 +15,7 @@ public final class UnlockKeys {
         return new ContentVault(contentKey).seal(NAME, key.key().toArray());
     }
 
-    /** Returns the key that managers lock their data with, or empty if autolock is off. */
+    /** Returns the key with which managers encrypt their data at rest, or empty if autolock is off. */
     public static Optional<UnlockKey> of(ClusterState state) {
         return state.trust()
                 .flatMap(trust -> trust.unlockKey())

@@ -24,7 +24,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Converts outcomes into gRPC responses and errors. */
+/** Converts the outcomes of requests into gRPC responses and errors. */
 public final class Replies {
     private static final Logger LOG = LoggerFactory.getLogger(Replies.class);
 

@@ -22,7 +22,10 @@ public final class StreamingCalls {
         void run() throws StatusException, InterruptedException;
     }
 
-    /** Runs the work on its own thread, because gRPC reports readiness and cancellation only after the method returns. */
+    /**
+     * Runs the work on its own thread, because gRPC reports readiness and cancellation only after the RPC method
+     * returns.
+     */
     public void start(Outbox<?> client, Work work) {
         if (!permits.tryAcquire()) {
             client.fail(Status.RESOURCE_EXHAUSTED

@@ -13,7 +13,7 @@ import java.util.Optional;
 final class Acknowledgements {
     private Revision sent = Revision.ZERO;
 
-    /** The latest revision that has no changes for the node since the last revision sent. */
+    /** The node's desired state is the same in all revisions from {@code sent} through this one. */
     private Revision unchangedThrough = Revision.ZERO;
 
     private Revision acknowledged = Revision.ZERO;

@@ -218,8 +218,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         }
 
         /**
-         * The session has already recorded the heartbeat, so the time from which the leader counts the node's lease is
-         * never earlier than a confirmed heartbeat.
+         * Confirms a numbered heartbeat, which renews the node's leases. The session has already recorded its arrival,
+         * so the leader never counts a lease from a time before the last heartbeat that it confirmed.
          */
         private void handleHeartbeat(AgentSession current, long number) {
             if (number > 0 && sessions.get(current.node()) == current) {
@@ -274,8 +274,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         }
 
         /**
-         * The leader's own agent connects locally, so its source address is unknown. If it names no host, it keeps its
-         * previous address.
+         * Returns the address to store for the node. The leader's own agent connects locally, so its source address is
+         * unknown; if it advertises no host, it keeps its previous address.
          */
         private String address(String advertised, String previous) throws StatusException {
             boolean hostKnown = !Caller.host(caller).isEmpty()
@@ -287,7 +287,10 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                     : CertificateService.address(advertised, Caller.host(caller));
         }
 
-        /** The description is stored in the cluster state as is, so an oversized description ends the session. */
+        /**
+         * Decodes a node's description. It is stored in the cluster state as is, so an oversized description ends the
+         * session.
+         */
         private static Node.Description description(NodeDescriptionMessage reported)
                 throws StatusException, DecodeException {
             if (reported.getSerializedSize() > NodeLimits.MAX_DESCRIPTION_BYTES) {
@@ -361,8 +364,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
 
         private void endSession() {
             session.ifPresent(ended -> {
-                // The end of the session tells the node that its goodbye was received, so notify the control loop
-                // first.
+                // The end of the session tells the node that its Goodbye message was received, so notify the control
+                // loop first.
                 if (sessions.remove(ended.node(), ended)) {
                     reportSessionEnd(ended);
                 }
@@ -374,7 +377,8 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
         private void reportSessionEnd(AgentSession ended) {
             try {
                 loop.post(new Message.SessionEnded(ended.node(), ended.number(), expectedDowntime, ended.silence()));
-                // Probe even after a goodbye: the whole host may be shutting down.
+                // Probe even if the daemon announced its stop with a Goodbye message: the whole host may be shutting
+                // down.
                 boolean leaving = expectedDowntime.map(Duration::isZero).orElse(false);
                 if (caller instanceof Caller.Member && !leaving) {
                     prober.probe(ended.node());

@@ -42,7 +42,10 @@ import java.util.function.Function;
  */
 /** The manager's side of one node's session: a sending thread, and the acknowledgements that the node returns. */
 public final class AgentSession {
-    /** Nodes with an older log format give up on a manager after {@link Limits#MIN_MANAGER_TIMEOUT}, whatever the interval. */
+    /**
+     * The first log format whose nodes support longer heartbeat intervals. Older nodes give up on a manager after
+     * {@link Limits#MIN_MANAGER_TIMEOUT}, whatever the interval.
+     */
     private static final int SLOW_HEARTBEAT_FORMAT = 7;
 
     private static final Duration MESSAGE_PAUSE = Duration.ofMillis(100);
@@ -62,10 +65,13 @@ public final class AgentSession {
     private final int maxLogFormat;
     private final OptionalLong term;
     private Revision lastCheckedRevision = Revision.ZERO;
-    /** The last desired state that was computed, if the node has been sent all of it. */
+    /** The last desired state that was computed, if no part of it was omitted from the update. */
     private Optional<NodePicture> lastSentState = Optional.empty();
 
-    /** The resume point that the agent sent. Cleared when the first update is computed. */
+    /**
+     * Identifies the desired node state that the agent already had when it connected. Cleared when the first update is
+     * computed.
+     */
     private Optional<ResumePoint> resumePoint = Optional.empty();
 
     private final SessionPause pause = new SessionPause();
@@ -78,7 +84,10 @@ public final class AgentSession {
     private volatile long lastMessageAt = System.nanoTime();
     private final HeartbeatInterval heartbeatInterval;
 
-    /** The number of messages that arrived after a pause, and so were not waiting in a backlog. */
+    /**
+     * The number of messages that arrived at least {@code MESSAGE_PAUSE} after the previous one, and so were not
+     * waiting in a backlog.
+     */
     private final AtomicLong freshMessages = new AtomicLong();
 
     /**
@@ -215,8 +224,8 @@ public final class AgentSession {
     }
 
     /**
-     * Uses the standard interval while there are no desired node states, as in safe mode, because the node may have
-     * leases.
+     * Returns the heartbeat interval for the node. While no desired node states are computed, as in safe mode, the node
+     * may have leased tasks that are not visible here, so the short standard interval applies.
      */
     private Duration desiredHeartbeat(Pictures nodeStates) {
         return maxLogFormat >= SLOW_HEARTBEAT_FORMAT && publisher.hasNodeStates()
@@ -245,7 +254,7 @@ public final class AgentSession {
     private void postToLoop(Message message) throws InterruptedException {
         while (!loop.offer(message, untilNextCheck())) {
             if (!isOpen()) {
-                // The loop would never receive this session's acknowledgements again.
+                // End the session: once this message is dropped, the loop would never read its acknowledgements again.
                 end();
                 return;
             }
@@ -288,8 +297,8 @@ public final class AgentSession {
     }
 
     /**
-     * A leader's knowledge of a node is valid for one term. In a new term the node must reconnect, even to the same
-     * manager.
+     * Whether the Raft term is still the one in which the session started. A leader's knowledge of a node is valid for
+     * one term. In a new term the node must reconnect, even to the same manager.
      */
     private boolean isSameTerm() {
         return term.isPresent() && term.equals(loop.leaderTerm());
@@ -329,7 +338,10 @@ public final class AgentSession {
         return Collections.min(List.of(untilHeartbeat(), checkInterval()));
     }
 
-    /** Never blocks. If the stream is full, the data that is still on its way shows the node that the manager is alive. */
+    /**
+     * Never blocks. If the stream is full, the heartbeat is skipped, because the data that is still on its way shows
+     * the node that the manager is alive.
+     */
     private void sendHeartbeatIfDue() throws InterruptedException {
         if (!untilHeartbeat().isPositive()) {
             var heartbeat = Heartbeat.newBuilder().setNow(maxLogFormat < NodeCondition.FORMAT ? 0 : Nanos.of(Instant.now()));
@@ -338,7 +350,10 @@ public final class AgentSession {
         }
     }
 
-    /** Batches revisions, more so in a large cluster. The pause is short enough to keep sending heartbeats. */
+    /**
+     * Starts a pause so that the next update covers several revisions. It is longer in a large cluster. The pause is
+     * short enough to keep sending heartbeats.
+     */
     private void startPause(ClusterState state, Duration perNode, Duration minimum) {
         pause.start(
                 perNode.multipliedBy(state.nodes().size()),
@@ -387,7 +402,8 @@ public final class AgentSession {
             if (!awaitPermit(ticket)) {
                 return false;
             }
-            // The longer the queue, the more revisions one update covers.
+            // Read the state again, so that this update also covers the revisions committed while waiting for the
+            // permit.
             latest = publisher.nodeStates();
             lastCheckedRevision = latest.state().revision();
             if (!publisher.hasNodeStates()) {
@@ -395,8 +411,8 @@ public final class AgentSession {
             }
             update = nextAssignments(latest);
         } catch (RuntimeException | StackOverflowError | AssertionError | LinkageError thrown) {
-            // The bug cannot be attributed to a workload. The node keeps its current state and is reported as out of
-            // sync; the next revision retries.
+            // The bug cannot be attributed to a stack or service, so nothing is quarantined. The node keeps its current
+            // state and is reported as out of sync; the next revision retries.
             record(Bug.of(thrown));
             return true;
         }
@@ -414,7 +430,7 @@ public final class AgentSession {
 
     /**
      * Until the reconnection of a down node is committed, a transaction that replaces its leased tasks may be in
-     * flight. Its assignments must wait, or the node would start a task that is being replaced.
+     * flight. The node's assignments must wait until then, or it would start a task that is being replaced.
      */
     private boolean leasedTasksMayBeReplaced(Pictures nodeStates) {
         return nodeStates
@@ -427,8 +443,8 @@ public final class AgentSession {
     }
 
     /**
-     * Returns false if the session has ended. A long wait is reported to the control loop, which would otherwise mark
-     * the node as out of sync.
+     * Waits for a permit to compute an update. Returns false if the session has ended. A long wait is reported to the
+     * control loop, which would otherwise mark the node as out of sync.
      */
     private boolean awaitPermit(UpdatePermits.Ticket ticket) throws InterruptedException {
         long since = System.nanoTime();
@@ -438,7 +454,7 @@ public final class AgentSession {
             }
             sendHeartbeatIfDue();
             var waited = Duration.ofNanos(System.nanoTime() - since);
-            // A node that has not applied its last update is not late because of this wait.
+            // Report the wait only if the node has applied its last update. Otherwise the wait is not why it is late.
             if (waited.compareTo(PollIntervals.DELAY_REPORT_INTERVAL) >= 0
                     && acknowledgements.isUpToDate()
                     && loop.offer(new Message.UpdateDelayed(node, waited), Duration.ZERO)) {

@@ -72,7 +72,10 @@ final class AssignmentFeed {
         lastSent = known;
     }
 
-    /** Whether the last call to {@code next} covered everything that the node needs, without omitting failing parts. */
+    /**
+     * Whether the last call to {@code next} covered everything that the node needs, without omitting parts that cannot
+     * be encoded or decrypted.
+     */
     boolean isComplete() {
         return complete;
     }
@@ -121,7 +124,8 @@ final class AssignmentFeed {
         boolean unchanged = delta.filter(PictureDelta::isEmpty).isPresent()
                 && credentialsUnchanged
                 && undecryptable.equals(withheld);
-        // Even without changes, the first message confirms the state to the agent.
+        // Send the first message of a resumed session even without changes, to confirm that the agent's state is
+        // current.
         boolean resumed = sequence == 0 && delta.isPresent();
         if (unchanged && !resumed) {
             return Optional.empty();

@@ -25,8 +25,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Omits whatever triggers a bug from one session's messages, and reports its workload. The node still receives
- * everything else, and keeps the containers that it has.
+ * Omits the tasks, credentials, secrets and configs that cannot be encoded or decrypted from one session's messages,
+ * and reports their stack or service for quarantine. The node still receives everything else, and keeps the containers
+ * that it has.
  */
 final class AssignmentGuard {
     private final Quarantines quarantines;
@@ -52,12 +53,14 @@ final class AssignmentGuard {
                         .stream()
                         .filter(substitute -> encodingBug(nodeState, substitute).isEmpty())
                         .findFirst()
-                        // A running task must not vanish; without a substitute the whole message is held back.
+                        // The node would stop a running task that is omitted. Without a substitute, keep the failing
+                        // assignment, so that no message is sent.
                         .or(() -> Optional.of(assignment)
                                 .filter(_ -> task.wanted() && task.phase().compareTo(Phase.READY) >= 0))
                         .ifPresent(substitute -> tasks.put(task.key(), substitute));
                 if (!tasks.containsKey(task.key()) && task.alive() && !task.wanted()) {
-                    // Its agent will never report it as stopped. Only the removal of a quarantined workload times out.
+                    // The agent will never report the omitted task as stopped. Quarantine its workload, because a
+                    // removal stops waiting for tasks only if the workload is quarantined.
                     report(state, task.service(), true, bug);
                 }
             });
@@ -115,7 +118,8 @@ final class AssignmentGuard {
     }
 
     /**
-     * Returns the secrets and configs that cannot be decrypted. The agent does not start a task until it has them all.
+     * Returns the secrets and configs that cannot be decrypted. The agent does not start a task until it has all of
+     * that task's secrets and configs.
      */
     SortedSet<AssignedFile.ContentKey> undecryptable(
             Collection<AssignedFile.ContentKey> keys, NodePicture nodeState, ClusterState state) {

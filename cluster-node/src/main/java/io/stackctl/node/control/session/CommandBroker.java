@@ -11,14 +11,17 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
-/** Matches a node's callback stream for a command with the client that requested the command. */
+/**
+ * Matches the stream that a node opens to run a command, such as {@code exec}, with the client that requested the
+ * command.
+ */
 public final class CommandBroker {
     private final ConcurrentMap<String, PendingCommand> pendingCommands = new ConcurrentHashMap<>();
 
     /**
-     * A command awaiting its callback.
+     * A command for which the node has not opened its stream yet.
      *
-     * @param node the only node that may call back
+     * @param node the only node that may open the stream
      */
     private record PendingCommand(NodeId node, NodeCallback callback) {}
 

@@ -48,7 +48,7 @@ public final class CommandRelay implements NodeCallback {
         return true;
     }
 
-    /** Fails the command if the node has not called back. */
+    /** Fails the command if the node has not opened its stream. */
     public synchronized void failIfUnattached(StatusException failure) {
         if (node.isEmpty()) {
             fail(failure);
@@ -64,7 +64,7 @@ public final class CommandRelay implements NodeCallback {
         onReady();
     }
 
-    /** Signals the end of the client's input, which may come before the node calls back. */
+    /** Signals the end of the client's input, which may come before the node opens its stream. */
     public synchronized void endInput() {
         inputEnded = true;
         if (!ended) {

@@ -11,9 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * A second connection from another address is either the same node after a move, or a clone of its disk. After a move,
- * the open session falls silent and ends within a few heartbeats. An agent has only one session, so a session that keeps
- * receiving messages proves that there are two daemons.
+ * A second connection from another address is either the same node after an address change, or a clone of its disk.
+ * After an address change, the open session falls silent and ends within a few heartbeats. An agent has only one
+ * session, so a session that keeps receiving messages proves that there are two daemons.
  */
 /** Keeps a host from taking over the session of a node that is connected from another address. */
 final class DuplicateNodes {
@@ -29,8 +29,8 @@ final class DuplicateNodes {
      * The node's open session.
      *
      * @param source the address that it comes from; empty for the leader's own agent
-     * @param messages the number of messages that it received after a pause, which therefore did not come from a
-     *     backlog
+     * @param messages the number of messages that arrived some time after the previous message, and therefore did not
+     *     come from a backlog
      */
     record OpenSession(long session, String source, long messages) {}
 
@@ -48,7 +48,8 @@ final class DuplicateNodes {
     /**
      * Checks a new session from {@code source}, which is empty for the leader's own agent.
      *
-     * @throws StatusException UNAVAILABLE while the node may have moved, and ALREADY_EXISTS for a duplicate
+     * @throws StatusException UNAVAILABLE while the node may only have changed its address, and ALREADY_EXISTS for a
+     *     duplicate
      */
     synchronized void admit(NodeId node, String source, OpenSession openSession) throws StatusException {
         if (source.isEmpty() || source.equals(openSession.source())) {

@@ -37,8 +37,8 @@ final class HeartbeatInterval {
     }
 
     /**
-     * A node with leases keeps the standard interval: heartbeats renew leases, whose duration does not grow with the
-     * cluster.
+     * Whether the node has a task with a lease ({@code x-lease}). Such a node keeps the standard interval: heartbeats
+     * renew leases, whose duration does not grow with the cluster.
      */
     static boolean hasLeases(Pictures nodeStates, NodeId node) {
         return nodeStates

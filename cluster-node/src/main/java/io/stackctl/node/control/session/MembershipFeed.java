@@ -21,7 +21,7 @@ final class MembershipFeed {
     /**
      * Creates the feed.
      *
-     * @param voterIncarnation the incarnation in which a node currently votes
+     * @param voterIncarnation returns a node's incarnation as a Raft voter, or empty if it is not a voter
      */
     MembershipFeed(Function<NodeId, Optional<Integer>> voterIncarnation) {
         this.voterIncarnation = voterIncarnation;

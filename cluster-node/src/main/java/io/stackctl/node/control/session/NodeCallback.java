@@ -7,7 +7,10 @@ import io.stackctl.wire.proto.ExecOutput;
 
 /** Waits for the stream on which a node runs a command, and then receives its events. */
 public interface NodeCallback {
-    /** Attaches the stream, from which messages must be requested. Returns false if it is too late. */
+    /**
+     * Attaches the stream, which delivers messages only when they are requested. Returns false if the command has
+     * already ended or has a stream.
+     */
     boolean attach(ServerCallStreamObserver<ExecInput> node);
 
     void output(ExecOutput output);

@@ -11,8 +11,8 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Probes the host of a node whose session has ended. A refused connection means that the host is up and the daemon is
- * expected back. No response means that the host is lost, even if its daemon said goodbye. The probe repeats while the
- * result can still matter.
+ * expected back. No response means that the host is lost, even if its daemon announced a graceful stop. The probe
+ * repeats until it is told to stop or times out.
  */
 final class NodeProbe implements Runnable {
     private final NodeId node;
@@ -25,7 +25,7 @@ final class NodeProbe implements Runnable {
     /**
      * Creates the probe.
      *
-     * @param timeout how long a result can matter
+     * @param timeout how long to keep probing
      * @param shouldStop whether to stop, because the node is back or this manager is no longer responsible for it
      */
     NodeProbe(

@@ -7,13 +7,17 @@ import java.util.concurrent.TimeUnit;
 
 /*
  * A fixed pause that suits one host saturates a slower or busier one, and a saturated thread scheduler can leave a
- * node's heartbeat unread for seconds. How late a thread wakes up shows how many others are waiting to run.
+ * node's heartbeat unread for seconds. How late a thread wakes up shows how many other threads are waiting to run, so
+ * the pause grows with that delay.
  */
 /** The pause in which a session batches revisions. It grows while the manager is short of CPU time. */
 final class SessionPause {
     private static final int LATENESS_WEIGHT = 8;
 
-    /** Keeps the pauses of a small cluster short, whose sessions cannot be the cause of the load. */
+    /**
+     * Caps a pause at this multiple of its base length. This keeps pauses short in a small cluster, whose few sessions
+     * cannot be the cause of the load.
+     */
     private static final int MAX_MULTIPLE = 5;
 
     /** A {@link System#nanoTime} value. */
@@ -21,7 +25,7 @@ final class SessionPause {
 
     private Duration lateness = Duration.ZERO;
 
-    /** Starts a pause. {@code base} applies on an idle host. */
+    /** Starts a pause. {@code base} is its length on an idle host. */
     void start(Duration base, Duration minimum, Duration maximum) {
         deadline = System.nanoTime()
                 + Math.max(minimum.toNanos(), length(base, lateness, maximum).toNanos());

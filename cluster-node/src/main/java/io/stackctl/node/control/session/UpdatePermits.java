@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 
 /*
  * Virtual threads are not preempted. If every session computed its update after a large transaction, heartbeats and
- * Raft's calls would wait behind all of them. Unlike a semaphore, a ticket keeps its place while its session sends a
- * heartbeat.
+ * Raft's calls would wait behind all of them. A semaphore would not do: a session must keep its place in the queue when
+ * it stops waiting to send a heartbeat.
  */
 /** Limits how many sessions compute an update at once. The others wait in order. */
 public final class UpdatePermits {
@@ -25,7 +25,7 @@ public final class UpdatePermits {
         return new UpdatePermits(Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
     }
 
-    /** A place in the queue, and later a permit. Closing it gives up either. */
+    /** A place in the queue, and later a permit. Closing it leaves the queue or releases the permit. */
     final class Ticket implements AutoCloseable {
         private final CountDownLatch granted = new CountDownLatch(1);
 

@@ -19,7 +19,10 @@ import java.util.function.UnaryOperator;
 public final class ClosingConnections {
     public static final Duration SCAN_INTERVAL = Duration.ofMillis(250);
 
-    /** At least ten minutes. A client still connected by then may stay connected indefinitely. */
+    /**
+     * A task is no longer watched after this many scans (at least ten minutes), because a client that is still
+     * connected by then may stay connected indefinitely.
+     */
     static final int MAX_SCANS = 2_400;
 
     /** Limits scanning to a tenth of a core, however many connections the kernel tracks. */
@@ -71,7 +74,10 @@ public final class ClosingConnections {
         return Set.copyOf(scans.keySet());
     }
 
-    /** Whether any task needs another scan. A task added during this scan has not been scanned yet. */
+    /**
+     * Stops watching tasks without open connections, and returns whether any scanned task remains. A task added during
+     * this scan has a count of 0 and is kept.
+     */
     private synchronized boolean recordScan(Set<InetAddress> connected) {
         scans.entrySet()
                 .removeIf(task ->

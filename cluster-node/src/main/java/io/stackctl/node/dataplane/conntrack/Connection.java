@@ -73,8 +73,8 @@ record Connection(ByteBuffer attributes) {
     }
 
     /**
-     * Some kernels before 5.16 list nothing when filtering by reply address. {@code release} is the output of {@code
-     * uname -r}.
+     * Whether the kernel can filter by reply address. Some kernels before 5.16 list nothing when asked to. {@code
+     * release} is the output of {@code uname -r}.
      */
     static boolean filtersByReplyAddress(String release) {
         return release.matches("(5\\.(1[6-9])|[6-9]\\.|[1-9]\\d+\\.).*");
@@ -83,7 +83,7 @@ record Connection(ByteBuffer attributes) {
     /**
      * Returns the attributes that identify this entry to the kernel by its reply tuple. Since the listing, the client
      * may have opened a new connection from the same port to another task. That connection has the same original tuple,
-     * and often the same ID.
+     * and often the same ID, so neither can serve as the key.
      */
     byte[] key() {
         return concat(

@@ -6,7 +6,7 @@ import java.util.Optional;
 /**
  * Selects the connection tracking entries that match all of these conditions.
  *
- * @param replyAddress the address that the kernel routes them to
+ * @param replyAddress the address that the kernel routes the connections to
  * @param udpOnly whether to match only UDP
  * @param destination the address that the client sends to
  * @param port the port that the client sends to

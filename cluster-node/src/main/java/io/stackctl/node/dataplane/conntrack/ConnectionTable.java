@@ -39,7 +39,7 @@ public final class ConnectionTable implements AutoCloseable {
     /** Returns why the kernel denies this process access to connection tracking, or empty if it has access. */
     public static Optional<String> accessError() {
         try (var kernel = new KernelConnections()) {
-            // A filter that matches almost nothing.
+            // List only UDP over IPv6, which matches almost nothing and so keeps the test cheap.
             kernel.list(KernelConnections.IPV6, Connection.filter(Optional.empty(), true), _ -> {});
             return Optional.empty();
         } catch (IOException failure) {
@@ -117,7 +117,8 @@ public final class ConnectionTable implements AutoCloseable {
         } else if (!ipv4.isEmpty()) {
             remove(KernelConnections.IPV4, Connection.filter(Optional.empty(), udpOnly), replyAddresses, shouldDelete);
         }
-        // When filtering by an IPv6 address, many kernels list all connections except the matching ones.
+        // When filtering by an IPv6 address, many kernels list all connections except the matching ones, so IPv6 is
+        // listed without an address filter.
         if (ipv4.size() < replyAddresses.size()) {
             remove(KernelConnections.IPV6, Connection.filter(Optional.empty(), udpOnly), replyAddresses, shouldDelete);
         }

@@ -9,8 +9,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Deletes connection tracking entries in the background. All requests that arrive during one listing are handled by one
- * further listing.
+ * Deletes connection tracking entries in the background. Each deletion has to list the kernel's table, so all requests
+ * that arrive during one listing are batched into the next.
  */
 public final class ConntrackDeletionQueue {
     private final Consumer<Set<ConnectionSelector>> delete;
@@ -31,7 +31,7 @@ public final class ConntrackDeletionQueue {
         pending.addAll(selectors);
         if (!running && !pending.isEmpty()) {
             running = true;
-            // A virtual thread would pin its carrier thread while it is in the kernel.
+            // Use a platform thread, because a virtual thread would pin its carrier thread while it is in the kernel.
             Thread.ofPlatform().daemon().name("conntrack-deletion").start(this::work);
         }
     }

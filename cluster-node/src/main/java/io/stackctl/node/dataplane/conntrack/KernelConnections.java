@@ -11,8 +11,8 @@ final class KernelConnections implements AutoCloseable {
     static final int IPV6 = 10;
 
     /**
-     * The kernel returns an error for each entry that has already expired, and a socket buffers only a limited number
-     * of responses.
+     * Batches are small because the kernel returns an error for each entry that has already expired, and a socket
+     * buffers only a limited number of responses.
      */
     static final int MAX_REMOVE_BATCH = 64;
 

@@ -14,7 +14,7 @@ final class NetlinkMessages {
     static final int ACKNOWLEDGE = 0x4;
     static final int DUMP = 0x300;
 
-    /** With error number 0, this is also the acknowledgment. */
+    /** The type of an error message. An acknowledgment has this type too, with error number 0. */
     private static final int ERROR = 2;
 
     private static final int DONE = 3;

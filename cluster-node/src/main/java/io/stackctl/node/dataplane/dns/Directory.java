@@ -17,8 +17,8 @@ public interface Directory {
      * Returns the addresses of a name on a network, or empty if the network has no such name.
      *
      * @param name in lower case, without a trailing dot
-     * @param stack on a shared network, the stack whose names to search; empty for all stacks
-     * @param clientTask the task that sent the query; it also sees its unhealthy peers
+     * @param stack on a network that several stacks share, the stack whose names to search; empty for all stacks
+     * @param clientTask the task that sent the query; it also sees the unhealthy tasks of its own service or stack
      */
     Optional<List<InetAddress>> addresses(
             String network, String name, Optional<String> stack, Optional<TaskKey> clientTask);

@@ -11,7 +11,7 @@ public final class DnsLimits {
 
     /**
      * Maximum open TCP connections, shared fairly between stacks. Further connections are closed. A lookup of a large
-     * service needs TCP, and all its tasks may look up their peers at once.
+     * service needs TCP, and all its tasks may look each other up at once.
      */
     public static final int MAX_CONNECTIONS = 512;
 
@@ -25,7 +25,8 @@ public final class DnsLimits {
     public static final int MAX_UDP_RESPONSE_BYTES = 4096;
 
     /**
-     * Timeout before the next upstream resolver is tried. The third is reached within a client's usual timeout of 5 s.
+     * Timeout before the next upstream resolver is tried. It lets the third resolver be tried within a client's usual
+     * timeout of 5 s.
      */
     public static final Duration UPSTREAM_TIMEOUT = Duration.ofMillis(1500);
 

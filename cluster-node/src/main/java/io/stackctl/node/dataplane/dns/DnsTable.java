@@ -13,8 +13,8 @@ import java.util.stream.Stream;
  * All records that a node's DNS server serves itself, at one cluster revision. Immutable; replaced as a whole with
  * {@link DnsServer#use}.
  *
- * @param clients the clients by source address, with one entry per address of each of our local containers; queries
- *     from other addresses go only to the host's resolvers
+ * @param clients the clients by source address, with one entry per address of each local container that stackctl knows;
+ *     queries from other addresses go only to the host's resolvers
  * @param zones the names of each network by network ID; a network without names needs no entry
  */
 public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones) implements Directory {
@@ -51,7 +51,8 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
     /**
      * One container, as seen from one of its addresses.
      *
-     * @param networks the IDs of all its networks; if two of them have a name, the first wins, as in Docker
+     * @param networks the IDs of all its networks; if a name exists on two of them, the first network wins, as in
+     *     Docker
      * @param stack the stack whose names take precedence
      * @param externalDns where queries for names unknown to these networks go
      * @param ipv6 whether it receives IPv6 addresses; false if other containers may not know its IPv6 address

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 /**
  * One forwarded query. Tries the servers in order until one returns a usable response. Runs on one event loop and calls
- * {@code done} exactly once.
+ * {@code onDone} exactly once.
  */
 final class Exchange {
     private final Upstream upstream;

@@ -41,7 +41,7 @@ final class NameResolver {
         record Unknown() implements Result {}
     }
 
-    /** Returns the key for the client's share of the fair limits: its stack, or else its service. */
+    /** Returns the key for the client's share of the query and connection limits: its stack, or else its service. */
     String stack(InetAddress source) {
         return client(source)
                 .flatMap(client -> client.stack()
@@ -68,9 +68,9 @@ final class NameResolver {
         if (matches.isEmpty()) {
             return new Result.Unknown();
         }
-        // Never forward one of our names, even while no task serves it: another resolver's NXDOMAIN may be cached for
-        // minutes. A response with neither records nor SOA is not cached (RFC 2308, 5), and for an IPv6 query it makes
-        // resolvers use the IPv4 response.
+        // Never forward a name that exists in the cluster, even while no task serves it: another resolver's NXDOMAIN
+        // may be cached for minutes. A response with neither records nor SOA is not cached (RFC 2308, 5), and for an
+        // IPv6 query it makes resolvers use the IPv4 response.
         var filter = addressFilter(question.type());
         boolean ipv6 = client.ipv6();
         return matches.stream()
@@ -131,7 +131,10 @@ final class NameResolver {
         return found;
     }
 
-    /** The client's own stack wins even while it has no healthy task: a query for its database must never return another stack's. */
+    /**
+     * A name in the client's own stack wins even while its service has no healthy task: a query for the stack's
+     * database must never return another stack's database.
+     */
     private List<Rotation> resolve(Client client, List<String> networks, String name) {
         var inOwnStack = resolve(networks, name, client.stack(), client.task());
         return inOwnStack.isEmpty() ? resolve(networks, name, Optional.empty(), client.task()) : inOwnStack;

@@ -57,7 +57,7 @@ final class Query implements Received {
     }
 
     private static Optional<Integer> ednsBytes(ByteBuffer in, int records) {
-        // An OPT record belongs to the root name; any other first name ends the search.
+        // An OPT record has the root name (a zero byte), so stop at the first record with any other name.
         for (int i = 0; i < records && in.remaining() >= 11 && in.get() == 0; i++) {
             int type = Short.toUnsignedInt(in.getShort());
             int size = Short.toUnsignedInt(in.getShort());

@@ -8,7 +8,7 @@ import java.util.Optional;
  * The question section of a DNS message.
  *
  * @param name in lower case, with labels joined by dots and no trailing dot; a dot inside a label is written {@code
- *     \.}, so that it never equals one of our names
+ *     \.}, so that it never equals a name in the cluster
  * @param type the record type number
  * @param recordClass the class number, 1 for IN
  * @param end the offset just past the question in its message
@@ -26,7 +26,8 @@ record Question(String name, int type, int recordClass, int end) {
             if (length == 0) {
                 return in.remaining() >= 4 ? Optional.of(readTypeAndClass(name.toString(), in)) : Optional.empty();
             }
-            // A larger length is a compression pointer, and nothing precedes the question that it could point to.
+            // A length above the maximum marks a compression pointer. That is invalid here, because no name precedes
+            // the question.
             if (length > MAX_LABEL_BYTES
                     || length > in.remaining()
                     || in.position() - start + length > MAX_NAME_BYTES) {

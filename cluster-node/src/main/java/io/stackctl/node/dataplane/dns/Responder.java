@@ -6,7 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 
-/** Responds to a client's query, either from our names or by forwarding it upstream. */
+/** Responds to a client's query, either from the cluster's own records or by forwarding it upstream. */
 final class Responder {
     private static final int MAX_TCP_RESPONSE_BYTES = 0xFFFF;
 
@@ -24,12 +24,12 @@ final class Responder {
         this.names = Optional.of(names);
     }
 
-    /** Returns the key for the client's share of the fair limits: its stack, or else its service. */
+    /** Returns the key for the client's share of the query and connection limits: its stack, or else its service. */
     String stack(InetAddress client) {
         return names.map(resolver -> resolver.stack(client)).orElse("");
     }
 
-    /** Returns the number of queries for our names. */
+    /** Returns the number of queries for names in the cluster. */
     long resolvedLocally() {
         return resolvedLocally.sum();
     }

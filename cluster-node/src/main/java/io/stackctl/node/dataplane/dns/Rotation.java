@@ -14,7 +14,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class Rotation {
     private final List<InetAddress> addresses;
 
-    /** Starts at a random position, because frequent table changes would otherwise favor the first address. */
+    /**
+     * Starts at a random position, because each change of the DNS records resets the rotation, which would otherwise
+     * favor the first address.
+     */
     private final AtomicInteger position =
             new AtomicInteger(ThreadLocalRandom.current().nextInt());
 

@@ -51,7 +51,7 @@ final class Upstream {
      * Forwards the query and delivers exactly one response on the given loop: the server's response, or SERVFAIL if no
      * server responded, there is no server, or too many queries are pending.
      *
-     * @param stack the stack whose share of the pending queries this one uses
+     * @param stack the stack whose share of the limit on pending queries this query counts against
      * @param retryOverTcp whether to fetch a truncated response again over TCP
      */
     void forward(

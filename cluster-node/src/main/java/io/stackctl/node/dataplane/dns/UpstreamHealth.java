@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 /**
  * Detects from the containers' queries whether the host's resolvers have stopped responding. It sends probe queries
  * only while all resolvers are unresponsive. Resolvers that have never responded are neither probed nor reported as a
- * problem, because a host without internet access often lists some. Thread-safe.
+ * problem, because a host without internet access often lists resolvers that it cannot reach. Thread-safe.
  */
 final class UpstreamHealth {
     /** Asks for the root's name servers without recursion, which a resolver answers or refuses by itself. */
@@ -45,7 +45,10 @@ final class UpstreamHealth {
         }
     }
 
-    /** Blocks while it probes. Throws if the resolvers are silent but have never responded. */
+    /**
+     * Describes the problem if all resolvers have stopped responding. Blocks while it probes. Throws if they are
+     * unresponsive and have never responded.
+     */
     Optional<String> problem() throws IOException {
         var current = servers.get();
         unresponsive.retainAll(current);

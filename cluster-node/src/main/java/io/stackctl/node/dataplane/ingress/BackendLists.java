@@ -20,7 +20,10 @@ final class BackendLists {
         local.use(frontend.localBackends());
     }
 
-    /** Returns empty if a client that is not a node connects to the transit address. */
+    /**
+     * Returns the backends for a connection. Empty if a client that is not a node connects to the transit address,
+     * which is reserved for connections that other nodes forward.
+     */
     Optional<Backends> select(InetAddress destination, InetAddress client) {
         var transit = proxy.transit().get();
         if (!transit.isOwnAddress(destination)) {

@@ -33,8 +33,8 @@ public record Frontend(
     }
 
     /**
-     * Returns the stack name, which is the key for the port's share of the fair limits. Nodes know only the service's
-     * name, {@code STACK_SERVICE}.
+     * Returns the stack name, which is the key for the port's share of the connection limits. It is taken from the
+     * service's name, {@code STACK_SERVICE}, because nodes know only that name.
      */
     String stack() {
         return service.split("_", 2)[0];

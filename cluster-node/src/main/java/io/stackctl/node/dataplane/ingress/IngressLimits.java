@@ -25,7 +25,8 @@ public final class IngressLimits {
     public static final int MAX_HELD_PER_PORT = 256;
 
     /**
-     * Maximum waiting connections across all published ports, which leaves the rest for services that have backends.
+     * Maximum waiting connections across all published ports, which leaves the rest of the connection limit for
+     * services that have backends.
      */
     public static final int MAX_HELD = 2048;
 

@@ -35,7 +35,8 @@ record Listener(Channel socket, Acceptor acceptor) {
                         .group(proxy.loops().group())
                         .channelFactory(() -> proxy.loops().newServerSocket(port.address()))
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
-                        // Recently closed connections do not block the port, but a listening socket still does.
+                        // With this option, recently closed connections do not block the port, but a listening socket
+                        // still does.
                         .option(ChannelOption.SO_REUSEADDR, true)
                         .handler(acceptor.counter())
                         .childOption(ChannelOption.ALLOCATOR, proxy.loops().allocator())

@@ -68,7 +68,7 @@ final class PortHolder {
         return Optional.empty();
     }
 
-    /** A process may exit or close a file during the scan. */
+    /** Ignores read errors, because a process may exit or close a file during the scan. */
     private static boolean hasOpen(Path process, Set<String> sockets) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(process.resolve("fd"))) {
             for (var file : files) {

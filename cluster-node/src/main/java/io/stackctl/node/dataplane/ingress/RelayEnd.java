@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * One of the two sockets of a relayed connection. It forwards data, half-close and reset to its peer, so that each side
- * sees what it would see on a direct connection. Reading pauses while the peer has too much left to write. Both ends
- * run on the same event loop.
+ * One of the two sockets of a relayed connection. It forwards data, half-close and reset to its peer, the other of the
+ * two, so that each side sees what it would see on a direct connection. Reading pauses while the peer has too much left
+ * to write. Both ends run on the same event loop.
  */
 public final class RelayEnd extends ChannelInboundHandlerAdapter {
     private final DuplexChannel channel;

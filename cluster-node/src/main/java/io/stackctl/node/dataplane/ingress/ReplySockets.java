@@ -80,7 +80,10 @@ final class ReplySockets {
         }
     }
 
-    /** Broadcasts also arrive here, and a broadcast address cannot be a source address. */
+    /**
+     * Whether the address is one of the host's own. Broadcasts also arrive on the wildcard socket, and a broadcast
+     * address cannot be the source of a reply.
+     */
     private static boolean isLocal(InetAddress address) {
         try {
             return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;

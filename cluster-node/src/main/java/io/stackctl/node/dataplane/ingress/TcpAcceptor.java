@@ -89,7 +89,10 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         }
     }
 
-    /** With the kernel's default, a vanished client would hold two sockets for two hours. */
+    /**
+     * Shortens the TCP keepalive times. With the kernel's default, a vanished client would hold two sockets for two
+     * hours.
+     */
     void setKeepAlive(SocketChannel channel) {
         if (proxy.loops().isEpoll()) {
             channel.config().setOption(EpollChannelOption.TCP_KEEPIDLE, KEEP_ALIVE_IDLE);
@@ -98,7 +101,10 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         }
     }
 
-    /** Returns the header to send to a backend before any client data. A forwarding node has already sent it. */
+    /**
+     * Returns the PROXY protocol header to send to a backend before any client data. Empty for a connection that
+     * another node forwarded, because that node has already sent the header.
+     */
     Optional<ByteBuf> header(SocketChannel client) {
         return proxyProtocol
                         && !proxy.transit()
@@ -136,7 +142,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
 
     /**
      * Evicts a half-closed connection. Such a client has usually gone, like a port check that connects every second.
-     * Some still await a response, so they are kept while there is room.
+     * Some such clients still await a response, so none is evicted until a limit on held connections is reached.
      */
     private void evictHalfClosed() {
         held.keySet().stream()

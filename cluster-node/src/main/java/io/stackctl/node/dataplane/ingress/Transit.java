@@ -9,8 +9,8 @@ import java.util.Set;
  *
  * @param localAddress this node's transit address; empty if nothing is forwarded
  * @param nodes the addresses that may forward connections; other sources are rejected
- * @param firewalled whether the node's firewall keeps out all other sources, so that a connection may carry its client's
- *     own address
+ * @param firewalled whether the node's firewall keeps out all other sources, in which case any source address is
+ *     accepted, so that a forwarded connection can keep its client's address
  */
 public record Transit(Optional<InetAddress> localAddress, Set<InetAddress> nodes, boolean firewalled) {
     public static final Transit NONE = new Transit(Optional.empty(), Set.of(), false);

@@ -66,7 +66,10 @@ public final class HostRoutes {
         return found.isPresent() ? found : ipv6Conflict(sorted);
     }
 
-    /** Asks the kernel for one address of each subnet, which finds routes that cover the whole subnet. */
+    /**
+     * Asks the kernel for one address of each subnet, which detects routes that cover the whole subnet, but not
+     * narrower ones.
+     */
     private Optional<String> ipv6Conflict(List<NetworkAssignment> networks) throws IOException {
         var program = ip.get();
         if (program.isEmpty()
@@ -94,7 +97,7 @@ public final class HostRoutes {
         return Optional.empty();
     }
 
-    /** Empty if a route or rule rejects the address. */
+    /** Returns the output of {@code ip route get}, or an empty string if a route or rule rejects the address. */
     private static String route(HostProgram ip, Ipv6Address address) throws IOException {
         try {
             return ip.list("-6", "-oneline", "route", "get", address.toString());

@@ -48,7 +48,7 @@ record RoutingPolicy(List<RoutingRule> rules, List<Route> routes) {
         var routeRanges = routes.stream()
                 .filter(route ->
                         tables.contains(route.table()) && !route.isThrow() && !isClusterDevice.test(route.device()))
-                // Single local addresses are reported as addresses.
+                // Skip the host's own addresses (/32 routes in the local table), which are reported separately.
                 .filter(route ->
                         !route.table().equals(Route.LOCAL) || route.target().prefix() < Integer.SIZE)
                 .map(Route::target);
@@ -57,7 +57,8 @@ record RoutingPolicy(List<RoutingRule> rules, List<Route> routes) {
                         && (rule.rejects()
                                 || rule.table().filter(tables::contains).isPresent()))
                 .flatMap(rule -> rule.ranges().stream());
-        // An operator may route a cluster network's traffic with a rule or a table of its own.
+        // Omit rules for the cluster's own subnets: an operator may deliberately route a cluster network's traffic with
+        // a dedicated rule or table.
         var networks = routes.stream()
                 .filter(route -> isClusterDevice.test(route.device()))
                 .map(Route::target)

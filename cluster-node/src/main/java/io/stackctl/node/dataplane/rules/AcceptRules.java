@@ -146,8 +146,9 @@ final class AcceptRules {
 
     /**
      * Rules that others insert before ours to block specific senders or ports, as fail2ban does, are intentional and
-     * stay in front. A rule that drops all traffic gets a copy of our rule directly before it. The original stays,
-     * because it could only be deleted by number, and that number may refer to another rule by then.
+     * stay in front. If a rule in front of ours drops all traffic, a copy of our rule is inserted directly before it.
+     * Our original rule stays, because it could only be deleted by number, and that number may refer to another rule by
+     * then.
      */
     private static void ensureInput(HostProgram iptables, FilterChains chains) {
         int copies = Collections.frequency(chains.rules(INPUT), RULE_TEXT);
@@ -193,8 +194,8 @@ final class AcceptRules {
     }
 
     /**
-     * Returns the first of the engine's chains. An engine that has only partly switched to nftables leaves the
-     * DOCKER-USER chain of its previous run after its own chains, where it has no effect.
+     * Returns the first of the engine's chains that FORWARD jumps to. An engine that has only partly switched to
+     * nftables leaves the DOCKER-USER chain of its previous run after its own chains, where it has no effect.
      *
      * @param rules the output of {@code iptables -S FORWARD}
      */
@@ -212,7 +213,7 @@ final class AcceptRules {
 
     void remove() {
         for (var variant : variants) {
-            // INPUT may have a copy.
+            // INPUT is listed twice, because it may have a second copy of the rule.
             for (var chain : List.of(INPUT, INPUT, DOCKER_USER)) {
                 var _ = tryRun(variant, "-D", chain, RULE);
             }

@@ -38,10 +38,10 @@ final class BridgeFilter {
     }
 
     /**
-     * Sets a bridge option such as {@code nf_call_iptables} to 1. Options are read from /sys, which is cheap, but written through netlink,
-     * because /sys is read-only in some system containers.
+     * Sets a bridge option such as {@code nf_call_iptables} to 1. Options are read from /sys, which is cheap, but
+     * written through netlink, because /sys is read-only in some system containers.
      *
-     * @param bridge its directory below /sys/class/net
+     * @param bridge the bridge's directory below /sys/class/net
      */
     static void enable(HostProgram ip, Path bridge, String option) throws IOException {
         if (isOff(bridge.resolve("bridge").resolve(option))) {

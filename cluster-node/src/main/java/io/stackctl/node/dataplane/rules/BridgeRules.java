@@ -12,11 +12,12 @@ import java.util.Optional;
  * @param name the bridge's name
  * @param gateway the bridge's address, to which containers send DNS queries
  * @param internal whether containers can reach only each other
- * @param standaloneRange the address range of local standalone containers; they query the engine's resolver, which forwards to
- *     the host's resolvers
+ * @param standaloneRange the address range of local standalone containers; they query the engine's resolver, which
+ *     forwards to the host's resolvers
  * @param services the task addresses behind each virtual IP, on any node; a virtual IP without tasks rejects
  *     connections immediately
- * @param starting the exceptions to that rejection, by virtual IP
+ * @param starting for a virtual IP without serving tasks, the starting tasks that clients in the same stack reach
+ *     instead of being rejected
  */
 public record BridgeRules(
         String name,

@@ -31,17 +31,23 @@ final class ConntrackSync {
         drain(DrainingTasks.between(before, after));
     }
 
-    /** Deletes most entries before the node confirms the revision, because the task may be stopped right after that. */
+    /**
+     * Deletes the entries of these tasks' closed connections now, because a task may be stopped as soon as the node
+     * confirms the revision. Connections that are still open are handled in the background.
+     */
     private void drain(List<InetAddress> tasks) {
         closing.add(foreground.deleteClosed(Set.copyOf(tasks)));
     }
 
-    /** Called for the first rules, when there was no table before. */
+    /**
+     * Called when the node's nftables table is first created. Deletes the entries of DNS flows that began before the
+     * table redirected them.
+     */
     void onTableCreated(NodeRules rules) {
         deletions.add(StaleConnections.unredirectedDnsFlows(rules));
     }
 
-    /** Deletes the entries in the background. */
+    /** Deletes the entries of all connections that these addresses serve, in the background. */
     void resetConnections(List<InetAddress> addresses) {
         deletions.add(addresses.stream().map(ConnectionSelector::servedBy).toList());
     }

@@ -33,8 +33,8 @@ final class DrainingTasks {
                                     .forEach(draining::add),
                             service -> bridge.services().get(service).ifPresent(draining::addAll));
         }
-        // Other nodes may forward connections to the task until it is stopped. When that ends, the task is reported
-        // again.
+        // Other nodes may forward connections to the task until it is stopped. Return the task a second time when it
+        // stops being a target for those connections.
         var forwarded = targets(before, PortRules::transitTargets).collect(Collectors.toSet());
         targets(after, PortRules::transitTargets).forEach(forwarded::remove);
         draining.addAll(forwarded);

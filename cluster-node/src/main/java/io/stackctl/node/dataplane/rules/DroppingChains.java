@@ -10,25 +10,26 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /*
- * A packet must pass every table, and our accept rule is only in the iptables table. This class traces a first datagram
- * through the other tables. A rule counts only if all its conditions are known for that datagram. Bans of single
- * addresses therefore raise no alarm, while a chain that accepts by interface or sender and drops the rest is reported
- * as possibly dropping.
+ * A packet must pass every table, and our accept rule is only in the iptables table. This class traces the first
+ * datagram of a flow through the other tables. A rule counts only if all its conditions are known for that datagram.
+ * Bans of single addresses therefore raise no alarm, while a chain that accepts by interface or sender and drops the
+ * rest is reported as possibly dropping.
  */
 /** Finds third-party chains that may drop containers' DNS queries or tunnel traffic from other nodes. */
 final class DroppingChains {
-    /** Skipped because it contains the rule from {@link AcceptRules}. */
+    /** This table is skipped because it contains the rule from {@link AcceptRules}. */
     private static final String IPTABLES = "ip filter";
 
     /**
-     * Skipped because the engine puts its bridges into an accepting zone, and the tunnel is tested with real packets.
+     * This table is skipped because the engine puts its bridges into an accepting zone, and the tunnel is tested with
+     * real packets.
      */
     private static final String FIREWALLD = "inet firewalld";
 
     private static final Pattern PORTS = Pattern.compile("\\b(?:udp|th) dport (\\{[^}]*}|[\\d-]+)");
     private static final Pattern RANGE = Pattern.compile("(\\d+)(?:-(\\d+))?");
 
-    /** Conditions that match every first datagram, and statements that do not affect the verdict. */
+    /** Conditions that match the first datagram of every flow, and statements that do not affect the verdict. */
     private static final Pattern NEUTRAL_CLAUSES = Pattern.compile(String.join(
             "|",
             "(comment|prefix) \"[^\"]*\"",

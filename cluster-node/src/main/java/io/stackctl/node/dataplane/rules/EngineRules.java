@@ -34,7 +34,7 @@ public final class EngineRules {
     }
 
     /**
-     * Describes what is missing. Only for an engine that manages its firewall.
+     * Describes the missing rules. Call it only if the engine manages its firewall rules.
      *
      * @param networks the cluster networks whose bridges exist
      * @throws IOException if the rules cannot be listed

@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Manages everything the kernel needs to route connections to tasks: the node's nftables table, the virtual IPs on its
- * bridges, and two rules in other chains. Installs nothing if the host lacks the prerequisites.
+ * bridges, and the accept rules in the iptables chains INPUT and DOCKER-USER. Installs nothing if the host lacks the
+ * prerequisites.
  */
 public final class Firewall {
     private static final Logger LOG = LoggerFactory.getLogger(Firewall.class);
@@ -61,7 +62,10 @@ public final class Firewall {
         return new Firewall("", false);
     }
 
-    /** Whether the host has the prerequisites. They can be installed without restarting the daemon. */
+    /**
+     * Whether the host has nft, ip and br_netfilter. Checks again while one is missing, so it can be installed without
+     * restarting the daemon.
+     */
     public synchronized boolean isAvailable() {
         if (enabled && parts.isEmpty()) {
             parts = find();
@@ -202,8 +206,8 @@ public final class Firewall {
 
     /**
      * Restores rules that other programs have removed; virtual IPs are restored by the next {@link #apply(NodeRules)}.
-     * This spawns several processes and can take seconds while the engine changes its own rules, so it does not block
-     * updates.
+     * This spawns several processes and can take seconds while the engine changes its own rules, so it runs without the
+     * lock that updates need.
      */
     public void check() throws IOException {
         var active = activeParts();
@@ -218,7 +222,7 @@ public final class Firewall {
         }
     }
 
-    /** Reads all of the host's rules without blocking updates. Both ports are UDP ports. */
+    /** Looks for problems in all of the host's firewall rules, without blocking updates. Both ports are UDP ports. */
     public FirewallFaults faults(int resolverPort, Optional<Integer> tunnelPort) {
         var active = activeParts();
         var nft = HostProgram.find("nft");

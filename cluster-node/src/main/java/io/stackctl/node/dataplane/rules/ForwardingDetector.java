@@ -10,7 +10,10 @@ import java.util.function.Supplier;
  * NONE} is trusted only if it persists.
  */
 record ForwardingDetector(Supplier<Forwarding> rules, Duration retryDelay) {
-    /** The engine spawns a process for each rule that it restores, which can be slow on a busy host. */
+    /**
+     * The delay between checks. The engine spawns a process for each rule that it restores, which can be slow on a busy
+     * host.
+     */
     static final Duration RETRY_DELAY = Duration.ofMillis(250);
 
     private static final int MAX_CHECKS = 8;

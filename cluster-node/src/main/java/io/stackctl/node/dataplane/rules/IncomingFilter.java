@@ -21,8 +21,8 @@ public final class IncomingFilter {
     private static final Pattern END = Pattern.compile("(?m)^}$");
 
     /**
-     * An empty set cannot occur in a real rule: with --terse, nft 1.0.0 also omits the contents of inline sets, which
-     * may include jump targets.
+     * With --terse, nft 1.0.0 also omits the contents of inline sets, which may include jump targets. A real rule
+     * cannot have an empty set, so a match means that the rules must be listed again in full.
      */
     private static final Pattern EMPTY_SET = Pattern.compile("\\{ *}");
 
@@ -40,8 +40,8 @@ public final class IncomingFilter {
     private IncomingFilter() {}
 
     /**
-     * The location of the filter for IPv4 and for IPv6; empty if the host accepts everything. Unreadable rules count as
-     * a filter.
+     * The chain that may reject incoming connections, for IPv4 and for IPv6; empty if the host accepts everything.
+     * Unreadable rules count as a filter.
      */
     public record Locations(Optional<String> ipv4, Optional<String> ipv6) {}
 

@@ -40,7 +40,7 @@ final class Ipv6Bridges {
         apply(bridges);
     }
 
-    /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
+    /** Skips bridges that the engine has not created yet. This method is called again after a bridge is created. */
     void apply(List<Ipv6Bridge> bridges) throws IOException {
         var lines = new ArrayList<String>();
         var next = new HashMap<String, BridgeState>();

@@ -56,8 +56,8 @@ final class Ipv6Table {
     }
 
     /**
-     * Whether the kernel has older rules and rejects the newest. A kernel that never accepted any rules cannot misroute
-     * traffic.
+     * Whether the kernel has older rules and rejects the newest. False if it never accepted any rules, because it then
+     * has none that could misroute traffic.
      */
     synchronized boolean isStale() {
         return stale;

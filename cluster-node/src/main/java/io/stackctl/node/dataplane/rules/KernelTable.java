@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the node's table in the kernel up to date. Each change is atomic: no packet sees a partial update, and
- * established connections continue.
+ * Keeps the node's IPv4 nftables table in the kernel up to date. Each change is atomic: no packet sees a partial
+ * update, and established connections continue.
  */
 final class KernelTable {
     private static final Logger LOG = LoggerFactory.getLogger(KernelTable.class);

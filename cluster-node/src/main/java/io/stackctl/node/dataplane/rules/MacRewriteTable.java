@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Redirects frames from other nodes to standalone containers and to tasks created by the first version of stackctl.
- * Nodes derive every MAC address on a network from the IP address, but newer engines give such containers arbitrary MAC
- * addresses.
+ * Rewrites the destination MAC address of frames that other nodes send to standalone containers, or to tasks created by
+ * the first version of stackctl. Nodes derive every MAC address on a network from the IP address, but newer engines
+ * give such containers arbitrary MAC addresses.
  */
 final class MacRewriteTable {
     private final HostProgram nft;
@@ -32,11 +32,12 @@ final class MacRewriteTable {
                 rewrites.put(derivedMac, mac);
             }
         });
-        // A table that is needed is rewritten atomically every time, in case it was flushed.
+        // Skip only a repeated removal. While there are rewrites, the table is replaced atomically on every call, in
+        // case it was flushed.
         if (removed && rewrites.isEmpty()) {
             return;
         }
-        // A bridge table adds a lookup for every frame, and most hosts do not need it.
+        // Create the table only if there are rewrites: it adds a lookup for every frame, and most hosts do not need it.
         var text = removal(table)
                 + (rewrites.isEmpty()
                         ? ""

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 
 /**
- * The desired contents of the node's table.
+ * The desired contents of the node's IPv4 nftables table.
  *
  * @param paths empty if no other node forwards traffic to this node
  * @param engineSubnets all engine networks on this node, whether or not stackctl manages them
@@ -15,7 +15,7 @@ import java.util.SortedSet;
  * @param resolverPort the resolver's port, to which port 53 of each gateway is redirected; 0 if the resolver listens on
  *     port 53 itself
  * @param tasks the addresses of local tasks
- * @param markRequired whether the engine allows only packets with our mark
+ * @param markRequired whether the engine allows only packets with stackctl's connection mark
  */
 public record NodeRules(
         Optional<OverlayPaths> paths,

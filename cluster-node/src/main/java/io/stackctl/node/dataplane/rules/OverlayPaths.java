@@ -13,7 +13,7 @@ import java.util.SortedSet;
  *
  * @param port the UDP port on which every node receives overlay traffic
  * @param localAddress this node's transit address, to which other nodes forward connections to published ports
- * @param nodes the source address of each node's packets by transit address, including this node
+ * @param nodes maps the transit address of each node, including this one, to the source address of that node's packets
  * @param wireguardPort the UDP port on which every node receives traffic of encrypted networks
  * @param encrypted the VXLAN IDs whose packets are genuine only if they arrive through WireGuard
  */

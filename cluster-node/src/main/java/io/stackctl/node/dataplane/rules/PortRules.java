@@ -10,11 +10,13 @@ import java.util.Optional;
  * @param protocol {@code tcp} or {@code udp}
  * @param host the only local address on which the port is open; empty means all addresses
  * @param bound whether the daemon has bound the port; if another process has, its traffic is left alone
- * @param destinations the targets for client connections to this node: local tasks, and other nodes once per task. If empty,
- *     connections reach the daemon's socket
+ * @param destinations the targets for client connections to this node: local tasks, and each other node listed once for
+ *     each of its tasks. If empty, connections reach the daemon's socket
  * @param transitPort the port on this node's transit address to which other nodes forward connections
- * @param transitTargets the targets for connections that other nodes forward: local tasks, or other nodes as in {@code destinations}
- * @param waitingVips virtual IPs, each with a port, whose connections the daemon's socket holds while they have no task
+ * @param transitTargets the targets for connections that other nodes forward: local tasks, or other nodes as in {@code
+ *     destinations}
+ * @param waitingVips virtual IPs, each with a port, whose connections the daemon's socket holds while the service has
+ *     no serving task
  */
 public record PortRules(
         String protocol,

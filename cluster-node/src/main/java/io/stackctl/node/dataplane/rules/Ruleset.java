@@ -44,7 +44,10 @@ record Ruleset(
         elements = Immutable.sorted((Map<String, Table<String, String>>) elements);
     }
 
-    /** Returns a script that atomically replaces the table. For {@code firstTarget}, see {@link RoundRobinRule#text}. */
+    /**
+     * Returns a script that atomically replaces the table. {@code firstTarget} picks the index at which each
+     * round-robin rule starts; see {@link RoundRobinRule#text}.
+     */
     String replaceScript(IntUnaryOperator firstTarget) {
         return removeScript(family, table) + declaration() + content(firstTarget);
     }

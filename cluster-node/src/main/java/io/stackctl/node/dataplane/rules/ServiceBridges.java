@@ -40,7 +40,7 @@ final class ServiceBridges {
         this.ip = ip;
     }
 
-    /** Skips bridges that the engine has not created yet. The code that creates a bridge calls this again. */
+    /** Skips bridges that the engine has not created yet. This method is called again after a bridge is created. */
     synchronized void apply(List<BridgeRules> bridges) throws IOException {
         var lines = new ArrayList<String>();
         var next = new HashMap<String, BridgeState>();
@@ -113,7 +113,8 @@ final class ServiceBridges {
      * Enables hairpin mode, because traffic from a task to its own service's virtual IP may return through the same
      * bridge port.
      *
-     * @param configured the ports already configured; every new port has a random name
+     * @param configured the names of the bridge ports that are already configured; names are random, so a new port is
+     *     never mistaken for one of them
      * @return the current ports
      */
     private SortedSet<String> enableHairpin(Path bridge, SortedSet<String> configured) throws IOException {

@@ -20,7 +20,7 @@ import java.util.function.ToIntFunction;
  * The kernel pins each connection to the task that it was first routed to. That is right for TCP. UDP has no connection
  * setup, so a client that keeps sending from one port would stay pinned to a task that is long gone.
  */
-/** Finds UDP flows that the kernel still sends to targets that are no longer in the table. */
+/** Finds UDP flows that the kernel still sends to targets that are no longer in the node's nftables table. */
 final class StaleConnections {
     private static final int DNS_PORT = 53;
 
@@ -65,8 +65,8 @@ final class StaleConnections {
     }
 
     /**
-     * Returns DNS flows that began before the table redirected them to the resolver. A client retries from the same
-     * port and would be refused again.
+     * Returns DNS flows that began before the table redirected them to the resolver. Unless they are deleted, a client
+     * that retries from the same port is refused again.
      */
     static List<ConnectionSelector> unredirectedDnsFlows(NodeRules rules) {
         return rules.resolverPort() == 0

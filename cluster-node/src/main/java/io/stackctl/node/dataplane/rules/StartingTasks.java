@@ -16,7 +16,10 @@ public record StartingTasks<A>(List<A> clients, List<A> tasks) {
         tasks = List.copyOf(tasks);
     }
 
-    /** {@code family}: {@code ip} or {@code ip6}. {@code prefix}: statements that precede the translation. */
+    /**
+     * Returns the rule that load-balances the clients over the tasks. {@code family} is {@code ip} or {@code ip6}, and
+     * {@code prefix} holds the nftables statements that precede the DNAT.
+     */
     RoundRobinRule toRule(String family, String prefix) {
         var sources = clients.stream().map(String::valueOf).collect(Collectors.joining(", "));
         return new RoundRobinRule(family + " saddr { " + sources + " } " + prefix, tasks);

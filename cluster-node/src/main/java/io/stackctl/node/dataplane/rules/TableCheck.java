@@ -11,7 +11,7 @@ final class TableCheck {
     /** Rule checks take at most 1/PAUSE_FACTOR of the time, unless that would exceed the longest pause. */
     private static final long PAUSE_FACTOR = 100;
 
-    /** One slow check on a busy host must not leave the node without rules for minutes. */
+    /** Caps the pause, because one slow check on a busy host must not leave the node without rules for minutes. */
     private static final Duration MAX_PAUSE = Duration.ofSeconds(25);
 
     private final HostProgram nft;
@@ -20,7 +20,10 @@ final class TableCheck {
     private long checkedAt = System.nanoTime();
     private Duration pause = Duration.ZERO;
 
-    /** {@code table} must have the set {@link TableText#BRIDGES} and masquerade in the chain {@link TableText#LAST_CHAIN}. */
+    /**
+     * {@code table} must have the set {@link TableText#BRIDGES} and a masquerade rule in the chain {@link
+     * TableText#LAST_CHAIN}.
+     */
     TableCheck(HostProgram nft, String family, String table) {
         this.nft = nft;
         this.family = family;

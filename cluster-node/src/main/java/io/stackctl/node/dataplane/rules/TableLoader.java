@@ -9,9 +9,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /*
- * Open connections get their long timeouts from an object in the table. If that object is deleted, they fall back to
- * the host's defaults, and no rule can change that. So an existing table is flushed and refilled, which leaves the
- * object unchanged; different timeouts need a different object name.
+ * Open connections get their long connection tracking timeouts from a {@code ct timeout} object in the table. If that
+ * object is deleted, they fall back to the host's defaults, and no rule can change that. So an existing table is
+ * flushed and refilled, which leaves the object unchanged; different timeouts need a different object name.
  */
 /** Atomically writes a whole table to the kernel, replacing any contents under that name. */
 final class TableLoader {
@@ -19,7 +19,7 @@ final class TableLoader {
 
     private TableLoader() {}
 
-    /** For {@code firstTarget}, see {@link RoundRobinRule#text}. */
+    /** {@code firstTarget} picks the index at which each round-robin rule starts; see {@link RoundRobinRule#text}. */
     static void load(HostProgram nft, Ruleset ruleset, IntUnaryOperator firstTarget) throws IOException {
         try {
             var chains = chains(nft, ruleset);
@@ -28,7 +28,7 @@ final class TableLoader {
                 return;
             }
         } catch (IOException mismatch) {
-            // Another version declared a set or hook differently.
+            // Refilling fails if another version of the daemon declared a set or hook differently.
             LOG.debug("deleting and recreating the table {}: {}", ruleset.table(), mismatch.getMessage());
         }
         var _ = nft.run(ruleset.replaceScript(firstTarget), "-f", "-");

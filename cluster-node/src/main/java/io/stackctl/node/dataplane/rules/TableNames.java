@@ -8,7 +8,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Names and finds the tables on this host. Every current or former node on the host has its own table. */
+/**
+ * Names and finds stackctl's nftables tables on this host. Every current or former node on the host has its own table.
+ */
 final class TableNames {
     private static final String PREFIX = "stackctl-";
     private static final int MAX_ID_LENGTH = 12;
@@ -39,8 +41,8 @@ final class TableNames {
     }
 
     /**
-     * Removes the tables of nodes whose bridges are gone, so that rules from before the host lost its disk route no
-     * traffic.
+     * Removes the tables of nodes whose bridges are gone, so that the rules of a former node, such as one whose data
+     * was lost, no longer route traffic.
      */
     void removeAbandoned(String ownTable) throws IOException {
         for (var table : all()) {

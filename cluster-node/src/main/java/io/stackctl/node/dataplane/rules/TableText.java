@@ -11,22 +11,22 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /*
- * Hook order: zoned -300, connection tracking -200, guard -150, returned -120, asked -110, Docker's own NAT -100. A
- * client connection to a published port on this node gets our ConnectionMark. A connection forwarded by another node
- * gets the mark plus that node's number, which routes responses back to that node, so the task sees the client's
- * address. The same mark lets our traffic, and only ours, through Docker's FORWARD chain and INPUT. Connections from
- * this node itself are left to the daemon's sockets, so no rule here handles loopback addresses. Chains: "zoned"
- * assigns connection tracking zones, "asked" does DNAT, "refused" rejects input, "unheard" drops the resolver's ICMP
- * errors, "fitted" clamps the TCP MSS, "returned" and "back" restore the mark on responses, "sent" clears it, and
- * "answered" masquerades. Sets: "addresses" has the virtual IPs, "guests" the subnets of all engine networks, "joined"
- * the ranges of standalone containers, "selves" each local task paired with itself for hairpin NAT, and "held" the
- * ports that the daemon has bound. Maps: "bound" has the ports published on a single address, "passed" the transit
- * ports, and "waiting" the virtual IPs whose connections the proxy holds. "patient" is the policy with long connection
- * tracking timeouts.
+ * The prerouting chains run in this order of priority: "zoned" -300, connection tracking -200, "guard" -150, "returned"
+ * -120, "asked" -110, Docker's own NAT -100. A client connection to a published port on this node gets our
+ * ConnectionMark. A connection forwarded by another node gets the mark plus that node's number, which routes responses
+ * back to that node, so the task sees the client's address. The same mark lets our traffic, and only ours, through
+ * Docker's FORWARD chain and INPUT. Connections from this node itself are left to the daemon's sockets, so no rule here
+ * handles loopback addresses. Chains: "zoned" assigns connection tracking zones, "asked" does DNAT, "refused" rejects
+ * input, "unheard" drops the resolver's ICMP errors, "fitted" clamps the TCP MSS, "returned" and "back" restore the
+ * mark on responses, "sent" clears it, and "answered" masquerades. Sets: "addresses" has the virtual IPs, "guests" the
+ * subnets of all engine networks, "joined" the ranges of standalone containers, "selves" each local task paired with
+ * itself for hairpin NAT, and "held" the ports that the daemon has bound. Maps: "bound" has the ports published on a
+ * single address, "passed" the transit ports, and "waiting" the virtual IPs whose connections the proxy holds.
+ * "patient" is the policy with long connection tracking timeouts.
  */
 /** Renders the hooks and sets of a node's table in nftables syntax. */
 final class TableText {
-    /** The chain that is created last. */
+    /** The chain with the masquerade rules. It is created last. */
     static final String LAST_CHAIN = "answered";
 
     /** The set of the node's own bridges. */
@@ -173,14 +173,14 @@ final class TableText {
                                                 paths.port(),
                                                 ConnectionMark.text(Vxlan.FIRST),
                                                 ConnectionMark.text(Vxlan.TRANSIT))))
-                // Runs after the host's rules, which may restore connection marks; on packets to the task, the mark
-                // would route them back to the forwarding node.
+                // Runs after the host's rules, which may restore connection marks; clear the mark on packets to the
+                // task, or it would route them back to the forwarding node.
                 + chain(
                         "returned",
                         "filter hook prerouting priority -120",
                         List.of("iifname \"" + transit + "\" meta mark set 0", "ct direction reply " + restoreMark))
                 + chain("back", "route hook output priority -150", List.of("ct direction reply " + restoreMark))
-                // Otherwise the mark would route the encapsulated packet into the tunnel again.
+                // Clear the packet mark, or it would route the encapsulated packet into the tunnel again.
                 + chain(
                         "sent",
                         "filter hook postrouting priority 0",
@@ -200,8 +200,8 @@ final class TableText {
                 ? ""
                 : "ip daddr @gateways meta l4proto { tcp, udp } th dport 53 ct mark set %s dnat to :%d"
                         .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolverPort());
-        // For standalone containers, the engine resolves local names and forwards other queries on their behalf. Our
-        // resolver handles both.
+        // For standalone containers, the engine resolves local names and forwards other queries on their behalf.
+        // Redirect those queries to our resolver, which handles both cluster names and external names.
         var standaloneDns = rules.resolverPort() == 0
                 ? ""
                 : "ip saddr @joined meta l4proto { tcp, udp } th dport 53 ct mark set %s redirect to :%d"
@@ -233,7 +233,8 @@ final class TableText {
                 "iifname \"" + transit + "\" reject",
                 "ip daddr @addresses meta l4proto tcp reject with tcp reset",
                 "ip daddr @addresses meta l4proto udp reject",
-                // The socket holds the connection for the service, even on an internal network.
+                // Accept connections to a virtual IP that were redirected to the daemon's socket to wait for a serving
+                // task, even from an internal network.
                 "ct original ip daddr @addresses ct status dnat accept",
                 "iifname @internal meta l4proto tcp meta l4proto . th dport @held reject with tcp reset",
                 "iifname @internal meta l4proto . th dport @held reject");
@@ -250,8 +251,8 @@ final class TableText {
     }
 
     /**
-     * Drops ICMP port unreachable from the resolver's port. While the daemon restarts, a DNS client retries after a
-     * timeout but gives up if it is refused.
+     * Drops ICMP port unreachable from the resolver's port. This hides a daemon restart from DNS clients, which retry
+     * after a timeout but give up if they are refused.
      */
     private List<String> dropUnreachableRules() {
         return rules.resolverPort() == 0

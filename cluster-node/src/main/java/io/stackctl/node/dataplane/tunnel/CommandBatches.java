@@ -9,16 +9,19 @@ import java.util.stream.Stream;
 
 /** Runs {@code ip} or {@code bridge} commands in batches. */
 final class CommandBatches {
-    /** Captures the number of a failed command, counted from the start of the process. */
+    /** Captures the number of a failed command, counted over all commands that the process has received. */
     private static final Pattern FAILED = Pattern.compile("Command failed -:(\\d{1,9})");
 
-    /** A batch of this size completes quickly. */
+    /** Longer lists are split, so that each batch completes well within the timeout. */
     private static final int MAX_BATCH_SIZE = 1000;
 
     private final Coprocess process;
     private final InterfaceIndexes interfaces;
 
-    /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
+    /**
+     * {@code program} is the command line. {@code timeout} applies to one batch, and the process is stopped after
+     * {@code idleTimeout} without one.
+     */
     CommandBatches(List<String> program, Duration timeout, Duration idleTimeout, InterfaceIndexes interfaces) {
         this.interfaces = interfaces;
         this.process = new Coprocess(

@@ -15,8 +15,8 @@ public final class ConnectionMark {
     private ConnectionMark() {}
 
     /**
-     * Returns the mark for connections that a node forwards. The transit network has as many addresses as there are
-     * 16-bit node numbers.
+     * Returns the mark for connections that a node forwards. A node's number is the lower 16 bits of its transit
+     * address, which is unique because the transit network is never larger than a /16.
      */
     public static int of(Ipv4Address transit) {
         return OURS | number(transit);

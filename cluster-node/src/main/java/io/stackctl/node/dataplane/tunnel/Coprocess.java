@@ -88,7 +88,7 @@ final class Coprocess {
     private void start() throws IOException {
         stop();
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
-        // Some programs would write a history file there.
+        // Some programs would write a history file to the home directory.
         builder.environment().put("HOME", "/dev/null");
         var started = new Running(builder.start());
         running = Optional.of(started);

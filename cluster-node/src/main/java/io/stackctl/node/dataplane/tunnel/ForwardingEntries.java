@@ -30,8 +30,9 @@ final class ForwardingEntries {
     }
 
     /**
-     * {@code via} is the interface through which all traffic to the nodes is sent. Without it the kernel uses the normal
-     * route, regardless of the device's settings. {@code ipv6} is the subnet of the same containers' IPv6 addresses.
+     * {@code via} is the interface through which all traffic to the nodes is sent. Without it the kernel uses the
+     * normal route, regardless of the device's settings. {@code ipv6} is the network's IPv6 subnet, whose addresses get
+     * neighbor entries too.
      */
     ForwardingEntries(
             HostProgram ip,

@@ -34,7 +34,9 @@ public final class HostProgram {
         this.ruleset = new RulesetChanges(commandLine, TIMEOUT, IDLE_TIMEOUT);
     }
 
-    /** {@code commandLine} is the command line; its last element is the program itself. */
+    /**
+     * The last element of {@code commandLine} is the program itself; any earlier elements are a wrapper that starts it.
+     */
     public static HostProgram of(List<String> commandLine) {
         return new HostProgram(commandLine);
     }

@@ -22,15 +22,15 @@ final class InterfaceIndexes {
     private final Path interfaces;
     private final Map<String, String> cached = new HashMap<>();
 
-    /** {@code interfaces} is the directory in which the kernel lists them. */
+    /** {@code interfaces} is the directory in which the kernel lists the network interfaces. */
     InterfaceIndexes(Path interfaces) {
         this.interfaces = interfaces;
     }
 
     /**
-     * Whether a running process is sure to have the current index of every interface in the commands. It caches all
-     * interfaces when it starts, so for an interface that is named for the first time or is being created, it may have
-     * the index of an earlier interface with that name.
+     * Whether a running {@code ip} or {@code bridge} process is sure to have the current index of every interface in
+     * the commands. It caches all interfaces when it starts, so for an interface that is named for the first time or is
+     * being created, it may have the index of an earlier interface with that name.
      */
     boolean areCurrentFor(List<String> commands) {
         var names = new TreeSet<String>();

@@ -7,14 +7,17 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A snapshot of the kernel's neighbor and forwarding entries on all interfaces. Reading it always takes two short
- * processes.
+ * A snapshot of the kernel's neighbor and forwarding entries on all interfaces. Reading it takes two short-lived
+ * processes, however many interfaces there are.
  */
 final class KernelEntries {
-    /** {@code 10.0.0.3 dev vx-1 lladdr 02:42:0a:00:00:03 PERMANENT}. */
+    /** Matches a line such as {@code 10.0.0.3 dev vx-1 lladdr 02:42:0a:00:00:03 PERMANENT}. */
     private static final Pattern NEIGHBOR = Pattern.compile("(?m)^(\\S+) dev (\\S+) lladdr (\\S+) ");
 
-    /** {@code 02:42:0a:00:00:03 dev vx-1 dst 192.0.2.2 self permanent}, with {@code via} before {@code self}, and the same with {@code master br-1 static}. */
+    /**
+     * Matches a line such as {@code 02:42:0a:00:00:03 dev vx-1 dst 192.0.2.2 self permanent}, which may have {@code via
+     * INTERFACE} before {@code self}, or {@code 02:42:0a:00:00:03 dev vx-1 master br-1 static}.
+     */
     private static final Pattern FORWARD = Pattern.compile("(?m)^(\\S+) dev (\\S+) (dst \\S+(?: via \\S+)?|master) ");
 
     private final Set<String> keys = new HashSet<>();

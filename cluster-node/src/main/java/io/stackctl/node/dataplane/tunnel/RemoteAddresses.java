@@ -31,8 +31,8 @@ record RemoteAddresses(Table<Ipv4Address, String> all, Optional<String> localNod
     }
 
     /**
-     * Returns the addresses on other nodes. {@code localAddresses} lists the local addresses, which are excluded while this node's
-     * own address is unknown.
+     * Returns the addresses on other nodes. While this node's own address is unknown, local entries cannot be
+     * recognized by their node, so {@code localAddresses} are removed explicitly.
      */
     Table<Ipv4Address, String> excluding(Collection<Ipv4Address> localAddresses) {
         var result = remote;

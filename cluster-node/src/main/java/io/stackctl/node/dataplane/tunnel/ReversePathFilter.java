@@ -15,7 +15,8 @@ final class ReversePathFilter {
 
     /**
      * Allows packets that arrive on another interface. The kernel combines this setting with the host-wide one, which
-     * an operator can change at any time.
+     * an operator can change at any time, so the value is chosen on each call: off if the host's is off, and loose
+     * otherwise.
      */
     static void loosen(String device) throws IOException {
         var host = Files.readString(IPV4_CONF.resolve("all/rp_filter")).strip();

@@ -11,17 +11,23 @@ import java.util.stream.Stream;
  */
 /** Applies small nftables changes atomically through a long-running {@code nft} process. */
 final class RulesetChanges {
-    /** Interactive mode reads its input one character at a time. */
+    /** Interactive mode reads its input one character at a time, so a longer script is faster in a separate process. */
     private static final int MAX_SCRIPT_LENGTH = 8 << 10;
 
-    /** Lines in an error: the message, the input line, and a position marker. */
+    /**
+     * The number of lines in the error that ends each batch (see {@link Coprocess}): the message, the input line, and a
+     * position marker.
+     */
     private static final int ERROR_LINES = 3;
 
     private final Coprocess process;
     private boolean usable = true;
     private boolean probed;
 
-    /** {@code program} is the command line. For the durations, see {@link Coprocess}. */
+    /**
+     * {@code program} is the command line. {@code timeout} applies to one change, and the process is stopped after
+     * {@code idleTimeout} without one.
+     */
     RulesetChanges(List<String> program, Duration timeout, Duration idleTimeout) {
         this.process =
                 new Coprocess(Stream.concat(program.stream(), Stream.of("-i")).toList(), timeout, idleTimeout);

@@ -23,7 +23,10 @@ final class TransitDevice {
     private final HostProgram fdb;
     private Optional<AppliedConfiguration> applied = Optional.empty();
 
-    /** Fully applied to the kernel while {@link #applied} is present. Most updates leave it unchanged. */
+    /**
+     * The transit settings that were last applied in full; valid only while {@link #applied} is present. Most updates
+     * do not change them and can be skipped.
+     */
     private Optional<Transit> lastApplied = Optional.empty();
 
     private boolean stale;
@@ -41,7 +44,10 @@ final class TransitDevice {
         this.fdb = fdb;
     }
 
-    /** Nodes on the same host, as in tests, share its interfaces and need no forwarding. */
+    /**
+     * Whether the nodes are on more than one host. Nodes on the same host, as in tests, share its interfaces and need
+     * no forwarding.
+     */
     static boolean hasRemoteHosts(Transit transit) {
         return transit.nodes().values().stream().distinct().count() > 1;
     }
@@ -90,7 +96,10 @@ final class TransitDevice {
                         .allMatch(address -> address.getNetworkPrefixLength() == transit.prefix());
     }
 
-    /** {@code underlayMtu}: called only when the interface is set up, because it lists all interfaces of the host. */
+    /**
+     * Creates or updates the device and its routes. {@code underlayMtu} is called only when the device is set up,
+     * because it lists all interfaces of the host.
+     */
     void apply(Transit transit, String owner, IntSupplier underlayMtu) throws IOException {
         if (applied.isPresent() && lastApplied.equals(Optional.of(transit)) && belongsTo(owner)) {
             return;
@@ -115,7 +124,7 @@ final class TransitDevice {
             applied = Optional.empty();
         }
         if (applied.isEmpty()) {
-            // Also on an existing device: an earlier daemon may have set another MTU.
+            // Set the MTU even on an existing device: an earlier daemon may have set another MTU.
             int mtu = Math.max(Vxlan.LEAST_MTU, underlayMtu.getAsInt() - Vxlan.OVERHEAD);
             ip.runBatch(List.of(
                     "link set " + NAME + " mtu " + mtu + " up",
@@ -134,7 +143,8 @@ final class TransitDevice {
         }
         stale = true;
         applied.get().entries().set(others);
-        // A kernel without routing rules rejects them from the start, and its networks still work.
+        // A failure counts as stale only if routes were applied before. A kernel without policy routing never accepts
+        // them, and the node's networks still work.
         stale = applied.get().routes().hasApplied();
         applied.get().routes().set(others.keys().toList());
         stale = false;

@@ -54,7 +54,7 @@ final class TunnelDevice {
         return PREFIX + Bridge.hash(network);
     }
 
-    /** The ports and the local address, which cannot be changed on an existing device. */
+    /** Returns the UDP ports and the local address, which cannot be changed on an existing device. */
     static List<String> settings(Optional<NodePicture> state) {
         return state.flatMap(NodePicture::transit)
                 .map(transit -> List.of(

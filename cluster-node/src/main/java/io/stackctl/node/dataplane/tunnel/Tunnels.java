@@ -66,8 +66,8 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /**
-     * {@code clusterHosts}: the node's advertised address, then the managers' addresses. They identify the interface
-     * whose MTU is used.
+     * {@code clusterHosts} supplies the node's advertised address, then the managers' addresses. They identify the
+     * interface whose MTU is used.
      */
     public Tunnels(NodeId node, String address, Supplier<List<String>> clusterHosts) {
         this.clusterHosts = clusterHosts;
@@ -77,7 +77,7 @@ public final class Tunnels implements NetworkJoiner {
         findPrograms();
     }
 
-    /** The iproute2 package can be installed without restarting the daemon. */
+    /** Looks again for programs that are missing, so that iproute2 can be installed without restarting the daemon. */
     private void findPrograms() {
         ip = ip.or(() -> HostProgram.find("ip"));
         fdb = fdb.or(() -> HostProgram.find("bridge"));
@@ -102,7 +102,7 @@ public final class Tunnels implements NetworkJoiner {
     @Override
     public synchronized void join(NetworkAssignment network) throws IOException {
         if (isEncrypted(network) && awaitsAddressConfirmation()) {
-            // The network's tasks still start as assigned.
+            // Skip the tunnel without failing, so that the network's tasks still start.
             return;
         }
         ensureTunnel(network);
@@ -149,9 +149,9 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /**
-     * Whether no interface has the address that this node had before the daemon started. That is normal behind NAT. But
-     * until a manager confirms that the address is still this node's, it may belong to another host, which would become
-     * unreachable if this node claimed it.
+     * Whether this node's saved address is on no local interface and no manager has confirmed it yet. Behind NAT, the
+     * address is normally on no interface, and the node assigns it to its WireGuard device. But an unconfirmed address
+     * may now belong to another host, which that would make unreachable.
      */
     private boolean awaitsAddressConfirmation() throws IOException {
         var savedAddress = transitNetwork()
@@ -304,8 +304,8 @@ public final class Tunnels implements NetworkJoiner {
     }
 
     /**
-     * Whether a tunnel still forwards packets according to an older state. A tunnel that could not be created cannot
-     * misroute traffic.
+     * Whether a tunnel still forwards packets according to an older state. A tunnel that could not be created does not
+     * count, because it cannot misroute traffic.
      */
     public synchronized boolean isStale() {
         return stale;

@@ -22,7 +22,7 @@ public final class Underlay {
     private static final int MASK = 7;
     private static final int DEFAULT_MTU = 1500;
 
-    /** Any port serves to look up a route. */
+    /** An arbitrary port for connecting a socket, which is done only to look up a route. */
     private static final int DISCARD_PORT = 9;
 
     private Underlay() {}

@@ -46,16 +46,22 @@ final class WireguardDevice {
     /** Peers changed per call, to stay within the command line limit. */
     private static final int MAX_PEERS_PER_CALL = 200;
 
-    /** In seconds. Keeps firewalls and NAT open for responses, and shows whether the network path works. */
+    /**
+     * The keepalive interval in seconds. It keeps firewalls and NAT open for responses, and shows whether the network
+     * path works.
+     */
     private static final String KEEP_ALIVE = "25";
 
-    /** WireGuard rekeys with each peer after two minutes and discards the old keys after three. */
+    /**
+     * A peer with an older handshake counts as unresponsive. WireGuard rekeys with each peer after two minutes and
+     * discards the old keys after three.
+     */
     private static final Duration MAX_HANDSHAKE_AGE = Duration.ofMinutes(3);
 
-    /** {@code KEY TIME}, in seconds since 1970. */
+    /** Matches a line of {@code wg show latest-handshakes}: a public key and a time in seconds since 1970. */
     private static final Pattern HANDSHAKE = Pattern.compile("(?m)^(\\S+)\\s+(\\d+)$");
 
-    /** {@code INDEX: NAME inet ADDRESS/PREFIX ...} */
+    /** Captures the address in a line of {@code ip -o address show}: {@code INDEX: NAME inet ADDRESS/PREFIX ...} */
     private static final Pattern ADDRESS = Pattern.compile("\\sinet (\\S+)");
 
     /** The kernel's error when another program has the port. */
@@ -128,7 +134,8 @@ final class WireguardDevice {
      * @param mtu the size of a tunnel's largest packet; packets too large for the network path are fragmented
      */
     void ensure(HostProgram ip, String address, int listenPort, int mtu) throws IOException {
-        // A starting daemon applies its saved state before it describes itself, so the key may not be loaded yet.
+        // A starting daemon applies its saved state before it reports its public key to the managers, so the key may
+        // not be loaded yet.
         var _ = publicKey(ip);
         var program = wg.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
         var keyPair = key.orElseThrow(() -> new IOException("WireGuard is not available on this node"));
@@ -182,7 +189,7 @@ final class WireguardDevice {
         return isOurs() && addresses(ip, NAME).contains(address + "/32");
     }
 
-    /** While the device is down the kernel accepts any port; it binds the port only now. */
+    /** Brings the device up. The kernel binds the port only at this point, so this is where a port conflict appears. */
     private static void start(HostProgram ip, int listenPort, int mtu) throws IOException {
         try {
             ip.runBatch(List.of("link set " + NAME + " mtu " + mtu + " up"));
@@ -289,7 +296,10 @@ final class WireguardDevice {
         peers = Optional.empty();
     }
 
-    /** Returns an MTU that fits a tunnel of the given size, and is at least as large as the network path allows. */
+    /**
+     * Returns the device's MTU: what the underlay MTU leaves after WireGuard's overhead, or more if that is needed to
+     * carry a VXLAN tunnel with MTU {@code tunnel}.
+     */
     static int mtu(int underlay, int tunnel) {
         return Math.max(underlay - Vxlan.WIREGUARD_OVERHEAD, tunnel + Vxlan.OVERHEAD);
     }

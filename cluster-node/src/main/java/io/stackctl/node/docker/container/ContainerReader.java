@@ -89,7 +89,10 @@ public final class ContainerReader {
         };
     }
 
-    /** Pausing a container marks it unhealthy until the next successful check, although the check has not failed often enough. */
+    /**
+     * Pausing a container marks it unhealthy until the next successful check, although the check has not failed often
+     * enough. That case is reported as {@code SUSPENDED}.
+     */
     private static Health health(JsonNode health, int retries) {
         int needed = retries > 0 ? retries : DEFAULT_RETRIES;
         return switch (health.path("Status").asString("")) {
@@ -101,7 +104,10 @@ public final class ContainerReader {
         };
     }
 
-    /** {@code {"80/tcp": [{"HostPort": "8080"}, ...]}}; the same port once for IPv4 and once for IPv6. */
+    /**
+     * Parses {@code {"80/tcp": [{"HostPort": "8080"}, ...]}}. Removes duplicates, because the engine lists a port once
+     * for IPv4 and once for IPv6.
+     */
     private static List<Status.HostPort> hostPorts(JsonNode ports) {
         var found = new LinkedHashSet<Status.HostPort>();
         for (var port : ports.properties()) {

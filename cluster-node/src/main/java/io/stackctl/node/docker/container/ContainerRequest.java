@@ -51,8 +51,9 @@ public final class ContainerRequest {
     }
 
     /**
-     * Returns the endpoints to include in the create request. Older engines accept only one. Newer engines before API
-     * 1.54 give endpoints connected later their own MAC addresses, which other nodes do not know.
+     * Returns the endpoints to include in the create request. Older engines accept only one. Newer engines get all of
+     * them, because before API 1.54 they give an endpoint that is connected later an arbitrary MAC address, which other
+     * nodes do not know.
      */
     public static List<Endpoint> initialEndpoints(Networking.ClusterNetworks networks, EngineTraits engine) {
         return engine.api().compareTo(ApiVersion.ALL_NETWORKS) >= 0
@@ -209,8 +210,8 @@ public final class ContainerRequest {
      */
     private static void embeddedResolver(ObjectNode host, Ipv4Address server) {
         putStrings(host, "Dns", List.of(server.toString()));
-        // Any option replaces those of the host. With the host's ndots, the engine would not forward single-label
-        // names.
+        // Set a harmless option, because any option keeps the host's options from being inherited. With the host's
+        // ndots, the engine would not forward single-label names.
         putStrings(host, "DnsOptions", List.of("attempts:5"));
     }
 

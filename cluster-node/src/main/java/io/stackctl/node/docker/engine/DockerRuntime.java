@@ -72,10 +72,13 @@ public final class DockerRuntime implements ContainerRuntime {
 
     private final EngineHttp http;
 
-    /** A log stream holds its connection for as long as the client follows it. */
+    /**
+     * A separate pool for clients' calls, because a log stream holds its connection for as long as the client follows
+     * it.
+     */
     private final EngineHttp clientHttp;
 
-    /** A stop holds its connection for the whole grace period. */
+    /** A separate pool, because a container stop holds its connection for the whole grace period. */
     private final EngineHttp stopHttp;
 
     private final SharedVolumes sharedVolumes;
@@ -214,7 +217,8 @@ public final class DockerRuntime implements ContainerRuntime {
     @Override
     public void ensureNetwork(NetworkAssignment network) throws RuntimeFailure {
         networks.ensure(network);
-        // DNS is served on this network next, and even the first query must go to the right upstream servers.
+        // Read the engine's DNS settings now: DNS is served on this network next, and even the first query must go to
+        // the right upstream servers.
         resolver.refresh(http.info());
     }
 
@@ -394,7 +398,8 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     /**
-     * Starts slightly in the past, because the engine responds before it subscribes and would lose events in between.
+     * Requests events from slightly in the past, because the engine responds before it subscribes and would lose events
+     * in between.
      */
     @Override
     public EventStream events() throws RuntimeFailure {

@@ -16,7 +16,11 @@ import java.util.concurrent.TimeUnit;
 
 /** Pauses containers, with a guard process that resumes them if the daemon does not. Used by one thread. */
 final class GuardedPause implements ContainerRuntime.Pause {
-    /** The daemon's death closes the pipe. The delay lets the engine finish a pause that was just requested. */
+    /**
+     * Starts the guard's JVM unless the daemon writes "resumed" to standard input before the time limit. If the daemon
+     * dies, that pipe closes and the guard starts early. The one-second delay lets the engine finish a pause that was
+     * just requested.
+     */
     private static final String GUARD_SCRIPT =
             "trap '' HUP INT TERM; [ \"$(timeout -s KILL \"$0\" cat)\" = resumed ] || { sleep 1; exec \"$@\"; }";
 
@@ -36,7 +40,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
         this.guard = guard;
     }
 
-    /** {@code paused} contains the containers while they are paused. */
+    /** Pauses the containers. They are added to the set {@code paused} until they resume. */
     static GuardedPause begin(EngineHttp http, Set<String> paused, List<String> containers, Duration limit)
             throws RuntimeFailure {
         var pause = new GuardedPause(http, paused, startGuard(http.address(), containers, limit));
@@ -48,7 +52,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
             }
             return pause;
         } catch (RuntimeFailure failure) {
-            // Without a response, the pause may still take effect.
+            // Without a response, the pause may still take effect later, so let the guard resume the containers.
             pause.needsGuard = failure.unreachable() || Thread.currentThread().isInterrupted();
             if (failure.kind() == RuntimeFailure.Kind.CONFLICT) {
                 paused.remove(pause.requested.removeLast());
@@ -61,7 +65,7 @@ final class GuardedPause implements ContainerRuntime.Pause {
     private static Process startGuard(URI engine, List<String> containers, Duration limit) throws RuntimeFailure {
         try {
             // An installed daemon's class path refers to its jar through a file descriptor, which the guard does not
-            // inherit.
+            // inherit, so resolve each entry to its real path.
             var classPath = new ArrayList<String>();
             for (var entry : System.getProperty("java.class.path").split(":", -1)) {
                 classPath.add(new File(entry).getCanonicalPath());
@@ -126,7 +130,10 @@ final class GuardedPause implements ContainerRuntime.Pause {
         }
     }
 
-    /** The guard. Its arguments are the engine's address and the containers. */
+    /**
+     * The entry point of the guard process, which resumes the containers. Its arguments are the engine's address and
+     * the containers.
+     */
     public static void main(String[] arguments) throws InterruptedException {
         var containers = new ArrayList<>(List.of(arguments));
         try (var http = new EngineHttp(URI.create(containers.removeFirst()))) {

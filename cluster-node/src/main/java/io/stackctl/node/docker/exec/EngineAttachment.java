@@ -40,7 +40,10 @@ record EngineAttachment(EngineHttp http, String container) implements EngineProc
                 state.path("Running").asBoolean(false), state.path("ExitCode").asInt(0), Optional.empty());
     }
 
-    /** If the input is closed, the engine also closes the output, even while the process is still writing. */
+    /**
+     * False, because if the input is closed, the engine also closes the output, even while the process is still
+     * writing.
+     */
     @Override
     public boolean supportsHalfClose() {
         return false;

@@ -29,7 +29,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
 
 /*
- * docker-java's typed commands are not used, only its transport. Their enums drop unknown values (log drivers,
+ * docker-java's typed commands are not used, only its transport. The commands' enums drop unknown values (log drivers,
  * capabilities of newer kernels), their models lack fields (bind options, volume subpaths), and they report only part
  * of an error.
  */

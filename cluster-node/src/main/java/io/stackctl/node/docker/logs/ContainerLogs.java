@@ -72,7 +72,10 @@ public final class ContainerLogs {
         }
     }
 
-    /** Ignores a read error, which the reader gets again after the readable lines. */
+    /**
+     * Ignores a read error, because the caller hits the same error when it reads the reopened log, after the readable
+     * lines.
+     */
     private static boolean skipLine(EngineLogs logs) {
         try {
             return logs.next().isPresent();

@@ -76,7 +76,8 @@ final class EngineLogChunkReader {
             return Optional.empty();
         }
         var chunk = EngineLogChunk.parse(bytes.toByteArray(), false);
-        // Some log drivers have larger buffers, so the text continues without another timestamp.
+        // Text without a timestamp is an error from the engine, unless it continues a line: some log drivers have
+        // larger buffers, so a long line continues without another timestamp.
         if (chunk.nanos().isEmpty() && !inLine) {
             throw engineError(bytes.toByteArray());
         }

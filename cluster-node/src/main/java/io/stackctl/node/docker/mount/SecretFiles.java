@@ -80,7 +80,7 @@ public final class SecretFiles {
         record Missing(AssignedFile file) implements PlacementResult {}
     }
 
-    /** For a task without large project files. */
+    /** Creates the missing files of a task that has no uploads large enough to be stored as image layers. */
     public PlacementResult place(String task, List<AssignedFile> files, Optional<String> resolvConf, Source contents)
             throws RuntimeFailure {
         return place(task, files, resolvConf, contents, StoredArchive.Layers.NONE);
@@ -154,8 +154,9 @@ public final class SecretFiles {
     }
 
     /**
-     * Returns the writable copies of the matching uploads in one slot that were followed by a {@code successor} task or
-     * are the newest copy, oldest first. A copy that another copy replaced is omitted, because the slot has since run
+     * Finds the writable copies of uploads whose data should be imported into a volume. Among the tasks of one slot,
+     * returns the last {@code matching} copy before each {@code successor} (a task that mounts the volume instead), and
+     * the newest copy, oldest first. A copy that another copy replaced is omitted, because the slot has since run
      * without the data written to it.
      */
     public List<WritableCopy> replacedCopies(
