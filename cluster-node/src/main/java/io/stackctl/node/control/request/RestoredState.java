@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  * other managers are removed. Stacks, workers, keys and tokens are unchanged.
  *
  * @param self the manager that this node becomes
- * @param dropped the other managers in the backup
+ * @param dropped the other managers in the backup; after {@link #onNewHost}, also the restored manager's old node and
+ *     the removed workers
  */
 public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
     public RestoredState {
