@@ -39,7 +39,8 @@ public final class Source {
     /**
      * Creates a source.
      *
-     * @param ordinal the order of this source in the run; the primary sort key for diagnostics
+     * @param ordinal the position of this source among the files that are loaded together; the primary sort key for
+     *     diagnostics
      * @param name the name that the user specified, such as {@code docker-compose.yml}
      */
     public static Source of(int ordinal, String name, String text) {

@@ -10,8 +10,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Plain dates and times. go-yaml reads them as instants and the compose loader prints them again, so
- * {@code 2020-01-01} in an environment becomes {@code 2020-01-01 00:00:00 +0000 UTC}.
+ * Resolves unquoted scalars that are dates or times. go-yaml reads them as instants and the compose loader prints them
+ * again, so {@code 2020-01-01} in an environment becomes {@code 2020-01-01 00:00:00 +0000 UTC}.
  */
 final class Timestamps {
     private static final Pattern DATE = Pattern.compile("(\\d{4})-(\\d{1,2})-(\\d{1,2})");

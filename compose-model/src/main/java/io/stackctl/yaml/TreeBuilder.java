@@ -57,7 +57,7 @@ final class TreeBuilder {
         return root;
     }
 
-    /** Returns the merge tags by the position of their values. */
+    /** Returns the {@code !reset} and {@code !override} tags, keyed by the position of the tagged value. */
     Map<Span, MergeTag> tags() {
         return tags;
     }

@@ -22,8 +22,8 @@ public sealed interface Yaml {
     /**
      * A single value.
      *
-     * @param template the text before interpolation, if the value contained variables; for the source of a project's bind, the
-     *     path before it was made absolute
+     * @param template the text before interpolation, if the value contained variables; for the source path of a bind
+     *     mount in a project, the path before it was made absolute
      */
     record Scalar(ScalarValue value, Span span, Optional<String> template) implements Yaml {
         public static Scalar text(String text, Span span) {

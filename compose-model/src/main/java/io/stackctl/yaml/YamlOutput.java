@@ -12,9 +12,10 @@ public final class YamlOutput {
     private YamlOutput() {}
 
     /**
-     * Only double-quoted scalars can hold escapes. A document that needs one is written a second time, with all text quoted.
+     * Serializes a document and escapes its control characters. YAML allows escapes only in double-quoted scalars, so a
+     * document that needs an escape is serialized a second time, with all strings quoted.
      *
-     * @param style the preferred style; it is modified
+     * @param style the preferred style; this method may modify the builder
      */
     public static String write(YAMLFactoryBuilder style, Function<YAMLFactory, String> writer) {
         String text = writer.apply(style.build());

@@ -42,7 +42,7 @@ public final class YamlReader {
      * A parsed document.
      *
      * @param root the tree; empty if the text cannot be parsed or contains no document
-     * @param tags the merge tags by the position of their values
+     * @param tags the {@code !reset} and {@code !override} tags, keyed by the position of the tagged value
      * @param problems all problems found; if there are any, the tree is a best-effort result
      */
     public record Document(Source source, Optional<Yaml> root, Map<Span, MergeTag> tags, List<YamlProblem> problems) {
@@ -55,7 +55,7 @@ public final class YamlReader {
     /**
      * Reads the first document and collects its problems.
      *
-     * @param ordinal the order of this source in the run
+     * @param ordinal the position of this source among the files that are loaded together
      * @param name the name that the user specified
      * @param bytes UTF-8, or UTF-16 with a byte order mark
      */

@@ -18,10 +18,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A source and the repository that it is saved to.
+ * A backup source together with the repository that it is backed up to.
  *
- * @param repository empty if a policy names none and the cluster has no writable one
- * @param policies all of them apply; empty if the source is saved there only on request
+ * @param repository the repository's name; empty if the policy names no repository and the cluster has no writable
+ *     repository
+ * @param policies the backup policies, which all apply; empty if the source is backed up to this repository only on
+ *     request
  */
 public record BackupJob(BackupSource source, String repository, List<BackupPolicy> policies) {
     private static final BackupPolicy CLUSTER_POLICY = BackupPolicy.parse(
@@ -80,7 +82,7 @@ public record BackupJob(BackupSource source, String repository, List<BackupPolic
         return BackupStatus.key(repository, source.subjects().getFirst());
     }
 
-    /** Why the repository cannot be written to. */
+    /** Returns an error message if the repository is missing or read-only. */
     public Optional<String> repositoryProblem(ClusterState state) {
         return state.backupRepositories()
                         .get(repository)

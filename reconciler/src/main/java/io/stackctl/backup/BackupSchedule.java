@@ -18,14 +18,17 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Keeps the statuses in line with the jobs, and decides which jobs are due. Times are those of the wall clock. */
+/**
+ * Keeps the stored backup statuses in sync with the backup jobs, and decides which jobs are due. All times are
+ * wall-clock times.
+ */
 public final class BackupSchedule {
     private static final Duration FIRST_RETRY_DELAY = Duration.ofMinutes(1);
 
     /** Each attempt may pause a service, so the retry delay doubles until it reaches 64 minutes. */
     private static final int MAX_DOUBLINGS = 6;
 
-    /** The shortest interval at which deploys cause backups of the cluster state. */
+    /** A deploy triggers a backup of the cluster state, but no sooner than this after the previous backup. */
     private static final Duration MIN_DEPLOY_BACKUP_INTERVAL = Duration.ofMinutes(5);
 
     private static final int MAX_ERROR_LENGTH = 500;
@@ -145,7 +148,10 @@ public final class BackupSchedule {
                 .toList();
     }
 
-    /** The part of an error that may be stored and logged. Further lines hold a command's output, which may be secret. */
+    /**
+     * Returns the first line of an error, which is safe to store and log. Further lines hold a command's output, which
+     * may be secret.
+     */
     public static String errorSummary(String error) {
         return TerminalText.singleLine(error.lines().findFirst().orElse(""))
                 .codePoints()

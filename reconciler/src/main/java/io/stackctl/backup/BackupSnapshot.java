@@ -13,23 +13,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A restic snapshot that stackctl took. Its {@code KEY=VALUE} tags describe it completely, so a repository is enough
- * for a restore. The tags are a stored format.
+ * A restic snapshot that stackctl took. Its {@code KEY=VALUE} tags describe it completely, so a restore needs only the
+ * repository. The tags persist in repositories, so their format must stay compatible.
  *
  * @param time the point in time that the snapshot captures
  * @param subjects a dump, the cluster state, or volumes that were saved at the same instant
  */
 public record BackupSnapshot(String repository, String id, Instant time, List<Subject> subjects, List<String> tags) {
-    /** The tag that every snapshot has, with the version of the tags. */
+    /** The tag that every snapshot has, with the version of the tag format. */
     public static final String MARKER = "stackctl=1";
 
-    /** The keys of the tags that the writer adds: an ISO 8601 instant, bytes, and milliseconds. */
+    /**
+     * The keys of the tags that are added when the snapshot is taken. {@code TIME} is an ISO 8601 instant, {@code SIZE}
+     * is in bytes, and {@code PAUSE} is in milliseconds.
+     */
     public static final String TIME = "time";
 
     public static final String SIZE = "size";
     public static final String PAUSE = "pause";
 
-    /** The tag of files that were saved while they changed. */
+    /** Marks a snapshot whose files were read while tasks could still write to them. */
     public static final String LIVE = "consistency=live";
 
     public static final Comparator<BackupSnapshot> OLDEST_FIRST =
@@ -45,7 +48,10 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         tags = List.copyOf(tags);
     }
 
-    /** Returns empty for a snapshot of another program or version. Any writer can set tags, so they are validated. */
+    /**
+     * Returns empty for a snapshot of another program or version. Any client with write access to the repository can
+     * set tags, so they are validated.
+     */
     public static Optional<BackupSnapshot> read(String repository, String id, List<String> tags) {
         var subjects =
                 values(tags, "subject").flatMap(key -> subject(key).stream()).toList();
@@ -73,7 +79,10 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
                         .filter(cluster -> cluster.key().equals(key));
     }
 
-    /** Restic splits tags at commas and trims them. */
+    /**
+     * Formats a tag. Restic splits tags at commas and trims them, so commas, whitespace and control characters in the
+     * value are replaced with {@code ?}.
+     */
     public static String tag(String key, Object value) {
         return key + "=" + value.toString().replaceAll("[,\\s\\p{Cntrl}]", "?");
     }
@@ -104,7 +113,10 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return value("node-id");
     }
 
-    /** The stacks of its services. The empty name stands for a standalone service, and for the cluster. */
+    /**
+     * Returns the stacks of the snapshot's services. The name is empty for a standalone service and for the cluster
+     * state.
+     */
     public List<String> stacks() {
         return values(tags, "stack").toList();
     }
@@ -118,7 +130,7 @@ public record BackupSnapshot(String repository, String id, Instant time, List<Su
         return state.settings().id().map(Object::toString).orElse("").equals(clusterId());
     }
 
-    /** Whether the name is that of one of its stacks, services or volumes. */
+    /** Whether {@code target} names one of the snapshot's stacks, services or volumes. */
     public boolean matches(String target) {
         return stacks().contains(target)
                 || services().contains(target)

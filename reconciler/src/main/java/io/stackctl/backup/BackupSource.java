@@ -18,8 +18,8 @@ import java.util.Optional;
  * @param node empty for work that the leader does, and for a dump without a running task
  * @param services sorted by name
  * @param policies the backup policies that the services declare
- * @param container in which a dump's command runs; otherwise empty
- * @param obstacle why it cannot be backed up now
+ * @param container the container in which a dump's command runs; empty for other sources
+ * @param obstacle why the source cannot be backed up now
  */
 public record BackupSource(
         List<Subject> subjects,
@@ -36,7 +36,10 @@ public record BackupSource(
         return subjects.stream().map(Subject::name).toList();
     }
 
-    /** Never empty: the empty name stands for a standalone service, and for the cluster. */
+    /**
+     * Returns the stacks of the services, with at least one element. The name is empty for a standalone service and for
+     * the cluster state.
+     */
     public List<String> stacks() {
         return services.isEmpty()
                 ? List.of("")
@@ -47,14 +50,17 @@ public record BackupSource(
         return service.labels().getOrDefault(Namespace.LABEL, "");
     }
 
-    /** Whether the name is that of one of its stacks, services or volumes. */
+    /** Whether {@code target} names one of the source's stacks, services or volumes. */
     public boolean matches(String target) {
         return stacks().contains(target)
                 || names().contains(target)
                 || services.stream().anyMatch(service -> service.name().equals(target));
     }
 
-    /** The tags of its snapshot, except those that the writer adds. */
+    /**
+     * Returns the tags for the source's snapshot, except those that are known only when it is taken, such as time and
+     * size.
+     */
     public List<String> tags(ClusterState state, String backup, boolean manual) {
         var tags = new ArrayList<>(List.of(BackupSnapshot.MARKER, BackupSnapshot.tag("backup", backup)));
         state.settings().id().ifPresent(id -> tags.add(BackupSnapshot.tag("cluster", id)));

@@ -30,7 +30,9 @@ import java.util.stream.Stream;
 
 /** Finds the volumes and dumps of a cluster that can be backed up. */
 public final class BackupSources {
-    /** Stands in for an invalid label, so that the error is reported within a minute. */
+    /**
+     * Replaces the policy of an invalid backup label. It is due every minute, so the error is reported within a minute.
+     */
     private static final BackupPolicy INVALID_LABEL_POLICY = BackupPolicy.parse("schedule=* * * * *");
 
     private record Mount(Service service, ServiceSpec spec, boolean writes, boolean owns, Optional<String> label) {}
@@ -88,14 +90,15 @@ public final class BackupSources {
         return mounts.containsKey(name) && !labels(name).distinct().toList().equals(List.of(BackupPolicy.OFF));
     }
 
-    /** All copies that hold the data of services, including excluded ones. */
+    /** Returns all volume copies that hold service data, including those that are excluded from backups. */
     List<VolumeCopy> copies() {
         var copies = new TreeSet<VolumeCopy>();
         mounts.forEach((name, users) -> {
             var volume = VolumeCopy.volume(state, name);
             boolean global =
                     users.stream().allMatch(mount -> mount.spec().mode().onEachNode());
-            // No task of a global service waits for a removed node, so nothing would ever release that copy.
+            // Skip a global service's copy on a removed node: no task waits for that node, so nothing would ever
+            // release the copy.
             volume.nodes().stream()
                     .filter(node -> !global || state.nodes().contains(node))
                     .forEach(node -> copies.add(new VolumeCopy(name, node)));
@@ -152,7 +155,10 @@ public final class BackupSources {
         return mounts.getOrDefault(name, List.of()).stream();
     }
 
-    /** A stack that mounts another stack's volume must not end its backups or shorten their retention. */
+    /**
+     * Returns the volume's backup labels. If the owning stack mounts the volume, only its labels count, so that another
+     * stack cannot disable the backups or shorten their retention.
+     */
     private Stream<String> labels(String name) {
         boolean owned = mounts(name).anyMatch(Mount::owns);
         return mounts(name).filter(mount -> mount.owns() || !owned).flatMap(mount -> mount.label().stream());
@@ -191,7 +197,8 @@ public final class BackupSources {
     private BackupSource dump(Service service, ServiceSpec spec, String label) {
         var obstacles = new ArrayList<String>();
         var policy = policy(label, true, obstacles);
-        // A task of an older spec may have access that the author of the command does not have.
+        // A task with an older spec may have more privileges than the client that submitted the dump command. Use such
+        // a task only if that client is allowed to deploy its spec.
         var task = state.tasks()
                 .of(service.id())
                 .values()

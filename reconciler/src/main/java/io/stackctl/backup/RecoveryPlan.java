@@ -18,13 +18,15 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * What a saved cluster state needs before it is started without some of its nodes: a restore for each of their volumes,
- * so that no task starts with an empty volume.
+ * The changes to apply to a saved cluster state before starting it without some of its nodes. Each volume of a lost
+ * node gets a restore, so that no task starts with an empty volume.
  *
  * @param warnings describe the data that has no backup, or whose backup may be inconsistent
  */
 public record RecoveryPlan(List<Change> changes, List<String> warnings) {
-    /** {@code lost}: must also be true for nodes that the state no longer has. */
+    /**
+     * Creates the plan. The predicate {@code lost} must also be true for nodes that are no longer in the saved state.
+     */
     public static RecoveryPlan of(
             ClusterState saved, Predicate<NodeId> lost, List<BackupSnapshot> snapshots, int minimumNodes) {
         var restores = new TreeMap<VolumeCopy, Restore>();
@@ -55,7 +57,8 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 }
             }
         }
-        // An unfinished restore keeps its snapshot, unless a backup shows that it has finished since.
+        // An unfinished restore keeps its snapshot, unless a backup that is newer than the saved state shows that the
+        // restore has finished.
         PlannedRestore.all(saved).stream()
                 .filter(planned -> lost.test(planned.restore().from()))
                 .forEach(planned -> restores.merge(

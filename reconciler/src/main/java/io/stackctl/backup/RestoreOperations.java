@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 public final class RestoreOperations {
     private RestoreOperations() {}
 
-    /** {@code planned}: the state that the restores were planned on, which may be hours old after a large download. */
+    /**
+     * Starts the restores. {@code planned} is the cluster state from which they were planned, which may be hours old
+     * after a large download.
+     */
     public static Outcome begin(ClusterState state, ClusterState planned, List<PlannedRestore> restores) {
         var added = restores.stream()
                 .map(PlannedRestore::volume)
@@ -54,7 +57,7 @@ public final class RestoreOperations {
         return new Outcome.Accepted(store(state, restores));
     }
 
-    /** Records the restores, in place of earlier ones of the same copies. */
+    /** Records the restores, replacing earlier restores of the same volume copies. */
     static List<Change> store(ClusterState state, List<PlannedRestore> restores) {
         return change(state, restores, (volume, planned) -> {
             if (volume.restores().contains(planned.restore())) {
@@ -63,7 +66,7 @@ public final class RestoreOperations {
             var stored = volume.withRestores(
                     Stream.concat(without(volume, planned).restores().stream(), Stream.of(planned.restore()))
                             .toList());
-            // If the restore is canceled, the data that it has left on the target node must not be adopted.
+            // Mark the target node's copy as retired, so that tasks do not use its data if the restore is canceled.
             return planned.restore()
                     .to()
                     .filter(node -> !volume.copies().containsKey(node)
@@ -75,7 +78,7 @@ public final class RestoreOperations {
 
     /**
      * The tasks that have yet to stop before the data may be swapped. Tasks on a lost node cannot report that they have
-     * stopped, so they count only while they are wanted.
+     * stopped, so they count only while the managers still want them to run.
      */
     public static List<Task> tasksYetToStop(ClusterState state, List<PlannedRestore> restores) {
         return restores.stream()
@@ -135,7 +138,10 @@ public final class RestoreOperations {
                         .toList());
     }
 
-    /** Lets tasks use the recorded copies as they are. Restoring only some volumes of a service would mix two points in time, so the others are canceled too. */
+    /**
+     * Cancels the restores, so that tasks use the existing volume copies unchanged. Restoring only some volumes of a
+     * service would mix two points in time, so the restores of its other volumes are canceled too.
+     */
     public static List<Change> cancel(ClusterState state, List<PlannedRestore> restores) {
         var selected = restores.stream().filter(planned -> planned.isIn(state)).toList();
         var withSnapshot = selected.stream()

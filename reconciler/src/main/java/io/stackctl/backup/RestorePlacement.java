@@ -24,14 +24,19 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/** Chooses the nodes that receive restored volumes. Each choice affects the next. */
+/**
+ * Chooses the nodes that receive restored volumes. It remembers its assignments, so later choices take earlier ones
+ * into account.
+ */
 public final class RestorePlacement {
     private final ClusterState state;
     private final VolumeUsers users;
     private final SortedSet<VolumeCopy> taken = new TreeSet<>();
     private final SortedMap<NodeId, Integer> counts = new TreeMap<>();
 
-    /** {@code placing}: the restores whose earlier choices no longer count. */
+    /**
+     * {@code placing} lists the restores that are about to be placed; any nodes assigned to them earlier are ignored.
+     */
     RestorePlacement(ClusterState state, List<PlannedRestore> placing) {
         this.state = state;
         this.users = VolumeUsers.of(state);
@@ -136,7 +141,7 @@ public final class RestorePlacement {
                                         + group.getFirst().volume() + "; join another node"));
     }
 
-    /** Whether both names come from one mount, whose placeholder gives each replica its own volume. */
+    /** Whether both volume names come from one mount, whose name template gives each replica its own volume. */
     private boolean shareMount(String name, String other) {
         return users.of(name).stream()
                 .anyMatch(user -> AnonymousVolumes.mounts(user.spec()).stream()
@@ -152,7 +157,7 @@ public final class RestorePlacement {
                 .findFirst();
     }
 
-    /** A service that needs the group's data and may not run on the node. */
+    /** Returns a service that needs the group's data and whose placement constraints exclude the node. */
     Optional<String> excludingService(List<PlannedRestore> group, Node node) {
         return services(group)
                 .filter(spec -> !Constraints.allowed(spec.placement()).test(node))
@@ -166,7 +171,7 @@ public final class RestorePlacement {
             var localServices = volume.claimsOn(planned.restore().from()).stream()
                     .map(Claim::service)
                     .toList();
-            // A service that has only other copies is not affected.
+            // Ignore a service that uses only the volume's copies on other nodes.
             return users.of(planned.volume()).stream()
                     .filter(user -> !user.derived()
                             && (localServices.isEmpty() || user.mount().pins()))

@@ -19,17 +19,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/** Plans {@code backup restore}: which snapshot replaces which copy, on which node. */
+/** Plans {@code backup restore}: which snapshot replaces which volume copy, on which node. */
 public final class RestorePlanner {
     /**
      * What the user asked for.
      *
      * @param target a stack, a service or a volume, by its name in the backup
-     * @param exact whether the user selected one backup or one node's copy, which is then restored even if unused
+     * @param exact whether the user selected one backup or one node's copy, which is then restored even if no service
+     *     uses it
      */
     public record Options(String target, Optional<String> asStack, Optional<NodeId> node, boolean exact) {}
 
-    /** Every restore has a node. */
+    /** The result of planning. Every restore in it has a target node. */
     public record Plan(List<PlannedRestore> restores, List<String> warnings) {}
 
     private final ClusterState state;
@@ -47,7 +48,10 @@ public final class RestorePlanner {
         this.users = VolumeUsers.of(state);
     }
 
-    /** {@code snapshots}: all that the selected time and ID allow, because the target may need other volumes too. */
+    /**
+     * Creates the plan. {@code snapshots} must contain all snapshots that match the selected time and backup ID, not
+     * only the target's, because other volumes may have to be restored with it.
+     */
     public static Plan plan(ClusterState state, List<BackupSnapshot> snapshots, Options options) throws RestoreRefusal {
         return new RestorePlanner(state, options).plan(snapshots);
     }
@@ -146,7 +150,10 @@ public final class RestorePlanner {
                 .isEmpty();
     }
 
-    /** A copy that no replica or node corresponds to is restored only on request. */
+    /**
+     * Whether the backed-up copy should be restored. A copy that matches no current replica or node is restored only if
+     * the user selects it and names a target node.
+     */
     private boolean hasDestination(Match match) {
         var name = match.planned().volume();
         var restore = match.planned().restore();
@@ -184,7 +191,7 @@ public final class RestorePlanner {
             for (int index = 0; index < group.size(); index++) {
                 var planned = targets.get(index);
                 var restore = planned.restore();
-                // A new copy replaces nothing on the node that it came from.
+                // A new copy replaces no existing copy, so set its source node to the target node.
                 placed.add(
                         added.contains(group.get(index))
                                 ? new PlannedRestore(

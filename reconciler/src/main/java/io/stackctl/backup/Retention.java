@@ -16,14 +16,17 @@ import java.util.TreeSet;
 /** Decides which snapshots of one repository to delete. The periods have the meaning of restic's {@code --keep-*}. */
 public final class Retention {
     /**
-     * The minimum time that a manual backup is kept. Otherwise, the next scheduled backup would displace one that was
-     * taken for a deploy.
+     * The minimum time that a manual backup is kept. Otherwise, the next scheduled backup could make a backup that was
+     * taken for a deploy expire.
      */
     private static final Duration MIN_MANUAL_RETENTION = Duration.ofDays(30);
 
     private Retention() {}
 
-    /** A snapshot expires only if this cluster took it, and each of its subjects has a working schedule that no longer needs it. */
+    /**
+     * Returns the snapshots to delete. A snapshot expires only if this cluster took it, and every volume or dump in it
+     * can still be backed up and has a policy that no longer retains the snapshot.
+     */
     public static List<BackupSnapshot> expired(
             ClusterState state, String repository, List<BackupSnapshot> snapshots, Instant now) {
         var policies = new TreeMap<String, List<BackupPolicy>>();
@@ -32,7 +35,7 @@ public final class Retention {
                 job.source().subjects().forEach(subject -> policies.put(subject.key(), job.policies()));
             }
         }
-        // Snapshots from a clock that ran ahead must not displace the real ones.
+        // Ignore snapshots dated in the future: they would count as the newest and make valid snapshots expire.
         var candidates = snapshots.stream()
                 .filter(snapshot -> snapshot.isFromCluster(state) && !snapshot.time().isAfter(now))
                 .sorted(BackupSnapshot.OLDEST_FIRST.reversed())

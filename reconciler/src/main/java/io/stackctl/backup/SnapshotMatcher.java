@@ -24,10 +24,16 @@ final class SnapshotMatcher {
         this.users = VolumeUsers.of(state);
     }
 
-    /** {@code replaces}: false if the cluster has no such copy, so that the restore's {@code from} only tells where it was. */
+    /**
+     * A restore from the newest snapshot of one volume copy. {@code replaces} is whether the cluster still has that
+     * copy; if not, the restore's {@code from} is only the node on which the snapshot was taken.
+     */
     record Match(PlannedRestore planned, boolean replaces) {}
 
-    /** {@code rename}: gives the name that a volume or service of the backup has now; empty to omit it. */
+    /**
+     * Returns one match per volume copy. {@code rename} maps a volume or service name in the backup to its current
+     * name, or to empty to skip the volume.
+     */
     List<Match> newest(List<BackupSnapshot> snapshots, Function<String, Optional<String>> rename) {
         var matches = new TreeMap<String, Match>();
         for (var snapshot : snapshots.stream()
@@ -88,7 +94,8 @@ final class SnapshotMatcher {
         if (replica.isEmpty() && !copy.equals(VolumeCopy.ONLY)) {
             var origin = new NodeId(snapshot.nodeId());
             if (volume.isOn(origin)) {
-                // A replica may have brought other data to that node since.
+                // Do not match a copy that a replica now uses: since the backup, that replica's data may have moved to
+                // the node.
                 return Optional.of(origin).filter(node -> volume.claimsOn(node).isEmpty());
             }
 
@@ -117,7 +124,8 @@ final class SnapshotMatcher {
         if (claimed.isPresent()) {
             return claimed.filter(slotNodes::contains);
         }
-        // A service that still mounts the volume had a copy of its own, which has been given up.
+        // If the backed-up service still mounts the volume but has no recorded copy, its copy was given up. Do not
+        // match another service's copy in that case.
         return single(slotNodes.stream())
                 .filter(node -> volume.claimsOn(node).isEmpty()
                         || replica.filter(claim -> users.names(volume.name()).contains(claim.service()))

@@ -28,7 +28,10 @@ public record VolumeCopy(String name, NodeId node) implements Comparable<VolumeC
         return volume(state, name).claimsOn(node).stream().min(Comparator.comparingInt(Claim::slot));
     }
 
-    /** Names the copy after a replica where it can, because that name survives a move and a restore. */
+    /**
+     * Returns the identity of this copy in backups. If a replica uses the copy, it is named {@code SERVICE.SLOT},
+     * because unlike a node ID that name survives a move and a restore.
+     */
     public Subject subject(ClusterState state, boolean global) {
         return new Subject(
                 Kind.VOLUME,
@@ -44,7 +47,10 @@ public record VolumeCopy(String name, NodeId node) implements Comparable<VolumeC
                                         : node.value()));
     }
 
-    /** The replica that {@link #subject} has named a copy after. */
+    /**
+     * Parses a copy name of the form {@code SERVICE.SLOT}, as {@link #subject} creates it. Returns empty for other
+     * names.
+     */
     static Optional<Claim> replica(String copy) {
         var match = REPLICA.matcher(copy);
         return match.matches()

@@ -1,4 +1,4 @@
-/** Decides what to back up and when, which backups to keep, and what a restore puts where. */
+/** Decides what to back up and when, which backups to keep, and which snapshot a restore writes to which node. */
 @NullMarked
 package io.stackctl.backup;
 

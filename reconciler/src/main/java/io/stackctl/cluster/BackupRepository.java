@@ -7,13 +7,14 @@ import java.util.Optional;
  * A restic repository that the cluster uses for backups.
  *
  * @param id restic's ID of the repository
- * @param location for display, without credentials
+ * @param location the repository's location for display, without credentials
  * @param sealedAccess the location, the credentials and the passwords, encrypted with the cluster's key
- * @param defaultPolicy for the volumes that have no policy of their own, in the text form of a service label
+ * @param defaultPolicy the backup policy of volumes that have none of their own, in the syntax of a service's backup
+ *     label
  */
 public record BackupRepository(
         String name, String id, String location, Bytes sealedAccess, Mode mode, Optional<String> defaultPolicy) {
-    /** The first log format that stores backups. The daemons that read it can also take them. */
+    /** The first log format that stores backups. Every daemon that supports this format can also take backups. */
     public static final int FORMAT = 8;
 
     /** What the cluster may do with the repository. */

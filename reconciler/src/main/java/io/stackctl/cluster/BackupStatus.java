@@ -7,13 +7,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The schedule and the last result of one subject's backups. The backups themselves are listed only in the repository.
+ * The schedule and the last result of the backups of one {@link Subject}, such as a volume. The backups themselves are
+ * listed only in the repository.
  *
  * @param repository empty if the subject has a schedule but the cluster has no repository for it
- * @param stack empty if the subject belongs to none
- * @param schedule what {@code due} was computed from; empty if the subject is backed up only on request
- * @param due when the next backup should begin, by the wall clock; it stays until a backup succeeds
- * @param lastSuccess when the last good backup began
+ * @param stack empty if the subject belongs to no stack
+ * @param schedule the schedule from which {@code due} was computed; empty if the subject is backed up only on request
+ * @param due when the next backup should begin, in wall-clock time; it does not advance until a backup succeeds
+ * @param lastSuccess when the last successful backup began
  */
 public record BackupStatus(
         String repository,
@@ -23,7 +24,7 @@ public record BackupStatus(
         Optional<Instant> due,
         Optional<Instant> lastSuccess,
         Optional<Failure> failure) {
-    /** How long after it was due a backup may complete before it is a problem. */
+    /** A backup that has not completed this long after its due time is reported as overdue. */
     public static final Duration GRACE = Duration.ofHours(1);
 
     /** The kinds of scheduled work. */
@@ -43,8 +44,9 @@ public record BackupStatus(
     /**
      * What is backed up.
      *
-     * @param name of the volume, or of the service that makes the dump; otherwise empty
-     * @param copy which of a volume's copies: {@code SERVICE.SLOT} of a replica that uses it, {@code only}, or else its node's ID
+     * @param name the name of the volume, or of the service that creates the dump; otherwise empty
+     * @param copy identifies one of a volume's per-node copies: {@code SERVICE.SLOT} of a replica that uses it, the
+     *     literal {@code only} for a sole copy that no replica uses, or else the node's ID
      */
     public record Subject(Kind kind, String name, String copy) {
         public static Subject of(Kind kind) {
@@ -73,7 +75,7 @@ public record BackupStatus(
         return repository + "/" + subject.key();
     }
 
-    /** Its key in {@link ClusterState#backupStatuses}. */
+    /** Returns the key of this status in {@link ClusterState#backupStatuses}. */
     public String key() {
         return key(repository, subject);
     }

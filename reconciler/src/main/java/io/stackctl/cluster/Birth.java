@@ -1,6 +1,9 @@
 package io.stackctl.cluster;
 
-/** A task's creation position in the Raft log. This position, never a clock, determines which of two tasks is newer. */
+/**
+ * The position in the Raft log at which a task was created. This position, never a clock, determines which of two tasks
+ * is newer.
+ */
 public record Birth(Revision revision, int ordinal) implements Comparable<Birth> {
     @Override
     public int compareTo(Birth other) {

@@ -48,10 +48,10 @@ public record ClusterSettings(
         boolean waitsForVolumes,
         boolean rotatesLogs,
         boolean cleansImages) {
-    /** The same port as Docker's. Both can use it on one host because their VXLAN IDs differ. */
+    /** The same port as Docker's. Docker and stackctl can both use it on one host because their VXLAN IDs differ. */
     public static final int DATA_PATH_PORT = 4789;
 
-    /** Reserved for network benchmarking, so no corporate or provider network uses it. */
+    /** This range is reserved for network benchmarking, so no corporate or provider network uses it. */
     public static final Subnet DATA_PATH_RANGE = Subnet.parse("198.19.0.0/16").orElseThrow();
 
     /**
@@ -95,16 +95,15 @@ public record ClusterSettings(
     }
 
     /**
-     * Returns the default WireGuard port, which avoids the data path port: existing clusters may already use that
-     * number.
+     * Returns the default WireGuard port: {@link #WIREGUARD_PORT}, or {@link #DATA_PATH_PORT} in a cluster that already
+     * uses the former as its data path port.
      */
     public static int usualWireguardPort(int dataPathPort) {
         return dataPathPort == WIREGUARD_PORT ? DATA_PATH_PORT : WIREGUARD_PORT;
     }
 
     /**
-     * Returns the configured WireGuard port, or 0 for the default, which changes if it would equal {@link
-     * #dataPathPort}.
+     * Returns the configured WireGuard port, or 0 if it is the default. The default depends on {@link #dataPathPort}.
      */
     public int chosenWireguardPort() {
         return wireguardPort == usualWireguardPort(dataPathPort) ? 0 : wireguardPort;
@@ -269,8 +268,8 @@ public record ClusterSettings(
     }
 
     /**
-     * Whether DNS zones list their containers. Nodes store zones on disk, and before the cluster uses this log format,
-     * a node may still be downgraded.
+     * Whether DNS zones include the names of individual containers. This waits for the log format because nodes store
+     * zones on disk, and until then a node may be downgraded to a version that cannot read those names.
      */
     public boolean namesTasks() {
         return format >= TASK_NAMES_FORMAT;

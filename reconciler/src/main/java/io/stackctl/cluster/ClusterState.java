@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  * @param volumes where node-local volumes are, by name
  * @param images the images that clients have uploaded, by {@link StoredImage#key}
  * @param webhooks the receivers of notifications, by name
- * @param backupRepositories by name
- * @param backupStatuses by {@link BackupStatus#key}
+ * @param backupRepositories the backup repositories, by name
+ * @param backupStatuses the schedules and last results of backups, by {@link BackupStatus#key}
  */
 public record ClusterState(
         Revision revision,
@@ -143,8 +143,9 @@ public record ClusterState(
             Optional.empty());
 
     /**
-     * Exceeds the number of revisions that dropped managers can produce while they still lead some nodes, and is less
-     * than the jump made by a restore.
+     * The precedence that a state gains for each manager dropped in a recovery from a loss of quorum. It exceeds the
+     * number of revisions that dropped managers can produce while some nodes are still connected to them, and is less
+     * than the amount by which a restore from backup advances the revision.
      */
     private static final long RECOVERY_REVISION_GAP = 10_000_000;
 

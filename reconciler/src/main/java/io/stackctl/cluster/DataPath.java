@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param wireguardKey the public key, in base64, with which other nodes encrypt traffic to this node; empty if the
  *     kernel lacks WireGuard
  * @param ipv6 whether this node's containers get IPv6 addresses on IPv6-enabled networks
- * @param ipv6Obstacle why they do not; empty if the daemon does not report it
+ * @param ipv6Obstacle why the containers get no IPv6 addresses; empty if the daemon does not report it
  */
 public record DataPath(
         String address, int mtu, String ports, String filter, String wireguardKey, boolean ipv6, String ipv6Obstacle) {

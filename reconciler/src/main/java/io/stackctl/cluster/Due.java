@@ -4,12 +4,12 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * The start time of a service's next scheduled run. Both times are those of the wall clock.
+ * The start time of a service's next scheduled run. {@code at} and {@code lastRun} are wall-clock times.
  *
  * @param timetable the {@link io.stackctl.spec.Schedule#timetable()} from which the time was computed; the time is
  *     invalid under any other schedule
- * @param lastRun when the last run started or was skipped; {@link #NEVER} before the first run, and empty if an older log format did not
- *     record it
+ * @param lastRun when the last run started or was skipped; {@link #NEVER} before the first run, and empty if an older
+ *     log format did not record it
  */
 public record Due(Instant at, String timetable, Optional<Instant> lastRun) {
     public static final Instant NEVER = Instant.MIN;

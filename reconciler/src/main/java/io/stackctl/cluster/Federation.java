@@ -8,7 +8,8 @@ public record Federation(List<TrustRule> rules, List<Exchange> exchanges) {
     public static final Federation NONE = new Federation(List.of(), List.of());
 
     /**
-     * A used token. The record outlives its rule and its certificate, so that revoking either does not make the token usable again.
+     * A used token. The record is kept even if its trust rule or certificate is revoked, so that the token cannot be
+     * used again.
      *
      * @param token a digest of the token's issuer and ID
      * @param until when both the token and the certificate have expired

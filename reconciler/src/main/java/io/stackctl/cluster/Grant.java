@@ -15,7 +15,10 @@ import java.util.regex.Pattern;
 public record Grant(Role role, List<String> stacks, List<String> allowances) {
     public static final Grant ADMIN = new Grant(Role.ADMIN, List.of(), List.of());
 
-    /** The first log format that stores grants and callers. Older managers treat every client as an admin. */
+    /**
+     * The first log format that stores grants and which client made a change. Older managers treat every client as an
+     * admin.
+     */
     public static final int FORMAT = 7;
 
     private static final int MAX_ENTRIES = 100;
@@ -46,12 +49,18 @@ public record Grant(Role role, List<String> stacks, List<String> allowances) {
         return role == Role.ADMIN;
     }
 
-    /** The empty name stands for the objects that belong to no stack, which only the pattern {@code *} matches. */
+    /**
+     * Whether the grant applies to the stack. An empty name means the objects that belong to no stack, which only the
+     * pattern {@code *} matches.
+     */
     public boolean covers(String stack) {
         return isAdmin() || stacks.stream().anyMatch(pattern -> matches(pattern, stack));
     }
 
-    /** Takes the first occurrence of each part, so no pattern causes backtracking. */
+    /**
+     * Matches a glob pattern. Each literal part between wildcards is matched at its first occurrence, so no pattern
+     * causes backtracking.
+     */
     private static boolean matches(String pattern, String name) {
         var parts = pattern.split("\\*", -1);
         if (parts.length == 1) {

@@ -31,8 +31,8 @@ public record HostNetworks(List<Ipv4Address> addresses, List<Subnet> routes) {
     }
 
     /**
-     * Sorts the input, so that the order in which the host reports it does not matter. If there are too many routes,
-     * keeps the widest.
+     * Sorts the addresses and routes, so that the order in which the host reports them does not matter. If there are
+     * too many routes, keeps the widest.
      */
     public static HostNetworks of(Collection<Ipv4Address> addresses, Collection<Subnet> routes) {
         return new HostNetworks(

@@ -1,17 +1,21 @@
 package io.stackctl.cluster;
 
 /*
- * Comparing two IDs follows three references from each. A search in a table that is larger than the CPU caches spends
- * most of its time on cache misses, so each row keeps the start of its key as a number.
+ * Comparing two IDs dereferences three pointers for each ID. A search in a table that is larger than the CPU caches
+ * spends most of its time on cache misses, so each row keeps the start of its key as a number.
  */
-/** Abbreviates keys of one type to numbers in the same order. Keys with equal numbers must be compared in full. */
+/**
+ * Maps keys of one type to numbers that sort in the same order as the keys. Keys with equal numbers must be compared in
+ * full.
+ */
 final class KeyPrefix {
     private static final int MAX_ASCII = 0x7f;
 
     private KeyPrefix() {}
 
     static long of(Object key) {
-        // A switch over patterns is several times slower until the optimizing compiler has compiled its caller.
+        // Uses instanceof because a pattern switch is several times slower until the JIT's optimizing compiler has
+        // compiled its caller.
         if (key instanceof NetworkId id) {
             return ofText(id.value());
         }

@@ -7,7 +7,7 @@ public final class Limits {
     /** The maximum number of changes per tick, unless one atomic batch is larger. A tick that reaches it is followed immediately by another. */
     public static final int CHANGES_PER_TICK = 2_000;
 
-    /** The tasks that a leader examines per tick when more than that need attention. */
+    /** The maximum number of tasks that the leader examines per tick when it has a backlog. */
     public static final int TASKS_PER_TICK = 6_000;
 
     /**
@@ -16,10 +16,13 @@ public final class Limits {
      */
     public static final int CHARACTERS_PER_TICK = 1_500_000;
 
-    /** The number of a service's slots that a plan examines individually. Beyond it, the first slot represents all. */
+    /**
+     * The number of a service's slots that a plan examines individually. For a service with more slots, the first slot
+     * represents all of them.
+     */
     public static final int SLOTS_LOOKED_AT = 100;
 
-    /** Restart times kept on a task. */
+    /** The maximum number of restart timestamps stored on a task. */
     public static final int RECENT_RESTARTS = 100;
 
     /** The default number of revisions retained per stack. */
@@ -36,7 +39,10 @@ public final class Limits {
 
     public static final Duration REQUEST_AGE = Duration.ofMinutes(10);
 
-    /** How far the count and the age may exceed their limits, so that results expire in batches. */
+    /**
+     * How far the number and the age of stored request results may exceed their limits, so that results expire in
+     * batches.
+     */
     public static final int REQUESTS_AT_ONCE = 5_000;
 
     public static final Duration REQUEST_AGE_SLACK = Duration.ofMinutes(1);
@@ -49,10 +55,10 @@ public final class Limits {
     /** How long unreferenced secrets and configs are retained. */
     public static final Duration UNUSED_CONTENT_AGE = Duration.ofHours(1);
 
-    /** Characters of an error or message kept on a task. */
+    /** The maximum length, in characters, of an error or message stored on a task. */
     public static final int MESSAGE_LENGTH = 4_096;
 
-    /** Warnings kept on a task, each at most {@link #MESSAGE_LENGTH} characters long. */
+    /** The maximum number of warnings stored on a task, each at most {@link #MESSAGE_LENGTH} characters long. */
     public static final int STATUS_WARNINGS = 8;
 
     /** The maximum length of a container ID. Docker Engine uses 64 characters. */
@@ -104,16 +110,16 @@ public final class Limits {
     /** The maximum number of names per attached container. */
     public static final int ATTACHED_NAMES = 4;
 
-    /** The number of node-local volumes whose location is recorded. */
+    /** The maximum number of node-local volumes whose location is recorded. */
     public static final int VOLUMES = 100_000;
 
-    /** The number of network-backed volumes that one node reports. */
+    /** The maximum number of network-backed volumes that one node reports. */
     public static final int SHARED_VOLUMES = 1_000;
 
-    /** When one volume has this many claims, the claims of removed services are dropped. */
+    /** When a volume records the data location of this many replicas, the entries of removed services are dropped. */
     public static final int VOLUME_CLAIMS = 1_000;
 
-    /** How long a move or an import keeps tasks stopped after its last renewal. */
+    /** How long a volume move or import keeps tasks stopped after the transfer last renewed its lease. */
     public static final Duration VOLUME_TRANSFER_LEASE = Duration.ofSeconds(30);
 
     private Limits() {}

@@ -17,10 +17,10 @@ import java.util.TreeSet;
  *
  * @param copies the nodes whose engine has a volume of this name
  * @param claims the node that holds the data of each replica
- * @param transfer present while a move or an import keeps tasks away from the volume
+ * @param transfer present while a move or an import prevents tasks from mounting the volume
  * @param owner the stack that last declared the volume as its own, or the empty string if it was last declared
  *     external; absent if no declaration is recorded
- * @param restores the copies that are to be replaced from a backup, at most one for each
+ * @param restores the unfinished restores from a backup, at most one per copy
  */
 public record LocalVolume(
         String name,
@@ -39,7 +39,7 @@ public record LocalVolume(
         INCOMPLETE
     }
 
-    /** One replica of a service. */
+    /** Identifies a service replica that has data in the volume. */
     public record Claim(String service, int slot) implements Comparable<Claim> {
         private static final Comparator<Claim> ORDER =
                 Comparator.comparing(Claim::service).thenComparingInt(Claim::slot);
@@ -67,13 +67,13 @@ public record LocalVolume(
      * An unfinished restore. Unlike a transfer it never expires, because the data on disk may be missing, or from a
      * different point in time than the service's other volumes.
      *
-     * @param snapshot restic's ID; empty if the copy is lost and has no backup
+     * @param snapshot the restic snapshot ID; empty if the copy is lost and has no backup
      * @param directory the volume's name in the snapshot
-     * @param copy as in {@link BackupStatus.Subject}
-     * @param hostname of the node on which the backup was taken
+     * @param copy the name of the volume's copy in the backup; see {@link BackupStatus.Subject}
+     * @param hostname the hostname of the node on which the backup was taken
      * @param from the node of the copy that is replaced, which may have left the cluster
      * @param to the node that receives the data; empty until one is chosen
-     * @param minimumNodes how many nodes must be ready before one is chosen
+     * @param minimumNodes how many nodes must be ready before the receiving node is chosen
      * @param error why the last attempt failed; empty if none has failed
      */
     public record Restore(
@@ -168,7 +168,9 @@ public record LocalVolume(
         return new LocalVolume(name, copies, claims.without(claim), transfer, owner, restores);
     }
 
-    /** Without the node's copy and the claims on it. */
+    /**
+     * Returns this record without the node's copy, and without the claims of the replicas whose data is on that node.
+     */
     public LocalVolume without(NodeId node) {
         var remaining = new TreeMap<>(copies);
         remaining.remove(node);
@@ -179,7 +181,10 @@ public record LocalVolume(
         return new LocalVolume(name, remaining, kept, transfer, owner, restores);
     }
 
-    /** With the node's copy retired, and without the claims on it. */
+    /**
+     * Returns this record with the node's copy marked as retired, and without the claims of the replicas whose data is
+     * on that node.
+     */
     public LocalVolume retiredOn(NodeId node) {
         return without(node).with(node, Copy.RETIRED);
     }

@@ -14,12 +14,12 @@ import java.util.SortedMap;
 /**
  * A cluster network.
  *
- * @param subnet overlaps no other cluster network; empty until allocated
+ * @param subnet the IPv4 subnet, which overlaps no other cluster network; empty until allocated
  * @param gateways the address of each node's bridge
  * @param lastGiven the last address allocated; allocation continues after it, so that a freed address is not reused
  *     immediately
  * @param removing whether the network is deleted once its last task has ended
- * @param vxlan connects the network's bridges across nodes; empty until allocated
+ * @param vxlan the VXLAN that connects the network's bridges across nodes; empty until allocated
  * @param ranges for each node where standalone containers can attach, the part of the subnet from which its engine
  *     assigns their addresses
  * @param ipv6 the IPv6 subnet, allocated together with {@code subnet}; empty if the network has no IPv6
@@ -104,6 +104,7 @@ public record Network(
         return NetworkCopy.of(this).stack(Optional.of(owner)).build();
     }
 
+    /** Returns a copy that is marked for removal. */
     public Network onTheWayOut() {
         return NetworkCopy.of(this).removing(true).build();
     }

@@ -6,14 +6,20 @@ import java.util.stream.Stream;
 
 /** Queries over a state's networks whose cost does not grow with their number. */
 public final class NetworkIndex {
-    /** The group of the networks that have ranges. It has no prefix, so it cannot collide with a name. */
+    /**
+     * The index key of the networks that have address ranges for standalone containers. The keys for network names have
+     * a prefix, so they cannot collide with it.
+     */
     private static final String WITH_RANGES = "";
 
     static final TableIndex.Definition<Network> NETWORKS = new TableIndex.Definition<>(NetworkIndex::groups, _ -> 0);
 
     private NetworkIndex() {}
 
-    /** The network with this name. One that is being removed is ignored, because a new one may have its name already. */
+    /**
+     * Returns the network with this name. A network that is being removed is ignored, because a new network may already
+     * have the same name.
+     */
     public static Optional<Network> named(ClusterState state, String name) {
         var named = state.networks().index().named(group(name)).iterator();
         return named.hasNext() ? Optional.of(named.next()) : Optional.empty();

@@ -18,8 +18,8 @@ import java.util.SortedMap;
  *     together with the ID, it names the Raft peer
  * @param role the role that the operator requested
  * @param description the node's latest self-description
- * @param transit the address to which other nodes forward traffic for this node's tasks; empty while the node has no
- *     data path
+ * @param transit the address to which other nodes forward traffic for this node's tasks; empty while the node does not
+ *     take part in overlay networks
  * @param conditions the problems that its agent last reported, at most one of each kind
  */
 public record Node(
@@ -108,7 +108,8 @@ public record Node(
      * The node's status as seen by the managers.
      *
      * @param address where other nodes reach the node
-     * @param backBy how long the managers wait for a daemon that announced a restart; empty once it has reconnected
+     * @param backBy the time until which the managers wait for a daemon that announced a restart; empty once it has
+     *     reconnected
      */
     public record NodeStatus(State state, String message, String address, Optional<Instant> backBy) {
         public NodeStatus(State state, String message, String address) {
@@ -122,12 +123,13 @@ public record Node(
      * @param nanoCpus the total CPU capacity; 10^9 is one CPU
      * @param formats the highest log format that its daemon reads
      * @param engine empty while the node's engine is unresponsive
-     * @param heapBytes the daemon's maximum heap size; 0 from older daemons
+     * @param heapBytes the daemon's maximum heap size; 0 if the daemon is too old to report it
      * @param dataPath empty if its containers cannot reach containers on other nodes
      * @param serviceAddresses whether its containers can reach services by virtual IP
-     * @param networks the host's addresses and routes; empty from older daemons
-     * @param syncError why it does not apply DNS and load balancer updates; empty while it does, and from older daemons
-     * @param version the daemon's version; empty while it or any manager is older than 1.0.0
+     * @param networks the host's addresses and routes; empty if the daemon is too old to report them
+     * @param syncError why the node does not apply DNS and load balancer updates; empty if the node is in sync, or if
+     *     its daemon is too old to report the cause
+     * @param version the daemon's version; empty while the daemon or any manager is older than 1.0.0
      */
     public record Description(
             String hostname,

@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the name of the stack that an object belongs to, which is empty for a standalone object. An object that no stack
- * manages, such as the service of a {@code run}, belongs to the stack that its label names.
+ * Finds the name of the stack that an object belongs to, which is empty for a standalone object. An object that no
+ * stack manages, such as the service that {@code stackctl run} creates, belongs to the stack named in its namespace
+ * label.
  */
 public final class OwningStack {
     private OwningStack() {}

@@ -11,7 +11,8 @@ public sealed interface Progress {
     /**
      * Slots are being updated to the service's spec version.
      *
-     * @param born tasks older than this do not count toward this rollout
+     * @param born the position in the Raft log at which the rollout began; tasks created earlier do not count toward
+     *     this rollout
      * @param slots the number of slots that the rollout covers, for the failure ratio
      * @param why the reason for a rollback; empty for any other rollout
      */
@@ -19,7 +20,7 @@ public sealed interface Progress {
             implements Progress {
         /**
          * Continues this rollout after a change that replaces no task, such as scaling. The tasks that it already
-         * created are still monitored, still occupy the update window, and still count if they fail.
+         * created are still monitored, still count against the update parallelism, and still count if they fail.
          */
         public Rolling goingOn(int slotCount) {
             return new Rolling(Direction.FORWARD, startedAt, born, slotCount, Optional.empty());

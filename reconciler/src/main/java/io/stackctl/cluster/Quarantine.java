@@ -5,7 +5,7 @@ import java.time.Instant;
 /**
  * A workload that the leader does not reconcile, because stackctl's own code failed on it.
  *
- * @param name of the stack or service
+ * @param name the name of the stack or service
  * @param activity what failed, such as {@code reconciling}
  * @param cause the exception's class and location. Never its message, which may contain a secret
  */

@@ -5,6 +5,6 @@ import io.stackctl.spec.ContentVersion;
 /**
  * The credentials for one registry, encrypted with the cluster's key.
  *
- * @param version allows comparing credentials without revealing them
+ * @param version a fingerprint that allows comparing credentials without revealing them
  */
 public record SealedLogin(ContentVersion version, Bytes sealed) {}

@@ -23,7 +23,7 @@ import java.util.TreeMap;
  * @param addresses its virtual IP on each network; none for {@code dnsrr}, or on a network with no free address
  * @param transit the port numbers that nodes use to forward traffic for its published ports to each other
  * @param stopped whether the user has stopped the service; the spec keeps the replica count
- * @param canary how many slots the update may change before the user promotes it; empty for all slots, and once the
+ * @param canary how many slots the update may change before the user promotes it; empty if there is no limit or the
  *     rollout has ended
  * @param preDeploy whether it runs a pre-deploy command; such a service belongs to no revision and is kept for its logs
  *     until the next deploy
@@ -216,6 +216,7 @@ public record Service(
         return ServiceCopy.of(this).due(next).build();
     }
 
+    /** Returns a copy that is marked for removal. */
     public Service onTheWayOut(Instant at) {
         return ServiceCopy.of(this)
                 .progress(Progress.SETTLED)

@@ -30,6 +30,7 @@ public record Stack(StackId id, String name, List<StackRevision> revisions, bool
         return new Stack(id, name, others, removing);
     }
 
+    /** Returns a copy that is marked for removal. */
     public Stack onTheWayOut() {
         return new Stack(id, name, revisions, true);
     }

@@ -16,9 +16,11 @@ import java.util.SortedMap;
  * @param services the specs that this revision runs, by short service name
  * @param networks the IDs of the stack's networks; likewise {@code secrets} and {@code configs}
  * @param onFailure overrides each service's update failure action; empty if the user did not specify it
- * @param rest present while the services are unchanged because pre-deploy commands must run first
- * @param caller the identity that the manager verified; empty for an automatic rollback, and before log format 7
- * @param deadline when the latest deploy of a project with this revision times out; empty if no client waits for it
+ * @param rest the remaining part of the deploy; present while the service updates wait for the pre-deploy commands
+ * @param caller the authenticated identity of the client that deployed; empty for an automatic rollback, and before log
+ *     format 7
+ * @param deadline for a project, when the latest deploy of this revision times out; empty if no client waits for the
+ *     deploy
  */
 public record StackRevision(
         long number,

@@ -40,8 +40,9 @@ public record Status(
     public static final String UNHEALTHY = "unhealthy";
 
     /**
-     * The {@link #message} of a starting task whose container runs and whose {@code post_start} hooks have finished. Any other
-     * message names what the task still waits for. Earlier daemons report this text from the beginning of the phase.
+     * The {@link #message} of a starting task whose container runs and whose {@code post_start} hooks have finished.
+     * Any other message names what the task still waits for. Older daemon versions report this text for the whole
+     * STARTING phase.
      */
     public static final String PROCESS_STARTED = "starting";
 

@@ -9,11 +9,13 @@ import java.util.stream.Stream;
 /**
  * An image that a client uploaded. Its content is on the managers' disks, outside the Raft log.
  *
- * @param stack the name of the stack that may use it; empty if every stack may
+ * @param stack the name of the stack that may use the image; empty if every stack may use it
  * @param name the name that the user gave it, with a tag
- * @param reference how specs name it; see {@link io.stackctl.spec.StoredReference}
- * @param tagged whether a deploy resolves {@code name} to this image, which keeps it until it is removed or replaced
- * @param heldUntil how long it is kept for the deploy that follows its upload; empty once a spec has used it
+ * @param reference the image reference that specs use for it; see {@link io.stackctl.spec.StoredReference}
+ * @param tagged whether a deploy resolves {@code name} to this image; a tagged image is retained until it is removed or
+ *     replaced
+ * @param heldUntil the time until which the image is protected from cleanup, so that the deploy that follows the upload
+ *     can use it; empty once a spec has used it
  */
 public record StoredImage(
         String stack,
@@ -24,7 +26,7 @@ public record StoredImage(
         Instant pushedAt,
         Optional<Instant> heldUntil) {
 
-    /** The first log format that records images. The daemons that read it can also load images. */
+    /** The first log format that records images. Every daemon that supports this format can also load stored images. */
     public static final int FORMAT = 7;
 
     /** A config or an uncompressed layer. {@code digest} is its SHA-256 in hexadecimal. */
@@ -49,7 +51,7 @@ public record StoredImage(
         return stack + " " + reference;
     }
 
-    /** Its key in {@link ClusterState#images}. */
+    /** Returns the key of this image in {@link ClusterState#images}. */
     public String key() {
         return key(stack, reference);
     }

@@ -11,7 +11,7 @@ import java.util.SortedMap;
  * One version of a secret.
  *
  * @param stack the owner; empty for a secret created outside a stack
- * @param sealed the content, encrypted with a cluster key and bound to the name
+ * @param sealed the content, encrypted with a cluster key and authenticated together with the secret's name
  */
 public record StoredSecret(
         SecretId id,

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param <K> the key type, whose natural order must be consistent with equals
  */
 public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
-    /** Compared by identity: two trees that share a row share its whole subtree. */
+    /** A tree node. Rows are compared by identity: two trees that share a row share its whole subtree. */
     private static final class Row<K, V> {
         final K key;
         final long prefix;

@@ -52,7 +52,7 @@ final class TableIndex<K extends Comparable<K>, V> {
         return new TableIndex<>(definition, next, totalSize + definition.size.applyAsLong(row));
     }
 
-    /** Pass the row as it was when it was added. */
+    /** Removes a row from the index. {@code row} must be the value that was added for this key. */
     TableIndex<K, V> without(K key, V row) {
         var next = byName;
         for (var name : definition.names.apply(row)) {

@@ -14,8 +14,8 @@ import java.util.Optional;
  * @param notBefore the earliest start time, which implements the restart delay
  * @param addresses one address for each network in the spec, once allocated
  * @param waiting the user-facing reason that it is not scheduled or cannot start; empty if nothing blocks it
- * @param placed the revision that assigned it to its node, from which other nodes route its traffic there; {@link
- *     Revision#ZERO} if no other node is affected
+ * @param placed the revision that assigned the task to its node; other nodes can route traffic to the task once they
+ *     have applied it; {@link Revision#ZERO} if no other node is affected
  * @param moving whether a rebalance has marked it for replacement by a task on a node with fewer tasks
  */
 public record Task(
@@ -35,10 +35,10 @@ public record Task(
         Optional<String> waiting,
         Revision placed,
         boolean moving) {
-    /** The start of {@link #waiting} when a node-local volume holds the task back. */
+    /** The prefix of {@link #waiting} when the task cannot start because of a node-local volume. */
     public static final String VOLUME_WAIT = "waiting for its data: ";
 
-    /** The start of the status error of a task whose container keeps running although its agent tries to stop it. */
+    /** The prefix of the status error of a task whose container keeps running although its agent tries to stop it. */
     public static final String STOP_FAILURE = "cannot stop its container: ";
 
     public Task {
@@ -168,7 +168,7 @@ public record Task(
         return status.error().filter(reason -> alive() && reason.startsWith(STOP_FAILURE));
     }
 
-    /** Returns why a node-local volume holds the task back; empty if none does. */
+    /** Returns why the task is waiting for a node-local volume; empty if it is not. */
     public Optional<String> volumeWait() {
         return obstacle()
                 .filter(reason -> staying() && reason.startsWith(VOLUME_WAIT))

@@ -5,10 +5,11 @@ import java.util.stream.Stream;
 
 /**
  * All tasks, grouped by service. A service's task table stays the same object until a transaction changes it, so a
- * reader can skip an unchanged service with one identity comparison. The counts are derived from {@code byService}, and
- * spare a deploy a pass over all tasks. They cover only tasks that have not ended, and omit zeros.
+ * reader can skip an unchanged service with one identity comparison. The counts are derived from {@code byService}, so
+ * that a deploy need not scan all tasks. They cover only tasks that have not ended, and entries with a count of zero
+ * are omitted.
  *
- * @param wantedByNode the number of wanted tasks on each node
+ * @param wantedByNode for each node, the number of its tasks that the managers still want to run
  * @param addressesByNetwork the number of addresses that the tasks of each service hold on each network
  */
 public record TaskTable(
@@ -77,7 +78,7 @@ public record TaskTable(
                 && one.addresses().equals(other.addresses());
     }
 
-    /** Changes only the counts. */
+    /** Adds {@code change} to the counts that include the task. Leaves {@code byService} unchanged. */
     private TaskTable withAdjustedCounts(Task task, int change) {
         if (!task.alive()) {
             return this;

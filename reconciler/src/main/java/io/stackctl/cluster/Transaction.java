@@ -10,7 +10,7 @@ import java.util.List;
  *     effect
  * @param at the leader's time, never earlier than that of a previous transaction
  * @param reason a description for the daemon's log
- * @param answers the requests that this transaction executes
+ * @param answers the IDs of the client requests that this transaction executes
  * @param origins who requested which of the changes, in order; the other changes are the leader's own
  */
 public record Transaction(

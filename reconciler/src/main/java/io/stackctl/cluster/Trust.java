@@ -31,7 +31,7 @@ public record Trust(
         Optional<Bytes> unlockKey,
         List<Client> clients,
         Federation federation) {
-    /** Docker's default. */
+    /** The default validity period of node certificates, the same as Docker's. */
     public static final Duration CERTIFICATE_LIFE = Duration.ofDays(90);
 
     public static final Duration CERTIFICATE_LIFE_LEAST = Duration.ofHours(1);

@@ -36,7 +36,10 @@ public record TrustRule(
     private static final Duration MAX_VALIDITY = Duration.ofHours(12);
     private static final int MAX_TEXT_LENGTH = 255;
     private static final int MAX_EVENTS = 20;
-    /** Leaves room for a run ID in the name of a certificate. */
+    /**
+     * The pattern of rule names. The length limit leaves room to append a CI run ID when the name is used in a
+     * certificate's name.
+     */
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9_.-]{0,39}";
 
     public TrustRule {
@@ -85,12 +88,18 @@ public record TrustRule(
         }
     }
 
-    /** Has no user information, and only characters that are legal in a URL. */
+    /**
+     * Matches an HTTPS URL, or an HTTP URL on the loopback address, that has no credentials and only legal URL
+     * characters.
+     */
     private static final Pattern SECURE_URL = Pattern.compile(
             "(https://([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\\[[0-9A-Fa-f:]+])|http://(127\\.0\\.0\\.1|\\[::1]))"
                     + "(:[0-9]{1,5})?([/?](?!.*%(?![0-9A-Fa-f]{2}))[\\w.~!$&'()*+,;=:@/?%-]*)?");
 
-    /** The audience that a token must name. It differs between clusters, so one cluster cannot use a token at another. */
+    /**
+     * The audience that a token must name. It differs between clusters, so a cluster that receives a token cannot
+     * replay it against another cluster.
+     */
     public static String audience(String rootDigest) {
         return "stackctl:" + rootDigest;
     }
@@ -107,7 +116,7 @@ public record TrustRule(
                 .orElse(true);
     }
 
-    /** Whether the rule has a condition that formats before {@link #TRIGGER_FORMAT} cannot store. */
+    /** Whether the rule has a condition that log formats before {@link #TRIGGER_FORMAT} cannot store. */
     public boolean restrictsTrigger() {
         return !events.isEmpty() || workflow.isPresent();
     }

@@ -8,8 +8,9 @@ public final class VisibleState {
     private VisibleState() {}
 
     /**
-     * Returns the nodes, the objects of the covered stacks, and the other networks that their services use. The result is
-     * built from an empty state, so a new kind of object stays hidden until it is added here.
+     * Returns the nodes, the objects of the stacks that the grant applies to, and the other networks that their
+     * services use. The result is built from an empty state, so a new kind of object stays hidden until it is added
+     * here.
      */
     public static ClusterState of(ClusterState state, Grant grant) {
         if (grant.isAdmin()) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A receiver of notifications. What it has been sent is stored with it, so that a new leader neither repeats nor omits
+ * A receiver of notifications. The record includes the delivery state, so that a new leader neither repeats nor omits
  * a notification.
  *
  * @param sealedUrl the URL, encrypted with the cluster's key
@@ -26,7 +26,7 @@ public record Webhook(
 
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]{0,39}");
 
-    /** The form of the request body. */
+    /** The format of the request body. */
     public enum Type {
         JSON,
         SLACK;
@@ -37,15 +37,15 @@ public record Webhook(
     }
 
     /**
-     * The beginning or the end of a problem.
+     * Reports that a problem has begun or has been resolved.
      *
-     * @param id the same in every attempt to deliver it
+     * @param id the notification's ID, which is the same in every delivery attempt
      * @param at when the leader noticed the change
      */
     public record Notification(String id, boolean resolved, ClusterProblem problem, Instant at) {}
 
     /**
-     * The results of the attempts so far.
+     * The results of the delivery attempts so far.
      *
      * @param lastAttempt empty before the first attempt
      * @param error why the last attempt failed; empty if it succeeded

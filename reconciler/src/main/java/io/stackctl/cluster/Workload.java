@@ -32,7 +32,10 @@ public sealed interface Workload extends Comparable<Workload> {
         return List.copyOf(all);
     }
 
-    /** Empty if the workload no longer exists. A service that a stack has adopted is no longer a workload. */
+    /**
+     * Returns the name of the stack or service, or empty if the workload no longer exists. A service that a stack has
+     * adopted is no longer a workload.
+     */
     default Optional<String> nameIn(ClusterState state) {
         return switch (this) {
             case OfStack(var id) -> state.stacks().get(id).map(Stack::name);

@@ -42,7 +42,7 @@ public final class ClusterEvents {
         return List.copyOf(events.events);
     }
 
-    /** Also attributes each event to the caller who requested its change. */
+    /** Derives the events of a transaction, and attributes each event to the caller who requested its change. */
     public static List<ClusterEvent> of(ClusterState before, ClusterState after, Transaction transaction) {
         var events = new ClusterEvents(before, after, transaction.at());
         for (int i = 0; i < transaction.changes().size(); i++) {

@@ -48,7 +48,7 @@ public record InspectedNetwork(
         }
     }
 
-    /** The top-level format, without containers. */
+    /** Renders the network as a top-level object, as {@code network inspect} shows it, but without containers. */
     public Fields alone() {
         return new Fields()
                 .put("Name", Value.of(name))
@@ -74,7 +74,7 @@ public record InspectedNetwork(
                 .put("Labels", Value.of(labels));
     }
 
-    /** The format that is embedded in a task. */
+    /** Renders the network in the format that is embedded in a task. */
     public Fields attached() {
         var pools = new Fields()
                 .object("Driver", new Fields().text("Name", "default"))

@@ -13,8 +13,8 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /**
- * Declares the fields of an Engine API object once, for both its JSON and the shape that templates see. Empty values are
- * omitted from the JSON unless a method says otherwise.
+ * Declares the fields of an Engine API object once, for both its JSON and the {@link Shape} that describes its fields
+ * to Go templates. Empty values are omitted from the JSON unless a method says otherwise.
  */
 final class JsonType<T> {
     private final List<BiConsumer<T, Fields>> writers = new ArrayList<>();
@@ -101,7 +101,10 @@ final class JsonType<T> {
         return templateOnlyFields(type.shape);
     }
 
-    /** Docker's fields that a spec does not store. Templates may still name them. */
+    /**
+     * Declares Docker fields that a spec does not store. They never appear in the JSON, but Go templates may refer to
+     * them.
+     */
     JsonType<T> templateOnlyFields(Shape.Struct fields) {
         fields.fields().forEach((name, type) -> shape = shape.with(type, name));
         return this;

@@ -18,7 +18,8 @@ public final class NodeDetails {
      * Renders one node.
      *
      * @param manager absent for workers
-     * @param trust the root certificate that the node's certificate chains to; absent if not requested
+     * @param trust the root certificate that the node's certificate chains to; absent for the CLI's own output, which
+     *     then includes fields that the Engine API lacks
      */
     public static Fields of(Node node, Optional<ManagerStatus> manager, Optional<Fields> trust) {
         var fields = new Fields()

@@ -92,8 +92,8 @@ public final class ServiceDetails {
     }
 
     /**
-     * Absent for a service that was never updated. It remains after an update, because scripts wait for the state
-     * {@code completed}.
+     * Returns the {@code UpdateStatus} object, or empty for a service that was never updated. The status remains after
+     * an update has finished, because scripts wait for the state {@code completed}.
      */
     private static Optional<Fields> status(Service service) {
         var progress = service.progress();

@@ -153,7 +153,7 @@ public final class SpecDetails {
     /** All fields that a service spec can have. */
     public static final Shape.Struct SHAPE = SERVICE.shape();
 
-    /** A spec with what is needed to render it. */
+    /** A spec together with the lookups and options needed to render it. */
     record View(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
         ContainerSpec container() {
             return spec.container();
@@ -186,7 +186,7 @@ public final class SpecDetails {
         return SERVICE.write(new View(spec, known, defaults)).value();
     }
 
-    /** The spec of a task. */
+    /** Renders the task template of a service spec, for the {@code Spec} field of a task. */
     static Fields template(ServiceSpec spec, KnownObjects known, DefaultValues defaults) {
         return TEMPLATE.write(new View(spec, known, defaults)).without("Runtime");
     }

@@ -49,8 +49,8 @@ public final class TaskDetails {
 
     private static Fields attachment(TaskAddress address, KnownObjects known) {
         var network = known.network(address.network());
-        // An ended task can outlive its network. Docker 29 clients reject the whole response if an address has no
-        // prefix.
+        // An ended task can outlive its network. Use /32 in that case, because Docker 29 clients reject the whole
+        // response if an address has no prefix length.
         int prefix = network.flatMap(Network::subnet).map(Subnet::prefix).orElse(Integer.SIZE);
         return new Fields()
                 .object(

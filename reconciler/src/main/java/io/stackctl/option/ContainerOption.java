@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A setting with one value that passes from a compose file to the engine unchanged. Plans, exports and the request to
- * the engine iterate over {@link #all}, so they need no code for a new option.
+ * A single-valued container setting that is passed from a compose file to the engine unchanged. Plans, exports and the
+ * request to the engine iterate over {@link #all}, so they need no code for a new option.
  */
 public sealed interface ContainerOption permits NumberOption, TextOption {
     /** The key in a compose file's service. */
@@ -16,7 +16,7 @@ public sealed interface ContainerOption permits NumberOption, TextOption {
     /** The field of {@code HostConfig} in the engine's request to create a container. */
     String engineField();
 
-    /** A {@link Long} or a {@link String}; empty for the engine's default. */
+    /** Returns the option's value, a {@link Long} or a {@link String}, or empty if the engine's default applies. */
     Optional<?> value(ContainerSpec container);
 
     /** Whether Docker's service spec has the option too, under the name {@link #engineField}. */

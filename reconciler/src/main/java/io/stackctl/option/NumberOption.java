@@ -34,7 +34,7 @@ public enum NumberOption implements ContainerOption {
         };
     }
 
-    /** {@code value} must have no {@link #problem}. */
+    /** Returns the container spec with this option set. Validate {@code value} with {@link #problem} first. */
     public ContainerSpec set(ContainerSpec container, long value) {
         return switch (this) {
             case OOM_SCORE_ADJ ->

@@ -9,7 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Decides which anonymous volumes a new spec gets. The request only asks to keep them; the cluster knows which exist. */
+/**
+ * Decides which anonymous volumes a new spec gets. A deploy request only specifies that anonymous volumes should
+ * persist across task replacements; which volumes exist is read from the cluster state. A generation numbers one set of
+ * these volumes, and increases when they are recreated empty.
+ */
 final class AnonymousVolumePlanner {
     private AnonymousVolumePlanner() {}
 
@@ -33,8 +37,8 @@ final class AnonymousVolumePlanner {
     }
 
     /**
-     * Once a service keeps its anonymous volumes, it continues to, even if a request omits the label, as requests from
-     * older clients do.
+     * Once a service's anonymous volumes are persistent, they stay persistent even if a request omits the label that
+     * asks for this, as requests from older clients do.
      */
     static ServiceSpec forChangedService(PlanDraft draft, Service live, ServiceSpec running, ServiceSpec wanted) {
         int generation = AnonymousVolumes.generation(running);

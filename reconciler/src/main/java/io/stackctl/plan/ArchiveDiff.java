@@ -11,14 +11,17 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Names the files that differ between two archives. Contents may hold passwords, so it shows only sizes and modes. */
+/**
+ * Lists the files that differ between two archives of an uploaded bind mount. Contents may hold passwords, so it shows
+ * only sizes and modes.
+ */
 final class ArchiveDiff {
-    /** The number of files that a plan names for one archive. */
+    /** The maximum number of files that a plan lists for one archive. */
     private static final int MAX_LISTED_FILES = 100;
 
     private ArchiveDiff() {}
 
-    /** {@code source} is the bound path, which the names start with. */
+    /** {@code source} is the source path of the bind mount; each listed file name starts with it. */
     static List<FieldChange> between(String source, Bytes before, Bytes after) {
         var oldEntries = entries(before);
         var newEntries = entries(after);
@@ -52,7 +55,8 @@ final class ArchiveDiff {
         try {
             Manifest.read(archive.toArray()).entries().forEach(entry -> entries.put(entry.path(), entry));
         } catch (InvalidArchive _) {
-            // A manager of an earlier version stores an archive unchecked. No node unpacks it, so it has no files.
+            // Older managers store archives without validating them. No node unpacks an invalid archive, so treat it as
+            // empty.
         }
         return entries;
     }

@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Reports services that need the same node but cannot share one. Services that share namespaces are refused, because
- * they could not start; the others get a warning.
+ * Reports services that must run on the same node but cannot. If they share Linux namespaces, the deploy is refused,
+ * because they could not start; otherwise it gets a warning.
  */
 final class ColocationCheck {
     private ColocationCheck() {}
 
-    /** {@code planned}: the state with the plan's changes. */
+    /** {@code planned} is the cluster state with the plan's changes applied. */
     static void check(PlanDraft draft, ClusterState planned) {
         var changed = draft.planned.stream()
                 .filter(PlannedService::changesVersion)

@@ -9,9 +9,9 @@ import io.stackctl.volume.VolumeScheduler;
 import java.util.Optional;
 
 /**
- * Makes a deploy replace the tasks that must follow another service: to its node, or into its new container. The
- * reconciler would replace them anyway, but only an update appears in the plan, is monitored, and is waited for. The
- * same applies to tasks that must restart when one of their dependencies is replaced.
+ * Makes a deploy replace the tasks that must move to another service's node, or must join the Linux namespaces of that
+ * service's new container. The reconciler would replace them anyway, but only an update appears in the plan, is
+ * monitored, and is waited for. The same applies to tasks that must restart when one of their dependencies is replaced.
  */
 final class ColocationPlanner {
     private ColocationPlanner() {}

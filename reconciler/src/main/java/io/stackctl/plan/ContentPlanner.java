@@ -32,7 +32,7 @@ final class ContentPlanner {
         this.kind = kind;
     }
 
-    /** Adds the plan steps, and returns the version that each of the stack's names refers to. */
+    /** Adds the plan steps, and returns the version of each secret that the stack declares, by name. */
     static SortedMap<String, ContentVersion> secrets(PlanDraft draft) {
         var declared = draft.spec().secrets().stream()
                 .map(spec -> new Declaration(spec.name(), spec.labels(), spec.version()))
@@ -196,7 +196,8 @@ final class ContentPlanner {
     }
 
     private void keepOrPrune(ContentRow row) {
-        // Compose files do not declare archives, so an archive is removed with the last bind mount that uses it.
+        // Compose files do not declare the configs that store uploaded bind mounts (archives), so an archive is removed
+        // with the last bind mount that uses it.
         boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !usedByKeptService(row.name());
         if ((draft.options().prune() || unusedArchive) && !isDeclaredExternal(row.name())) {
             // The object itself is deleted once no task or retained revision needs it.
@@ -220,8 +221,8 @@ final class ContentPlanner {
     }
 
     /**
-     * A compose file may declare an object that the stack created as external. The compose file of an exported stack
-     * does so.
+     * Whether the compose files declare the object as external. Such an object is not pruned, even if this stack
+     * created it. An exported stack's compose file declares the stack's objects that way.
      */
     private boolean isDeclaredExternal(String name) {
         var external = kind == ObjectKind.SECRET

@@ -60,8 +60,8 @@ public final class ContentPlans {
     }
 
     /**
-     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. A stack without services then does
-     * not block the removal.
+     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. In that case, the revisions of a
+     * stack that has no services left do not block the removal.
      */
     public static Outcome remove(ClusterState state, ObjectKind kind, String nameOrId, boolean stepwise) {
         var found = find(state, kind, nameOrId);

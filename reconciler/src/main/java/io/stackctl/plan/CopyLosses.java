@@ -11,8 +11,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Finds the writable copies of an upload that a volume cannot take over, because they are on several nodes or not on
- * the volume's node.
+ * Finds the data that is lost when a volume replaces an uploaded, writable bind mount. Each task has its own copy of
+ * the upload, and the volume receives only the writes on its own node, so data is lost if the copies are on several
+ * nodes or on another node.
  */
 final class CopyLosses {
     private CopyLosses() {}

@@ -16,11 +16,11 @@ public record DataLoss(
         Kind kind, String service, String path, String volume, List<String> nodes, String cause, String recovery) {
     /** What happens to the data. */
     public enum Kind {
-        /** It stays in a volume that is no longer mounted at the path. */
+        /** The data stays in a volume that is no longer mounted at the path. */
         DETACHED,
-        /** It stays in a mounted volume, below another mount. */
+        /** The data stays in a mounted volume, but another mount covers it. */
         HIDDEN,
-        /** It is deleted. */
+        /** The data is deleted. */
         DISCARDED;
 
         public String text() {
@@ -41,7 +41,7 @@ public record DataLoss(
                 + "; to recover it, run: " + recovery;
     }
 
-    /** The service and its path, in the form that {@code cp} takes. */
+    /** The service and its path, as {@code SERVICE:PATH}, the syntax of {@code stackctl cp}. */
     public String subject() {
         return path.isEmpty() ? service : service + ":" + path;
     }

@@ -37,7 +37,7 @@ final class DataLosses {
         this.rollbackCommand = rollbackCommand;
     }
 
-    /** The losses of a deploy or a rollback. */
+    /** Returns the data losses that a deploy or a rollback would cause. */
     static List<DataLoss> of(PlanDraft draft) {
         var finder = new DataLosses(
                 draft.state(),
@@ -73,14 +73,17 @@ final class DataLosses {
         return finder.result();
     }
 
-    /** The losses of a change to one service. */
+    /** Returns the data losses that a change to one service would cause. */
     static List<DataLoss> of(ClusterState state, Service live, ServiceSpec wanted) {
         var finder = new DataLosses(state, List.of(), "stackctl service rollback " + live.name());
         finder.checkChanged(live, wanted);
         return finder.result();
     }
 
-    /** The owner matters because stack a_b may have had a service with the same full name as service b_c of stack a. */
+    /**
+     * Returns the volumes that the stack's services have used. Volumes that another stack owns are excluded, because
+     * full service names are ambiguous: service c of stack a_b and service b_c of stack a are both a_b_c.
+     */
     private static List<LocalVolume> claimedBy(ClusterState state, String stack) {
         var prefix = stack + "_";
         return state.volumes()
@@ -108,8 +111,8 @@ final class DataLosses {
     }
 
     /**
-     * Includes the specs of the service's tasks, because during an unfinished update some still have the mounts of an
-     * earlier spec.
+     * Returns the service's spec and the specs of its tasks, because during an unfinished update some tasks still have
+     * the mounts of an earlier spec.
      */
     private List<ServiceSpec> specsInUse(Service live) {
         return Stream.concat(
@@ -126,7 +129,8 @@ final class DataLosses {
     }
 
     private void compare(Service live, ServiceSpec running, MountContent data, ServiceSpec wanted) {
-        // Scaling down keeps the volumes of the highest replicas for later.
+        // Ignore a change of the replica count: scaling down retains the removed replicas' volumes for a later
+        // scale-up.
         boolean scales = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
         var after = MountContent.of(scales ? wanted.withMode(running.mode()) : wanted);
         if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !becomesDisposable(data, wanted)) {
@@ -182,7 +186,10 @@ final class DataLosses {
         }
     }
 
-    /** A new service that mounts the same volume is the old one under another name. */
+    /**
+     * Checks a service that the plan removes. If a new service mounts the same volume, it is treated as a rename of the
+     * removed service.
+     */
     private void checkRemoved(Service live) {
         losses.addAll(DiscardedVolumes.ofRemovedService(state, live));
         var created = planned.stream()
@@ -211,7 +218,10 @@ final class DataLosses {
                 .anyMatch(mount -> MountContent.normalize(mount.target()).equals(path));
     }
 
-    /** After {@code rm}, only the claims show which volumes a service of this name had. */
+    /**
+     * Checks a new service against the volumes of an earlier service of the same name. After {@code stackctl rm}, only
+     * the claims in the volume records show which volumes that service used.
+     */
     private void checkCreated(PlannedService service, List<LocalVolume> previouslyClaimed) {
         var name = service.spec().name();
         var mounted = MountContent.of(service.spec());
@@ -232,7 +242,7 @@ final class DataLosses {
             }
             mounted.stream()
                     .filter(inner -> data.get().covers(inner.target()))
-                    // Each replica may have a volume of its own at a path.
+                    // One path may have a separate volume per replica; skip the path if any of them was used before.
                     .filter(inner -> mounted.stream()
                             .filter(other -> other.target().equals(inner.target()))
                             .noneMatch(other -> claimed.stream()
@@ -260,7 +270,7 @@ final class DataLosses {
         return MountContent.of(spec).stream().anyMatch(data -> data.volume().equals(volume));
     }
 
-    /** Adds nothing for a volume that no task has used yet. */
+    /** Records a data loss, unless no task has used the volume yet. */
     private void add(
             DataLoss.Kind kind,
             Service live,
@@ -275,7 +285,8 @@ final class DataLosses {
             state.tasks()
                     .of(live.id())
                     .values()
-                    // A task that waits may be waiting for the volume's previous writer.
+                    // Include blocked tasks: they may be waiting for the volume's previous writer, so their node may
+                    // have data.
                     .filter(task ->
                             (task.desired() != Desired.READY || task.waiting().isPresent())
                                     && task.phase() != Phase.REJECTED)

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 /** Validates the data path range, from which nodes get their transit addresses, and the data path ports. */
 public final class DataPathCheck {
-    /** A connection mark has only enough bits for the nodes in a range of this size. */
+    /** Limits the size of the range: a conntrack mark has only enough bits to identify the nodes of a /16. */
     private static final int MIN_PREFIX = 16;
 
     private static final int MAX_PREFIX = 28;

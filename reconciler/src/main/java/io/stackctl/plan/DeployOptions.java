@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param onFailure overrides each service's update failure action
  * @param keep the number of stack revisions to retain, at least one
  * @param canary how many tasks of each changed service are updated before the user promotes the release; empty for all
- * @param renewAnonymousVolumes whether services whose anonymous volumes are kept get new ones
+ * @param renewAnonymousVolumes whether to give services new, empty anonymous volumes instead of reusing their existing
+ *     ones
  * @param timeout how long the tasks of a project have to become healthy; empty for each service's progress deadline
  */
 public record DeployOptions(
@@ -43,7 +44,7 @@ public record DeployOptions(
         this(prune, allowPending, reviewed, onFailure, keep, canary, renewAnonymousVolumes, Optional.empty());
     }
 
-    /** Creates options that renew no volumes. */
+    /** Creates options that do not recreate anonymous volumes. */
     public DeployOptions(
             boolean prune,
             boolean allowPending,

@@ -16,8 +16,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Finds the anonymous volumes that are deleted with the tasks that a plan stops. Only their nodes know whether they are
- * empty.
+ * Finds the anonymous volumes that are deleted with the tasks that a plan stops. The managers cannot tell whether such
+ * a volume is empty, so empty ones are included.
  */
 final class DiscardedVolumes {
     private DiscardedVolumes() {}
@@ -77,7 +77,10 @@ final class DiscardedVolumes {
                 .toList();
     }
 
-    /** An image chooses the path, and the user pastes the command into a shell. */
+    /**
+     * Quotes an argument for the shell, because the path may come from an untrusted image and the user will paste the
+     * suggested command.
+     */
     private static String quoted(String argument) {
         return argument.matches("[A-Za-z0-9_./:-]+") ? argument : "'" + argument.replace("'", "'\\''") + "'";
     }

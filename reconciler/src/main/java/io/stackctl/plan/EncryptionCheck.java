@@ -24,7 +24,10 @@ final class EncryptionCheck {
                 : Optional.empty();
     }
 
-    /** If a service published the WireGuard port, nodes would route each other's WireGuard packets to its tasks. */
+    /**
+     * Refuses an encrypted network if a service publishes the WireGuard port, because nodes would route each other's
+     * WireGuard packets to its tasks.
+     */
     static Optional<Refusal> checkPort(ClusterState state, NetworkSpec spec) {
         return spec.encrypted() && state.settings().encrypts()
                 ? DataPathCheck.ofPort(state, state.settings().wireguardPort())
@@ -37,8 +40,8 @@ final class EncryptionCheck {
     }
 
     /**
-     * Checks the port for a plan, which may add the network, the service or both. A conflict that already existed is
-     * ignored.
+     * Checks a plan for a WireGuard port conflict. The plan may add the encrypted network, the service that publishes
+     * the port, or both. A conflict that already existed is ignored.
      */
     static Optional<Refusal> checkPort(PlanDraft draft) {
         int port = draft.state().settings().wireguardPort();

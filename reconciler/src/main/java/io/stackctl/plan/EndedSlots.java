@@ -10,11 +10,14 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.spec.project.ProjectLifecycle;
 import java.time.Instant;
 
-/** Counts the slots that a rollout of a project's service would start again, as Compose starts exited containers. */
+/**
+ * Counts the slots whose tasks have exited and that deploying a project would restart, just as {@code docker compose
+ * up} restarts exited containers.
+ */
 final class EndedSlots {
     private EndedSlots() {}
 
-    /** The slots that {@code spec} keeps and whose tasks had ended by {@code when}. */
+    /** Counts the slots that still exist under {@code spec} and whose tasks had ended by {@code when}. */
     static int count(ClusterState state, Service service, ServiceSpec spec, Instant when) {
         if (!ProjectLifecycle.applies(spec) || service.stopped()) {
             return 0;

@@ -11,7 +11,10 @@ import java.util.stream.Collectors;
 
 /** Flattens an object into paths and text values for comparison. Empty and absent values are omitted. */
 final class Fields {
-    /** One value. {@code name} is the last part of its path, which may indicate that it is a secret. */
+    /**
+     * One value. {@code name} is the last part of its path, such as a variable name, and is used to guess whether the
+     * value is a secret.
+     */
     record Field(String name, String text, boolean replacesTasks) {}
 
     private final TreeMap<String, Field> fields = new TreeMap<>();

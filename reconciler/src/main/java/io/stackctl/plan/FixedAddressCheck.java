@@ -27,8 +27,8 @@ final class FixedAddressCheck {
     }
 
     /**
-     * Checks only services that the plan changes, so that a service accepted by an earlier version does not block the
-     * rest of its stack.
+     * Checks only services that the plan changes, so that a service accepted by an earlier stackctl version does not
+     * block the rest of its stack.
      */
     static void run(PlanDraft draft) {
         var fixed = draft.planned.stream()
@@ -113,7 +113,8 @@ final class FixedAddressCheck {
         for (var other : Owners.services(after).toList()) {
             var reason = claimOf(other);
             if (reason.isPresent() && isPruned(other)) {
-                // Pruning normally waits for the rollout, which would wait for this address.
+                // Remove the pruned service now to avoid a deadlock: pruning normally waits for the rollout, and the
+                // rollout would wait for this address.
                 draft.changes.add(
                         new Change.PutService(other.onTheWayOut(draft.context().now())));
             } else if (reason.isPresent()) {
@@ -137,7 +138,7 @@ final class FixedAddressCheck {
             return Optional.of(
                     "is also the ipv4_address of service %s; choose another address".formatted(other.name()));
         }
-        // A task that is being replaced releases the address, and its successor cannot get it.
+        // Ignore tasks that are being replaced: they release the address, and it is not allocated to their successors.
         boolean held = after.tasks()
                 .of(other.id())
                 .values()

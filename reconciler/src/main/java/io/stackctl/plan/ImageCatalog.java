@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 
 /** Decides which stored images a stack may use, and how long they are kept. */
 public final class ImageCatalog {
-    /** The stack of an image that every stack may use. */
+    /** The stack name that marks an image as usable by every stack. */
     public static final String SHARED = "";
 
     private static final String STACK_LABEL = "com.docker.stack.namespace";
@@ -48,7 +48,8 @@ public final class ImageCatalog {
     public static Optional<ServiceSpec> resolve(ClusterState state, String stack, ServiceSpec service) {
         var wanted = service.container().image();
         if (wanted.startsWith(StoredReference.PREFIX)) {
-            // A preview may name an image that is not uploaded yet.
+            // A plan preview may name an image that is not uploaded yet, so leave the spec unchanged if the image is
+            // missing.
             return Optional.of(find(state, stack, wanted)
                     .map(image -> pinned(service, wanted, image.platforms()))
                     .orElse(service));
@@ -110,7 +111,10 @@ public final class ImageCatalog {
                 : "stackctl image push or stackctl deploy --build";
     }
 
-    /** The stored images that the spec needs: its own, and those with its large project files. */
+    /**
+     * The stored images that the spec needs: its container image, and the images that carry its large uploaded bind
+     * mounts.
+     */
     public static List<String> references(ServiceSpec spec) {
         var image = spec.container().image();
         var files = ArchiveConfigs.storedImages(spec.container());
@@ -127,7 +131,10 @@ public final class ImageCatalog {
                 .isPresent();
     }
 
-    /** A spec that waits for pre-deploy commands may have no service yet. */
+    /**
+     * Returns the name of the spec's stack. A spec that waits for pre-deploy commands may have no service yet, so stack
+     * revisions are searched too.
+     */
     private static Optional<String> owner(ClusterState state, SpecKey key) {
         return state.services()
                 .get(key.service())
@@ -165,7 +172,10 @@ public final class ImageCatalog {
         return changes;
     }
 
-    /** Removes the images that have no tag, no user and no hold, and ends the hold of those that have a user. */
+    /**
+     * Garbage-collects the images that are untagged, unused by any spec, and past their {@code heldUntil} time. Clears
+     * {@code heldUntil} on images that a spec uses.
+     */
     public static List<Change> collect(ClusterState state, Instant now) {
         if (state.images().isEmpty()) {
             return List.of();

@@ -42,8 +42,8 @@ final class Ipv6Check {
     }
 
     /**
-     * Networks that are being removed are ignored. They keep their subnet until their last task has ended, and the new
-     * network waits for that.
+     * Describes an overlap with another network's IPv6 subnet. Networks that are being removed are ignored: they keep
+     * their subnet until their last task has ended, and the new network waits for that.
      */
     private static Optional<String> conflictWithNetworks(ClusterState state, NetworkSpec spec, Ipv6Subnet subnet) {
         return Owners.networks(state)

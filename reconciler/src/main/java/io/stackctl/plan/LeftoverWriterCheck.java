@@ -12,8 +12,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Refuses a rename without {@code --prune}, which would leave two services writing the same data. A service counts as
- * renamed only if another begins to write its storage at the same path, so that a stack can still be deployed in parts.
+ * Refuses a deploy that renames a service without {@code --prune}, which would leave two services writing the same
+ * data. A service counts as renamed only if another service begins to write to its storage at the same path, so
+ * deploying only some of a stack's services is still allowed.
  */
 final class LeftoverWriterCheck {
     private record Write(WrittenStorage storage, String target) {}
@@ -39,8 +40,9 @@ final class LeftoverWriterCheck {
         if (spec.order(spec.update()) == Rollout.Order.START_FIRST) {
             return;
         }
-        // Existing writes are exempt only if a revision contains both services. Otherwise an unfinished release that
-        // prunes one of them keeps them from writing at once, and this deploy would end that protection.
+        // Storage that the service already writes to is allowed only if one revision contains both services. Otherwise,
+        // only an unfinished release that prunes one of them prevents concurrent writes, and this deploy would
+        // supersede that release.
         boolean inSameRevision = Stream.of(draft.revision(), draft.stack().flatMap(Stack::settledBefore))
                 .anyMatch(revision -> containsService(revision, service) && containsService(revision, leftover));
         var before = service.liveSpec()

@@ -42,8 +42,8 @@ public final class LoginPlans {
     }
 
     /**
-     * The names under which an earlier version may have encrypted the credentials of a pre-deploy job: the names of the services
-     * whose command it could be running.
+     * Returns the names of the services whose pre-deploy command this job could be running. An earlier stackctl version
+     * may have encrypted the job's registry credentials under one of these names instead of the job's own.
      */
     public static List<String> formerNames(ClusterState state, Service job) {
         return state.specs()

@@ -12,12 +12,16 @@ import java.util.List;
  * What a mount contains: a directory of a volume that outlives the service's tasks.
  *
  * @param target the mount's path in the container
- * @param volume the volume's name, with stable placeholders expanded, or the name of a data directory's record
+ * @param volume the volume's name, with the template placeholders expanded that stay the same across tasks; for a bind
+ *     mount, the name under which the location of its {@link DataDirectory} is recorded
  * @param subpath the mounted directory of the volume; empty for its root
  * @param transferable whether {@code volume export} and {@code volume import} work on it
  */
 record MountContent(String target, String volume, String subpath, boolean readOnly, boolean transferable) {
-    /** Leaves out disposable volumes, and host paths that are not known to hold data. */
+    /**
+     * Returns the contents of the service's mounts. Omits disposable volumes, and host paths that are not known to hold
+     * data.
+     */
     static List<MountContent> of(ServiceSpec service) {
         var spec = AnonymousVolumes.withNamedVolumes(service);
         var found = new ArrayList<MountContent>();

@@ -88,7 +88,7 @@ final class NetworkPlanner {
             draft.steps.add(new PlanStep.Change(subject, fields, Effect.IN_PLACE));
             return;
         }
-        // This deploy replaces the stack's pre-deploy jobs and its release.
+        // The stack's pre-deploy jobs and its current release do not count as users, because this deploy replaces them.
         var users = ObjectUsage.of(draft.state())
                 .except(service -> service.preDeploy() && draft.owns(service.stack()), draft.stackId())
                 .ofNetwork(live.name());

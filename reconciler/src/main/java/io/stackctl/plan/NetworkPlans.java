@@ -83,8 +83,8 @@ public final class NetworkPlans {
     }
 
     /**
-     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. A stack without services then does
-     * not block the removal.
+     * {@code stepwise} is true if Docker's CLI is removing a stack object by object. In that case, the revisions of a
+     * stack that has no services left do not block the removal.
      */
     public static Outcome remove(ClusterState state, Network live, boolean stepwise) {
         if (live.stack().isEmpty() && live.name().equals(NetworkSpec.INGRESS)) {
@@ -108,7 +108,7 @@ public final class NetworkPlans {
                 .filter(stack -> !stepwise || StackRemoval.hasMembers(state, stack))
                 .flatMap(stack -> stack.revisions().reversed().stream()
                         .filter(revision -> revision.networks().contains(live.id()))
-                        // Prefer the newest revision that has a service to attach to the network.
+                        // In the refusal, name the newest revision that has any services, if there is one.
                         .min(Comparator.comparing(
                                 (StackRevision revision) -> revision.services().isEmpty()))
                         .map(revision -> neededByRevision(live, stack, revision)));

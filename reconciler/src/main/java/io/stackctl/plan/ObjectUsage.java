@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Finds what keeps a network, secret or config from being removed or recreated. */
+/** Finds the services that keep a network, secret or config from being removed or recreated. */
 final class ObjectUsage {
     private final ClusterState state;
     private final Predicate<Service> includesService;
@@ -28,12 +28,18 @@ final class ObjectUsage {
         return new ObjectUsage(state, _ -> true, _ -> true);
     }
 
-    /** Excludes the services that are about to be removed, and the reservations of the given stack's release. */
+    /**
+     * Excludes the services that are about to be removed, and the specs that the given stack's unfinished release has
+     * reserved.
+     */
     ObjectUsage except(Predicate<Service> leaving, StackId stack) {
         return new ObjectUsage(state, leaving.negate(), other -> !other.id().equals(stack));
     }
 
-    /** A service that is being removed does not count: a removed network stays until its last task has ended. */
+    /**
+     * Returns the names of the services that use the network. A service that is being removed does not count, because a
+     * removed network is not deleted until its last task has ended.
+     */
     List<String> ofNetwork(String name) {
         return names(
                 service -> !service.removing(),
@@ -41,7 +47,9 @@ final class ObjectUsage {
                         .anyMatch(attachment -> attachment.network().equals(name)));
     }
 
-    /** {@code version}: empty for any version. */
+    /**
+     * Returns the names of the services that use the secret or config. An empty {@code version} matches any version.
+     */
     List<String> ofContent(ObjectKind kind, String name, Optional<ContentVersion> version) {
         return names(
                 _ -> true,

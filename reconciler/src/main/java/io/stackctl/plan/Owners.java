@@ -54,7 +54,10 @@ final class Owners {
         return networks(state).filter(network -> network.name().equals(name)).findFirst();
     }
 
-    /** Whether the service is a {@code run} of one of the stack's services. It is removed with the stack, but belongs to no revision. */
+    /**
+     * Whether {@code stackctl run} created the service from one of the stack's services. Such a service is removed with
+     * the stack, but belongs to no revision.
+     */
     static boolean isRunOf(ClusterState state, Service service, Stack stack) {
         var spec = state.spec(service);
         return service.stack().isEmpty()

@@ -28,8 +28,9 @@ final class PlacementCheck {
     }
 
     /**
-     * A pre-deploy job or a {@code run} reserves as much as its service, and runs alongside its stack's tasks. Those
-     * tasks do not make room for it, so without this check it would wait until its deadline.
+     * Checks that a pre-deploy job or a {@code stackctl run} job fits next to its stack's running tasks. The job
+     * reserves the same resources as the service that it is derived from. The running tasks are not stopped for it, so
+     * without this check it would wait until its deadline.
      */
     static void checkDerived(PlanDraft draft, ClusterState after, Service derived) {
         var spec = after.spec(derived);

@@ -55,8 +55,8 @@ final class PlanDraft {
     }
 
     /**
-     * Creates a draft for specs that a stack revision already stores. With {@code prune}, services outside the plan
-     * release their ports.
+     * Creates a draft for specs that a stack revision already stores. With {@code prune}, the published ports of the
+     * stack's services that are not in the plan count as free.
      */
     static PlanDraft ofRevision(ClusterState state, Stack stack, DeployOptions options, PlanContext context) {
         var empty = new StackSpec(
@@ -172,7 +172,7 @@ final class PlanDraft {
         return next;
     }
 
-    /** A service of the draft's owner that does not exist yet. */
+    /** Creates the record of a new service in the draft's stack, or of a new standalone service. */
     Service newService(SpecKey key, ServiceSpec wanted, Progress rollout) {
         return new Service(
                 key.service(),

@@ -8,7 +8,7 @@ import javax.crypto.spec.SecretKeySpec;
 
 /*
  * The ID covers every field of every service, including environment values, and it appears in output and build logs. It
- * is therefore keyed, like secret versions, so that it cannot be used to guess passwords without the cluster's key.
+ * is therefore an HMAC, like secret versions, so that it cannot be used to guess passwords without the cluster's key.
  */
 /** Computes a short fingerprint of a plan and the objects that it is based on. */
 final class PlanId {
@@ -25,7 +25,8 @@ final class PlanId {
             text.append('\n')
                     .append(step.subject())
                     .append(' ')
-                    // A task that ends after the review does not make the plan stale.
+                    // Count a restart-only step as unchanged, so that a task that exits after the plan was reviewed
+                    // does not change the plan's ID.
                     .append((step.onlyRestarts() ? PlanStep.Keep.class : step.getClass()).getSimpleName());
         }
         for (var planned : draft.planned) {

@@ -48,7 +48,7 @@ public sealed interface PlanStep {
     record Remove(Subject subject, int tasks, Remove.Reason reason) implements PlanStep {
         /** Why an object is removed. */
         public enum Reason {
-            /** The object is no longer in the compose files. It is removed once the rest has settled. */
+            /** The object is no longer in the compose files. It is removed once the new revision has settled. */
             PRUNED,
             STACK_REMOVED
         }

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param before the existing service, if any
  * @param liveSpec the existing service's spec
  * @param after the planned service; equal to {@code before} if nothing changes
- * @param spec the planned spec, with all references pinned
+ * @param spec the planned spec, with its secrets and configs pinned to specific versions
  */
 record PlannedService(Optional<Service> before, Optional<ServiceSpec> liveSpec, Service after, ServiceSpec spec) {
     static PlannedService created(Service service, ServiceSpec spec) {

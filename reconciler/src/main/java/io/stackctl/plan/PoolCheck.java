@@ -67,8 +67,8 @@ final class PoolCheck {
     }
 
     /**
-     * Networks that are being removed are ignored. They keep their subnet until their last task has ended, and the new
-     * network waits for that.
+     * Describes an overlap with another network's subnet. Networks that are being removed are ignored: they keep their
+     * subnet until their last task has ended, and the new network waits for that.
      */
     private static Optional<String> conflictWithNetworks(ClusterState state, NetworkSpec spec, Subnet subnet) {
         return Owners.networks(state)

@@ -63,7 +63,8 @@ final class PortConflicts {
     private void check(Service service) {
         for (var port : service.ports()) {
             var others = port.published().map(claims::get).orElse(List.of());
-            // This also applies in host mode: the new tasks could not be placed next to the pruned service's tasks.
+            // Remove a pruned service that holds the port immediately, even in host mode: the new tasks could not be
+            // placed next to the pruned service's tasks.
             others.stream()
                     .filter(other -> other.pruned() && port.overlaps(other.port()))
                     .forEach(this::displace);

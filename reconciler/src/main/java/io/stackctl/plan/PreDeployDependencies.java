@@ -41,7 +41,10 @@ public final class PreDeployDependencies {
                 .isEmpty();
     }
 
-    /** Whether the revision creates the service. Any other absent service was removed, and stays removed. */
+    /**
+     * Whether the service does not exist yet and this revision creates it. A service that is missing for any other
+     * reason was removed, and must not be recreated.
+     */
     static boolean awaitsCreation(Release release, SpecKey key) {
         return key.version().equals(SpecVersion.FIRST)
                 && isNew(release, key)
@@ -69,14 +72,20 @@ public final class PreDeployDependencies {
         return reachable(service).stream().filter(key -> needsStart(key) && isBlockedByPort(key));
     }
 
-    /** Whether the named service has yet to be started, so that a command must not rely on its current state. */
+    /**
+     * Whether the named service has yet to be started, in which case a pre-deploy command must not rely on its current
+     * state.
+     */
     public boolean notStarted(String shortName) {
         return key(shortName)
                 .filter(key -> needsStart(key) && !isBlockedByPort(key))
                 .isPresent();
     }
 
-    /** The dependencies to start now: their own commands have succeeded, and what they depend on has been started. */
+    /**
+     * Returns the dependencies that can start now: their own pre-deploy commands have succeeded, and the services that
+     * they depend on have been started.
+     */
     List<SpecKey> readyToStart() {
         var unfinished = release.jobs()
                 .filter(job -> !Release.succeeded(job))
@@ -92,7 +101,7 @@ public final class PreDeployDependencies {
                 .toList();
     }
 
-    /** A dependency that was started for this release and did not come up. */
+    /** Returns a dependency that was started for this release and whose rollout failed. */
     public Optional<Service> failed() {
         return needed().stream()
                 .flatMap(key -> release.service(key.service()).stream())
@@ -133,8 +142,8 @@ public final class PreDeployDependencies {
     }
 
     /**
-     * Whether a project's long-running service has exited tasks, for example after a reboot. One-shot services are
-     * excluded, because their previous version must not run again.
+     * Whether a project's long-running service has exited tasks, for example after a reboot. One-shot services, which
+     * run to completion, are excluded, because restarting them would run their previous version again.
      */
     private boolean hasEnded(Service live) {
         var spec = state.spec(live);

@@ -45,14 +45,16 @@ final class PreDeploys {
         return service.substring(0, Math.min(service.length(), DnsName.LONGEST - suffix.length())) + suffix;
     }
 
-    /** Present if the revision has to wait for commands. */
+    /**
+     * Returns the service update to perform after the pre-deploy commands, or empty if there are no commands to run.
+     */
     Optional<StackRevision.Rest> deferredUpdate() {
         return withCommands.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StackRevision.Rest(draft.options().canary()));
     }
 
-    /** The whole transaction of the deploy. Adds a refusal to the draft for a job that cannot be placed. */
+    /** Returns all changes of the deploy's transaction. Adds a refusal to the draft for a job that cannot be placed. */
     List<Change> changes(Stack revised) {
         var changes = new ArrayList<Change>();
         Owners.services(draft.state(), draft.stackId())

@@ -117,7 +117,10 @@ final class Previews {
         return List.copyOf(slots);
     }
 
-    /** {@code withLocations}: the state with the locations that the new tasks would record. */
+    /**
+     * {@code withLocations} is the cluster state including the volume locations that placing the new tasks would
+     * record.
+     */
     private List<PlacementPreview.Volume> volumes(ClusterState withLocations) {
         return draft.planned.stream()
                 .flatMap(planned -> VolumeMount.of(planned.spec()).stream())

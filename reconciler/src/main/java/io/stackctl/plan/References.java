@@ -91,7 +91,9 @@ final class References {
         return pinned;
     }
 
-    /** An existing pin is kept, even if newer versions exist. */
+    /**
+     * Whether the pinned version is still stored. If so, the reference stays pinned to it even if newer versions exist.
+     */
     private boolean isStored(ObjectKind kind, String name, ContentVersion pin) {
         return ContentRow.named(draft.state(), kind, name).stream()
                 .anyMatch(row -> row.version().equals(pin));
@@ -107,7 +109,8 @@ final class References {
     }
 
     /**
-     * For its own secrets and configs, a stack uses the version in its current revision, which need not be the newest.
+     * Whether the stack's current revision references this version. A stack uses that version of its own secret or
+     * config, even if it is not the newest.
      */
     private boolean inRevision(ContentRow row) {
         return draft.revision()

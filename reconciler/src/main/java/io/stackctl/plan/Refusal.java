@@ -24,7 +24,10 @@ public sealed interface Refusal {
         }
     }
 
-    /** A service begins to write the data of a service that is no longer in the compose files, but is not pruned. */
+    /**
+     * A service would write to the same storage as a leftover service: one that is no longer in the compose files but
+     * keeps running because pruning was not requested.
+     */
     record SecondWriter(String service, String leftover, String storage) implements Refusal {
         @Override
         public String sentence() {
@@ -272,7 +275,10 @@ public sealed interface Refusal {
         }
     }
 
-    /** The job that runs a pre-deploy command cannot be changed: the command would run again, or count as done. */
+    /**
+     * The job that runs a pre-deploy command cannot be changed: the command would run again, or would wrongly count as
+     * completed.
+     */
     record PreDeployIsFixed(String service) implements Refusal {
         @Override
         public String sentence() {

@@ -18,13 +18,16 @@ import java.util.Optional;
 
 /**
  * Cancels a release while its pre-deploy commands are running. No service has changed, so the stack returns to the
- * previous revision even if it has not settled: a held canary stays held. Dependencies that were created for the
- * commands are removed.
+ * previous revision even if it has not settled: for example, a canary that awaited promotion still awaits it.
+ * Dependencies that were created for the commands are removed.
  */
 public final class ReleaseCancellation {
     private ReleaseCancellation() {}
 
-    /** For {@code abort}, which also stops the commands. Empty if there is no earlier revision. */
+    /**
+     * Plans {@code stackctl abort}, which also stops the running pre-deploy commands. Returns empty if there is no
+     * earlier revision.
+     */
     static Optional<Planned> abort(RevisionPlanner planner, Release release) {
         return base(release).map(base -> {
             release.jobs().forEach(job -> planner.remove(job, true));
@@ -98,8 +101,8 @@ public final class ReleaseCancellation {
     }
 
     /**
-     * A dependency keeps its new spec, unless that spec writes storage that another service writes in the restored
-     * revision.
+     * Handles a dependency that was updated early for the pre-deploy commands. It keeps its new spec, unless that spec
+     * writes to storage that another service writes to in the restored revision; then it is rolled back.
      */
     private static void keepOrRollBack(RevisionPlanner planner, Release release, StackRevision base, Service live) {
         var state = release.cluster();

@@ -37,13 +37,14 @@ public final class ReleaseUndo {
         this.requested = requested;
     }
 
-    /** For {@code abort}, which also starts services that are stopped. */
+    /** Plans the undo for {@code stackctl abort}. Unlike an automatic undo, it also starts stopped services. */
     static Planned requested(RevisionPlanner planner, Release release, String rollbackReason) {
         return new ReleaseUndo(planner, release, rollbackReason, true).plan();
     }
 
     /**
-     * For a release that failed and has a fallback. As in a detached deploy, tasks that cannot be placed stay pending.
+     * Plans the automatic rollback of a failed release. The stack must have a settled revision to return to. As in a
+     * detached deploy, tasks that cannot be placed stay pending.
      */
     public static Planned automatic(Release release, Instant now, Ids ids, Birth born) {
         long failed = release.revision().number();
@@ -61,7 +62,9 @@ public final class ReleaseUndo {
                 .plan();
     }
 
-    /** Whether the service's tasks would not all reach its spec on their own. */
+    /**
+     * Whether the service's rollout is paused or limited to a canary, so that it would not finish without user action.
+     */
     static boolean isPausedOrHeld(Service live) {
         return live.progress() instanceof Progress.Paused || live.canary().isPresent();
     }
@@ -70,7 +73,7 @@ public final class ReleaseUndo {
         var target = release.fallback().orElseThrow();
         target.services().values().forEach(this::restore);
         for (var live : planner.unplanned()) {
-            // The pre-deploy job of a release that failed later is kept for its logs.
+            // If the release failed after its pre-deploy job had run, keep that job for its logs.
             if (!live.preDeploy()
                     || requested
                     || planner.draft.services.containsKey(planner.draft.shortName(live.name()))) {
@@ -119,7 +122,8 @@ public final class ReleaseUndo {
         } else {
             planner.rollBack(live, key, wanted, ownFailure(live).orElse(rollbackReason), requested);
         }
-        // The revision names the fallback's spec, so that manual changes still show as drift.
+        // The new revision records the spec of the restored revision, not the running spec, so that manual changes
+        // still show as drift.
         var name = planner.draft.shortName(live.name());
         if (key.service().equals(live.id())) {
             planner.draft.services.put(name, key);
@@ -146,7 +150,10 @@ public final class ReleaseUndo {
         return scaled ? before.withMode(running.mode()) : before;
     }
 
-    /** When the release dropped the service. Manual updates may have added revisions since. */
+    /**
+     * Returns the time of the revision that first omitted the service. That need not be the current revision, because
+     * manual updates may have added revisions since.
+     */
     private Instant droppedAt(Service live) {
         return release.stack().revisions().reversed().stream()
                 .takeWhile(revision -> Release.key(revision, live.id()).isEmpty())
@@ -169,7 +176,10 @@ public final class ReleaseUndo {
 
     private record Cause(boolean paused, Instant at, String text) {}
 
-    /** The reason of the service that failed last. That service is paused, except in state stored by an earlier version, where it is already rolling back. */
+    /**
+     * Returns the failure reason of the service that failed last. That service is paused, or is already rolling back if
+     * an earlier stackctl version stored the state.
+     */
     private static Optional<String> cause(Release release) {
         return release.revision().services().entrySet().stream()
                 .flatMap(entry -> release

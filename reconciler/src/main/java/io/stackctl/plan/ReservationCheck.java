@@ -10,7 +10,7 @@ final class ReservationCheck {
 
     static void check(PlanDraft draft) {
         Claims.reserved(draft.state())
-                // A plan for the whole stack replaces that stack's release.
+                // Ignore the stack's own reservations: a plan for the whole stack replaces that stack's release.
                 .filter(claim -> !(draft.isStackPlan() && claim.stack().id().equals(draft.stackId())))
                 .forEach(claim -> draft.planned.stream()
                         .filter(planned -> planned.changesVersion()

@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Plans services toward specs that are already stored: for a rollback, an abort, and the second half of a deploy with
- * pre-deploy commands. Its plans pass the same {@link ServiceChecks} as a deploy's. A deploy checks names and
+ * Plans updates of services to specs that are already stored: for a rollback, an abort, and the second half of a deploy
+ * with pre-deploy commands. Its plans pass the same {@link ServiceChecks} as a deploy's. A deploy checks names and
  * references while it resolves the compose file. Stored specs are already resolved, so this class checks that their
  * names are still free and their references still exist.
  */
@@ -37,7 +37,10 @@ final class RevisionPlanner {
     private final Birth rolloutStart;
     private final Instant now;
 
-    /** {@code rolloutStart}: tasks older than this do not count for the planned rollouts. */
+    /**
+     * {@code rolloutStart} is the Raft log position at which the planned rollouts begin; tasks created earlier do not
+     * count toward them.
+     */
     RevisionPlanner(PlanDraft draft, Birth rolloutStart) {
         this.draft = draft;
         this.state = draft.state();
@@ -79,8 +82,8 @@ final class RevisionPlanner {
     }
 
     /**
-     * Whether a service that was being pruned gave its storage to a successor. Restoring it then needs a rollout, which
-     * monitors its tasks as they start again.
+     * Whether the service was being pruned and its tasks were stopped so that another service could write to its
+     * storage. Restoring such a service needs a rollout, which monitors its tasks as they start again.
      */
     private boolean isSuspended(Service live) {
         return draft.revision()
@@ -106,8 +109,9 @@ final class RevisionPlanner {
     }
 
     /**
-     * Both services have the same name, to which the encrypted credentials are bound. The new service's own credentials
-     * are newer and take precedence.
+     * Copies a removed service's registry credentials to the service that replaces it. They need no re-encryption,
+     * because they are bound to the service name, which is the same. The new service's own credentials are newer and
+     * take precedence.
      */
     void inheritLogins(ServiceId from, ServiceId successor) {
         state.logins().get(from).filter(_ -> !from.equals(successor)).ifPresent(inherited -> {
@@ -118,8 +122,8 @@ final class RevisionPlanner {
     }
 
     /**
-     * The stack's service with the spec's name, which may have been recreated since. Empty if there is none, or if its
-     * mode differs from the spec's.
+     * Returns the stack's current service for a stored spec. If the service was recreated since, it is found by name.
+     * Empty if there is none, or if its mode differs from the spec's.
      */
     Optional<Service> counterpart(SpecKey key) {
         var spec = state.spec(key);

@@ -43,11 +43,13 @@ final class Revisions {
                 .filter(revision -> revision.result() == StackRevision.Result.SETTLED)
                 .findFirst();
         var kept = new ArrayList<>(revisions);
-        // A waiting revision returns to its predecessor if a pre-deploy command fails.
+        // While the newest revision waits for pre-deploy commands, also keep its predecessor: the stack returns to it
+        // if a command fails.
         int needed = Math.min(revisions.size(), revisions.getLast().waits() ? 2 : 1);
         if (settled.filter(fallback -> dropsServiceOf(fallback, revisions.getLast()))
                 .isPresent()) {
-            // An undo reads the revisions since the fallback to tell a displaced service from a manually removed one.
+            // Keep all revisions since the last settled one. A rollback needs them to tell whether a missing service
+            // was removed because a deploy gave its port to another service, or by an operator.
             int sinceSettled = revisions.size() - 1 - revisions.indexOf(settled.orElseThrow());
             needed = Math.max(needed, Math.min(sinceSettled, Limits.STACK_REVISIONS_MOST - 1));
         }

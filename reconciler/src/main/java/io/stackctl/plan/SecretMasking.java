@@ -18,12 +18,18 @@ final class SecretMasking {
     private static final Pattern VALUE = Pattern.compile(
             "://[^/@:\\s]*+:[^/@\\s]++@|-----BEGIN |(?i:(password|passwd|passphrase|pwd|token|secret|(?<![a-z])pass)[=:])");
 
-    /** Words that are only suspicious in a name that the user chose. A service or a network may well be called {@code auth}. */
+    /**
+     * Words that suggest a secret only in the name of a variable, label or option. They are not applied to field paths,
+     * because a service or a network may well be called {@code auth}.
+     */
     private static final Pattern VARIABLE_NAME = Pattern.compile(
             "WEBHOOK|CONNECTION_?STRING|HTPASS|AUTHORIZATION|(AUTH|PASS|PWD|KEYS?|SALT|PEPPER|COOKIE|CREDS)(_|[0-9]*+$)"
                     + "|PW$|(^|_)(PW|PIN|PSK|JWT|HASH|SEED|LICENSE|DSN)(_|$)");
 
-    /** Command-line options, JSON and YAML keys, HTTP headers, DSNs, password hashes, webhooks and well-known token prefixes. */
+    /**
+     * Matches secrets embedded in a value: command-line options, JSON and YAML keys, HTTP headers, DSNs, password
+     * hashes, webhooks and well-known token prefixes.
+     */
     private static final Pattern EMBEDDED =
             Pattern.compile("(?i:(?<![\\w-])--?[\\w.-]{0,40}(pass|password|passwd|pwd|token|secret|key|auth)[ =]"
                     + "|(password|passwd|pass|pwd|token|secret|key|auth)\\\\?[\"']\\s{0,4}[=:]"
@@ -41,7 +47,7 @@ final class SecretMasking {
 
     static boolean shouldMask(String name, String value) {
         var normalized = name.toUpperCase(Locale.ROOT).replace('-', '_').replace('.', '_');
-        // The name of a built-in field is its path, in which a space precedes the part that the user chose.
+        // A name with a space is a field path such as "networks auth", not the name of a variable, label or option.
         boolean variable = !name.contains(" ");
         return NAME.matcher(normalized).find()
                 || (variable && VARIABLE_NAME.matcher(normalized).find())

@@ -36,7 +36,10 @@ public final class ServiceOperations {
         PROMOTE
     }
 
-    /** Precedes the rollback's own reason in the reason for a pause, so that it survives until the rollback resumes. */
+    /**
+     * When a rollback is paused, the reason for the rollback is appended to the pause reason after this separator, so
+     * that it can be restored when the rollback resumes.
+     */
     private static final String ORIGINAL_REASON = "; reason for the rollback: ";
 
     private ServiceOperations() {}
@@ -64,8 +67,8 @@ public final class ServiceOperations {
     }
 
     /**
-     * Why the release of the services' stack does not allow the operation now; empty if it does. An operation on a whole stack leaves its pre-deploy
-     * jobs alone.
+     * Returns a refusal if the unfinished release of the services' stack does not allow the operation now. An operation
+     * on a whole stack leaves its pre-deploy jobs alone.
      */
     public static Optional<Refusal> refusal(
             ClusterState state, List<Service> services, boolean wholeStack, Operation operation) {
@@ -192,7 +195,8 @@ public final class ServiceOperations {
     }
 
     /**
-     * The stack whose current revision is paused and includes this service. Resuming the service reopens that revision.
+     * The stack whose current revision is paused and includes this service. Resuming the service sets that revision to
+     * ROLLING again.
      */
     private static Optional<Stack> pausedStackOf(ClusterState state, Service service) {
         return Release.of(state, service)

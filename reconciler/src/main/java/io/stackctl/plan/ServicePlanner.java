@@ -59,7 +59,7 @@ final class ServicePlanner {
         compare(live, running, Images.withKnownDigest(fromFile, running).withForceUpdate(running.forceUpdate()));
     }
 
-    /** {@code requested} must have all references pinned. */
+    /** The secrets and configs of {@code requested} must already be pinned to versions. */
     void compare(Service live, ServiceSpec running, ServiceSpec requested) {
         var wanted = AnonymousVolumePlanner.forChangedService(draft, live, running, requested);
         if (!ModeText.of(running.mode()).equals(ModeText.of(wanted.mode()))) {
@@ -119,7 +119,9 @@ final class ServicePlanner {
         return live.withPrevious(version);
     }
 
-    /** A dynamically assigned port number stays with its target port. */
+    /**
+     * Returns the ports of the new spec. A target port keeps the published port that was dynamically assigned to it.
+     */
     static List<PortSpec> ports(Service live, ServiceSpec running, ServiceSpec wanted) {
         var assigned = new ArrayList<>(live.ports());
         assigned.removeIf(port -> port.published().isEmpty() || running.ports().contains(port));

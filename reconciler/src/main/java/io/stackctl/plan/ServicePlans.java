@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 
 /**
  * Plans changes to individual services. For a service of a stack, such a change is drift that the next deploy reverts.
- * It creates no stack revision unless it joins an unfinished release.
+ * It creates no stack revision unless it becomes part of an unfinished release of the stack.
  */
 public final class ServicePlans {
     /** The result of a request. */
@@ -76,13 +76,14 @@ public final class ServicePlans {
         new ServicePlanner(draft, references).compare(live, running, Images.withKnownPlatforms(wanted, running));
         if (draft.changes.stream().noneMatch(Change.PutSpec.class::isInstance)
                 && !wanted.submitted().differences().equals(running.submitted().differences())) {
-            // The same spec, written differently: inspect must show it, but it creates no version and reruns no job.
+            // The client submitted an equivalent spec in a different form. Store that form for inspect, without
+            // creating a spec version or rerunning a job.
             draft.changes.add(new Change.PutSpec(live.spec(), running.withSubmitted(wanted.submitted())));
         }
         return withRelease(runChecks(draft), edit, context);
     }
 
-    /** The warning for a change that joins an unfinished release; empty for any other change. */
+    /** The warning for a change that becomes part of an unfinished release; empty for any other change. */
     public static Optional<String> warning(ClusterState before, Outcome.Accepted accepted) {
         return Release.of(before, accepted.service())
                 .filter(release -> release.fallback().isPresent())
@@ -161,7 +162,8 @@ public final class ServicePlans {
         if (previous.equals(live.spec())
                 || (!running.mode().equals(state.spec(previous).mode())
                         && Scaling.only(running, state.spec(previous)))) {
-            // The same tasks would fail again, and a changed replica count would be lost.
+            // The previous spec is the same except perhaps for its replica count. Rolling back would only recreate the
+            // failing tasks and undo the scaling.
             return List.of(new Refusal.NoPreviousSpec(live.name()));
         }
         return planRollback(state, live, previous, "", context) instanceof Outcome.Refused(var reasons)

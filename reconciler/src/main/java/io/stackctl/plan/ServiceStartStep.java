@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Builds the plan step for a stopped or ended service that the plan starts again. */
+/** Builds the plan step for a service that the plan starts again, because it was stopped or its tasks have exited. */
 final class ServiceStartStep {
     /** The pseudo-field that counts the ended tasks. */
     static final String ENDED_TASKS_FIELD = "ended tasks";

@@ -18,7 +18,7 @@ import java.util.Optional;
  *
  * @param stackDeploy true for a stack deploy, false for a change to a single service
  * @param canary the canary size of the deploy
- * @param rolloutStart the start position of the resulting rollouts
+ * @param rolloutStart the Raft log position at which the resulting rollouts begin
  */
 record ServiceTransition(
         ClusterState state, boolean stackDeploy, Optional<CanarySize> canary, Instant now, Birth rolloutStart) {
@@ -37,8 +37,8 @@ record ServiceTransition(
     }
 
     /**
-     * A deploy starts a stopped service, because the compose files define what runs. A change to a single service
-     * leaves it stopped.
+     * Whether this change starts a stopped service. A deploy does, because the compose files define what runs. A change
+     * to a single service leaves it stopped.
      */
     boolean startsStoppedService(Service live) {
         return live.stopped() && stackDeploy;
@@ -61,7 +61,10 @@ record ServiceTransition(
         return live.with(newRollout(wanted));
     }
 
-    /** A paused rollout resumes. A held canary resumes only if the deploy allows it more slots. */
+    /**
+     * Whether deploying an unchanged spec resumes the service's rollout. A paused rollout resumes, but a canary that
+     * awaits promotion resumes only if the deploy raises or removes its slot limit.
+     */
     boolean resumes(Service live, ServiceSpec wanted) {
         boolean allowsMore = live.canary().isPresent()
                 && canary(live, wanted, false)
@@ -77,7 +80,10 @@ record ServiceTransition(
         return live.with(newRollout(wanted)).withCanary(canary(live, wanted, false));
     }
 
-    /** A change that replaces no task needs no rollout, unless one is already in progress. */
+    /**
+     * Returns the service with the new spec version. A change that replaces no task needs no rollout, unless one is
+     * already in progress.
+     */
     Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
         boolean replaces = Replacement.needed(running, wanted);
         // In a project, every task that a deploy starts waits for its dependencies, which requires a rollout.
@@ -92,7 +98,8 @@ record ServiceTransition(
             case Progress.Paused paused when !replaces && paused.asked() && !stackDeploy -> paused;
             case Progress _ -> newRollout(wanted);
         };
-        // A previous spec that differs only in its replica count would undo the scaling in a rollback.
+        // If the previous spec differs only in its replica count, make the current spec the rollback target, so that a
+        // rollback does not undo the scaling.
         boolean scaledSince = live.previous()
                 .flatMap(version -> state.specs().get(new SpecKey(live.id(), version)))
                 .filter(previous -> Scaling.only(previous, running))
@@ -110,7 +117,7 @@ record ServiceTransition(
      */
     private Optional<Integer> canary(Service live, ServiceSpec wanted, boolean replaces) {
         if (wanted.mode().job() || ProjectLifecycle.isOneShot(wanted)) {
-            return Optional.empty(); // A job serves no clients, and other services may wait for all of its tasks.
+            return Optional.empty(); // No canary: a job serves no clients, and others may wait for all its tasks.
         }
         return stackDeploy || replaces
                 ? canary.map(size -> size.slots(TaskCounts.wanted(state, wanted)))

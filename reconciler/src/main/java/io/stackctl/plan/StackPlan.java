@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * What a deploy would do to a stack.
  *
- * @param id the same for the same files and the same live objects; a different ID means that the plan is stale
+ * @param id a fingerprint of the compose files and the live objects; a different ID means that the plan is stale
  * @param from the current revision; 0 for a new stack
  * @param to the revision that the plan creates; equal to {@code from} if it changes no object
  * @param steps one step per object of the stack, ordered by kind (network, secret, config, service), then by name

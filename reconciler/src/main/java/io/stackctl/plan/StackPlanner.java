@@ -37,8 +37,9 @@ public final class StackPlanner {
     }
 
     /**
-     * Like {@link #plan}, for a deploy that is applied. If manual changes have already made the services match the
-     * file, no service changes, but a revision still records the file; otherwise a later rollback would skip it.
+     * Like {@link #plan}, but for a deploy that will be applied rather than previewed. If manual changes have already
+     * made the services match the file, no service changes, but a revision still records the file; otherwise a later
+     * rollback would skip it.
      */
     public static Planned deploy(
             ClusterState state, StackSpec spec, DeployOptions options, Contents contents, PlanContext context) {
@@ -139,7 +140,10 @@ public final class StackPlanner {
                 .orElse(true);
     }
 
-    /** Starting ended tasks creates no revision, so that repeated deploys do not push the last real change out of the history. */
+    /**
+     * Returns the changes of a deploy that only restarts exited tasks. It creates no revision, so that repeated deploys
+     * do not push the last real change out of the history.
+     */
     private static List<Change> restarts(PlanDraft draft) {
         if (draft.steps.stream().noneMatch(PlanStep::onlyRestarts)) {
             return List.of();

@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.TreeSet;
 
 /**
- * Plans the removal of a stack. One transaction marks the stack and all of its services. Each network is deleted with
- * its last task, and the secrets, configs and history are deleted with the stack's last task.
+ * Plans the removal of a stack. One transaction marks the stack and all of its services for removal. Each network is
+ * deleted with its last task, and the secrets, configs and history are deleted with the stack's last task.
  */
 public final class StackRemoval {
     /** The result of a request to remove a stack. */
@@ -128,7 +128,8 @@ public final class StackRemoval {
     }
 
     private ObjectUsage externalUsage() {
-        // By name: an earlier stack of this name may still be stopping, with objects of its own.
+        // Exclude services by stack name rather than ID: a removed stack of the same name may still be stopping, and
+        // its services use its own objects.
         return ObjectUsage.of(state)
                 .except(
                         service -> Owners.name(state, service.stack()).equals(Optional.of(stack.name()))

@@ -22,7 +22,7 @@ public final class StackRollback {
         return plan(state, name, to, false, context);
     }
 
-    /** {@code allowPending}: also accepts tasks that no known node can run. */
+    /** If {@code allowPending} is set, the plan also accepts tasks that no known node can run. */
     public static Planned plan(
             ClusterState state, String name, Optional<Long> to, boolean allowPending, PlanContext context) {
         var found = Owners.stack(state, name);

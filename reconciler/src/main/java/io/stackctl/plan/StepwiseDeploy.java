@@ -61,8 +61,9 @@ public final class StepwiseDeploy {
     }
 
     /**
-     * Extends the changes of a call that removes a service. Removing the last service removes the stack, because Docker's
-     * API has no call for that. A stack that was deployed in one transaction keeps its revision, which then drifts.
+     * Extends the changes of a call that removes a service. Removing the last service removes the stack, because
+     * Docker's API has no call for that. A stack that was deployed with {@code stackctl deploy} keeps its revision, and
+     * the removal counts as drift.
      */
     public static List<Change> removed(ClusterState before, List<Change> changes, String name, PlanContext context) {
         var stack = Owners.stack(before, name);
@@ -80,7 +81,10 @@ public final class StepwiseDeploy {
         return deploy.changes;
     }
 
-    /** Docker's CLI finds services by their label, which pre-deploy jobs stored by an earlier version do not have. */
+    /**
+     * Whether Docker's CLI would see no remaining service in the stack. It finds services by the stack label, which
+     * pre-deploy jobs stored by an earlier stackctl version lack.
+     */
     private boolean hasNoListedService() {
         return Owners.members(after, stack)
                 .allMatch(service -> service.preDeploy()
@@ -170,8 +174,8 @@ public final class StepwiseDeploy {
                         .toList(),
                 secrets.stream().filter(after.secrets()::contains).toList(),
                 configs.stream().filter(after.configs()::contains).toList());
-        // A removal starts no rollout, so it does not reopen a settled revision: an abort would undo later manual
-        // updates.
+        // A removal starts no rollout, so a settled revision stays settled. If it were marked as rolling again, an
+        // abort would undo later manual updates.
         boolean settled = removal
                 && openRevision()
                         .filter(joined -> joined.result() == StackRevision.Result.SETTLED)
@@ -207,8 +211,8 @@ public final class StepwiseDeploy {
     }
 
     /**
-     * The revision that this call joins. Networks, secrets and configs arrive first, so a revision without services is
-     * still open.
+     * Returns the existing revision that this call becomes part of, if any. Networks, secrets and configs arrive first,
+     * so a revision without services is still open.
      */
     private Optional<StackRevision> openRevision() {
         return stack.current()
@@ -219,8 +223,9 @@ public final class StepwiseDeploy {
     }
 
     /**
-     * A stack may settle between two calls of one deploy. A call within {@link #CALL_WINDOW} for a service that the
-     * revision has not changed yet belongs to the same deploy.
+     * Whether this call belongs to the deploy that created the settled revision. A stack may settle between two calls
+     * of one deploy. A call within {@link #CALL_WINDOW} for a service that the revision has not changed yet belongs to
+     * the same deploy.
      */
     private boolean continues(StackRevision revision) {
         if (revision.result() != StackRevision.Result.SETTLED

@@ -19,11 +19,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Refuses a service that cannot run where its data is. */
+/** Refuses a service that cannot run on the node that has its volumes. */
 final class VolumeCheck {
     private VolumeCheck() {}
 
-    /** {@code planned}: the state with the plan's changes. */
+    /** {@code planned} is the cluster state with the plan's changes applied. */
     static void check(PlanDraft draft, ClusterState planned) {
         var services = draft.planned.stream()
                 .filter(service -> service.changesVersion() && VolumeMount.any(service.spec()))
@@ -53,7 +53,8 @@ final class VolumeCheck {
     }
 
     /**
-     * A new volume is created with its first task, so it cannot be shared by services whose data is on different nodes.
+     * Refuses a new volume that is shared by services whose existing data is on different nodes. The volume is created
+     * on the node of its first task, so the other services could not reach it.
      */
     private static void checkNewVolumes(
             PlanDraft draft, ClusterState after, VolumeScheduler volumes, List<PlannedService> services) {
@@ -107,7 +108,10 @@ final class VolumeCheck {
                 + (VolumeReasons.isNew(state, pinningVolume) ? "" : ", or " + VolumeReasons.move(pinningVolume));
     }
 
-    /** The data of a service that is pruned, as in a rename, passes to the services that remain. */
+    /**
+     * Returns the state with the plan's pruned services marked for removal, so that the remaining services can take
+     * over their volumes, as in a rename.
+     */
     static ClusterState withoutPruned(PlanDraft draft, ClusterState state) {
         return state.with(draft.steps.stream()
                 .filter(step ->

@@ -9,7 +9,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** Warns where services do not share a node-local volume the way that their compose file suggests. */
+/**
+ * Warns about node-local volumes that may not behave as the compose file suggests: tasks on different nodes use
+ * separate copies, and a start-first update runs two writers at once.
+ */
 final class VolumeSharing {
     private VolumeSharing() {}
 

@@ -13,7 +13,10 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** Plans the second half of a deploy with pre-deploy commands: updates the services to the waiting revision. */
+/**
+ * Plans the second half of a deploy with pre-deploy commands: updates the services to the revision that was waiting for
+ * those commands.
+ */
 public final class WaitingRevision {
     private final Release release;
     private final ClusterState state;
@@ -23,8 +26,8 @@ public final class WaitingRevision {
     private WaitingRevision(Release release, boolean allServices, Instant now, Birth rolloutStart) {
         this.release = release;
         this.state = release.cluster();
-        // Every service got its ID in the first half of the deploy. Placement was checked then, and no client is left
-        // to receive a refusal.
+        // No IDs are needed: every service got its ID in the first half of the deploy. Placement is not checked again:
+        // it was checked then, and no client is left to receive a refusal.
         Ids noIds = () -> {
             throw new IllegalStateException("a waiting revision must not create IDs");
         };
@@ -40,7 +43,10 @@ public final class WaitingRevision {
                 rolloutStart);
     }
 
-    /** The changes of {@link #plan}; none when it is refused, or when the stack's current revision does not wait. */
+    /**
+     * Returns the changes of {@link #plan}. There are none if the plan is refused, or if the stack's current revision
+     * is not waiting for pre-deploy commands.
+     */
     public static List<Change> released(ClusterState state, Stack stack, Instant now, Birth rolloutStart) {
         return Release.of(state, stack)
                 .filter(release -> release.revision().waits())
@@ -59,7 +65,7 @@ public final class WaitingRevision {
         return waiting.checkedPlan();
     }
 
-    /** Starts the {@link PreDeployDependencies} that are due; the plan is empty when none is. */
+    /** Starts the {@link PreDeployDependencies} that are ready to start. The plan is empty if there are none. */
     public static Planned dependencies(Release release, Instant now, Birth rolloutStart) {
         var waiting = new WaitingRevision(release, false, now, rolloutStart);
         for (var key : new PreDeployDependencies(release).readyToStart()) {
@@ -72,7 +78,10 @@ public final class WaitingRevision {
         return waiting.planner.draft.changes.isEmpty() ? waiting.plan() : waiting.checkedPlan();
     }
 
-    /** A deploy starts what was stopped before it, but does not undo a later {@code stop}. */
+    /**
+     * Whether the service was stopped after the deploy began. A deploy starts services that were stopped earlier, but
+     * does not undo a later {@code stop}.
+     */
     static boolean stoppedSince(Service live, Instant deploy) {
         return live.stopped() && live.updatedAt().isAfter(deploy);
     }
@@ -98,7 +107,8 @@ public final class WaitingRevision {
         }
         var live = found.get();
         var running = state.spec(live);
-        // A version above the revision's was created after the deploy, and only scaling is accepted then.
+        // A spec version newer than the revision's must come from scaling, the only change that is accepted while
+        // pre-deploy commands run.
         boolean scaled = live.version().compareTo(key.version()) > 0;
         var wanted = scaled ? spec.withMode(running.mode()) : spec;
         if (!release.changes(live.id()) || live.spec().equals(key) || (scaled && wanted.equals(running))) {

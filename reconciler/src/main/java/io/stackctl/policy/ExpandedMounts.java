@@ -8,7 +8,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Checks a mount on its node, where templates are expanded and the engine knows what an existing volume really is. */
+/**
+ * Checks a mount against the deploy role's policy on the task's node. Only there are templates expanded, and the actual
+ * driver and labels of an existing volume known.
+ */
 record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Permission> allowed) {
     List<Violation> check(MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
         var found = new ArrayList<>(HostAccess.of(service, expanded));
@@ -28,7 +31,8 @@ record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Per
                 .filter(permission -> permission.value().contains(HostAccess.PLACEHOLDER) && allowed.test(permission))
                 .toList();
         var expansions = HostAccess.of(service, expanded);
-        // An admin who allowed a template has allowed its expansions, unless one leaves the directory through "..".
+        // An admin who allowed a template has allowed its expansions, unless an expansion escapes the directory with
+        // "..".
         found.removeIf(violation -> expansions.contains(violation)
                 && templates.stream()
                         .anyMatch(permission ->

@@ -13,15 +13,24 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Finds the settings of a spec that reach beyond its container into the host. Every list here names what is safe, so unknown values are refused. */
+/**
+ * Finds the settings of a spec that give its container access to the host. The checks use allowlists, so unknown values
+ * are refused.
+ */
 final class HostAccess {
-    /** Starts a placeholder. The agent expands it after this check, so it can stand for any text. */
+    /**
+     * The opening delimiter of a template placeholder. The agent expands placeholders after this check, so they must be
+     * assumed to expand to any text.
+     */
     static final String PLACEHOLDER = "{{";
 
     private static final List<String> PRIVATE_NAMESPACES = List.of("", "private", "shareable", "none");
     private static final List<String> SECURITY_OPTIONS =
             List.of("no-new-privileges", "no-new-privileges:true", "no-new-privileges=true");
-    /** The engine runs the other drivers as root, with sockets and files that their options name. */
+    /**
+     * The safe logging drivers. The engine runs all other drivers as root, with sockets and files that their options
+     * name.
+     */
     private static final List<String> LOG_DRIVERS = List.of("", "json-file", "local", "journald", "none");
 
     private static final List<String> FILE_SYSTEMS = List.of("tmpfs", "nfs", "nfs4", "cifs");
@@ -145,7 +154,8 @@ final class HostAccess {
 
     private void check(MountSpec mount) {
         switch (mount) {
-            // The engine reads an unknown propagation as further options, such as the one that relabels the path.
+            // Treat a mount with an unknown propagation value as writable: the engine parses the value as further
+            // options, such as SELinux relabeling.
             case MountSpec.Bind bind ->
                 hostPath(
                         mount,
@@ -173,7 +183,8 @@ final class HostAccess {
         var flags = List.of(options.split(",", -1));
         boolean templated = options.contains(PLACEHOLDER);
         if (templated || flags.stream().map(String::strip).anyMatch(BIND_OPTIONS::contains)) {
-            // The engine keeps the options with the volume's name, and a later mount of that name can be writable.
+            // Require write access even for a read-only mount: the engine stores the options with the volume, and a
+            // later mount of that volume can be writable.
             hostPath(volume, device, false);
             // Unless the options are certain to create a bind mount, the kernel may still use the file system type, so
             // check it too.
@@ -187,7 +198,10 @@ final class HostAccess {
         }
     }
 
-    /** A writable path that ends in {@code :ro} must not be mistaken for the read-only use of a shorter path. */
+    /**
+     * Records that the mount needs a host path. A writable path that itself ends in {@code :ro} gets the suffix {@code
+     * :rw}, so that it is not mistaken for read-only access to a shorter path.
+     */
     private void hostPath(MountSpec mount, String path, boolean readOnly) {
         var suffix = readOnly ? Permission.READ_ONLY : path.endsWith(Permission.READ_ONLY) ? ":rw" : "";
         add("volumes", mount.target(), Kind.BIND, path + suffix);

@@ -16,13 +16,17 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Finds the access that a spec gains through shared namespaces. A network namespace gives the owner's networks. Processes in
- * one PID or IPC namespace can control each other, so each service there has the access of all the others.
+ * Finds the access that a spec gains through shared Linux namespaces. Joining another service's network namespace gives
+ * access to that service's networks. Processes in one PID or IPC namespace can control each other, so each service
+ * there has the access of all the others.
  */
 final class JoinedAccess {
     private JoinedAccess() {}
 
-    /** The specs that the services of the spec's stack have, or that their tasks still run. */
+    /**
+     * Returns the specs of all services in the same stack as {@code spec}, including older specs that their tasks still
+     * run.
+     */
     static List<ServiceSpec> stackSpecs(ClusterState state, ServiceSpec spec) {
         return Namespace.of(spec).stream()
                 .flatMap(stack -> state.services()

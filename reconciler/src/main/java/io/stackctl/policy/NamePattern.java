@@ -22,7 +22,10 @@ record NamePattern(String fixedPrefix, List<Step> steps, boolean opaque) {
     /** Bounds the cost of {@link #overlaps}. No file system accepts a longer volume name. */
     private static final int MAX_LENGTH = 255;
 
-    /** One of the {@code characters}, or any number of them if it {@code repeats}. The empty text stands for all characters. */
+    /**
+     * One of the {@code characters}, or any number of them if it {@code repeats}. An empty {@code characters} string
+     * matches any character.
+     */
     record Step(String characters, boolean repeats) {
         boolean intersects(Step other) {
             return characters.isEmpty()

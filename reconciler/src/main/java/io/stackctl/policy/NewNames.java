@@ -34,8 +34,8 @@ record NewNames(Ownership before) {
     }
 
     /**
-     * Checks the spec instead of the service, because a revision that waits for pre-deploy commands creates the service
-     * later.
+     * Checks the name of a new service. Takes the spec instead of the service, because a revision that waits for
+     * pre-deploy commands creates the service later.
      */
     List<Violation> check(ServiceSpec spec) {
         var name = spec.name();
@@ -63,7 +63,10 @@ record NewNames(Ownership before) {
                 .toList();
     }
 
-    /** A prefix that the caller's objects already have stays usable, so that {@code name: app_key_v2} can follow {@code app_key_v1}. */
+    /**
+     * Returns the name's prefix (the part before the first underscore) if the caller may not use it. A prefix that the
+     * caller's objects already have stays usable, so that {@code name: app_key_v2} can follow {@code app_key_v1}.
+     */
     private Optional<String> unusedPrefix(String name) {
         int end = name.indexOf('_');
         if (end <= 0 || before.hasOwnPrefix(name)) {

@@ -25,11 +25,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds the objects that a spec uses and that belong to none of the caller's stacks. It sees final names, so {@code
- * name:} and {@code external} cannot bypass the check.
+ * Finds the objects that a spec uses and that belong to none of the caller's stacks, called "outside" objects. It
+ * checks the resolved names, so {@code name:} and {@code external} cannot bypass the check.
  */
 final class OutsideObjects {
-    /** The engine resolves an ID, or a prefix of one, to any image on the node. */
+    /**
+     * Matches an image ID or ID prefix. These are refused, because they can select any image on the node, including
+     * another stack's.
+     */
     private static final Pattern IMAGE_ID = Pattern.compile("sha256:[0-9a-f]+|[0-9a-f]{4,64}");
     /** Labels by which tools and agents recognize the containers of tasks. */
     private static final List<String> RESERVED_LABELS = List.of("com.docker.swarm.", "io.stackctl.socket-mount");
@@ -65,7 +68,7 @@ final class OutsideObjects {
                         hooks.forEach(hook -> hook.image().ifPresent(image -> objects.image(key, image))));
         objects.labels("deploy", spec.labels());
         objects.labels("labels", spec.container().labels());
-        // As a container label, it tells the node which of the container's volumes it may delete.
+        // Refuse this label on a container, where it tells the node which of the container's volumes it may delete.
         Optional.ofNullable(spec.container().labels().get(AnonymousVolumes.LABEL))
                 .ifPresent(value -> objects.add(
                         "labels", AnonymousVolumes.LABEL, Kind.LABEL, AnonymousVolumes.LABEL + "=" + value));
@@ -87,7 +90,10 @@ final class OutsideObjects {
         }
     }
 
-    /** The planner itself attaches a service that publishes ports and has no network to the shared ingress network. */
+    /**
+     * Whether this is the shared ingress network. It is always allowed, because the planner itself attaches a service
+     * to it if the service publishes ports and has no network.
+     */
     private boolean isIngress(String name) {
         return name.equals(NetworkSpec.INGRESS)
                 && state.networks()
@@ -96,7 +102,10 @@ final class OutsideObjects {
                                 network.name().equals(name) && network.stack().isEmpty());
     }
 
-    /** On a network with outside clients, a name under another stack's prefix would receive requests for that stack. */
+    /**
+     * Checks the service's DNS aliases and hostname. On a network shared with other stacks, a name with another stack's
+     * prefix would receive requests meant for that stack.
+     */
     private void aliases(NetworkAttachment attachment) {
         for (var alias : attachment.aliases()) {
             dnsName("networks", attachment.network(), alias, attachment);
@@ -156,13 +165,15 @@ final class OutsideObjects {
         if (!(mount instanceof MountSpec.Volume volume)) {
             return;
         }
-        // The node that creates the volume stores this label, and it then decides who may mount the volume.
+        // Refuse a stack label that could name another stack: the node stores the label on the volume, and uses it to
+        // decide who may mount the volume.
         Optional.ofNullable(volume.labels().get(Namespace.LABEL))
                 .filter(stack -> stack.contains(HostAccess.PLACEHOLDER) || isOutside(stack))
                 .ifPresent(stack -> add("volumes", volume.target(), Kind.LABEL, Namespace.LABEL + "=" + stack));
         volume.name().ifPresent(name -> {
             var pattern = NamePattern.of(name, spec);
-            // A node writes a project's files to the volume of that name without expanding it.
+            // Refuse a templated name for a volume that receives a project's files: the node writes them to the volume
+            // with the literal, unexpanded name.
             boolean ambiguous =
                     volume.labels().containsKey(ArchiveConfigs.SOURCE_LABEL) && name.contains(HostAccess.PLACEHOLDER);
             if (!ambiguous && ownership.ownsVolume(pattern, before)) {
@@ -173,7 +184,10 @@ final class OutsideObjects {
         });
     }
 
-    /** An existing volume keeps the options of the mount that created it, whatever a later mount says. */
+    /**
+     * Returns the drivers and options that any spec declares for a volume of this name. They must be checked too,
+     * because an existing volume keeps the options of the mount that created it.
+     */
     private Stream<MountSpec.Driver> declaredDrivers(NamePattern name) {
         return state.specs()
                 .values()
@@ -186,8 +200,8 @@ final class OutsideObjects {
     }
 
     /**
-     * A data directory's label names a volume location record, and a host directory that may contain more than the
-     * service bind-mounts. Both are checked.
+     * Checks the two things that a {@link DataDirectory} label names: the volume name under which the directory's
+     * location is recorded, and the host directory, which may contain more than the service bind-mounts.
      */
     private void directory(DataDirectory directory) {
         if (!ownership.ownsVolume(NamePattern.literal(directory.volume()), before)) {
@@ -200,7 +214,10 @@ final class OutsideObjects {
         }
     }
 
-    /** DNS groups names by this label without regard to case, so another spelling of an outside stack is outside too. */
+    /**
+     * Whether the value of a stack label names a stack that is not the caller's. DNS groups names by this label
+     * case-insensitively, so a name that differs only in case from another stack's name counts too.
+     */
     private boolean isOutside(String stack) {
         return !ownership.permitted().test(stack)
                 || (ownership.outsideStacksLongerThan(0).anyMatch(stack::equalsIgnoreCase)
@@ -228,7 +245,10 @@ final class OutsideObjects {
         }
     }
 
-    /** A plan may name an image that is not uploaded yet. A reference without an ID would match any stack's image on the node. */
+    /**
+     * Whether the caller may use the stored image. An unknown image is allowed, because a plan may name one that is not
+     * uploaded yet. A reference without an ID is refused, because it could match any stack's image on the node.
+     */
     private boolean mayUseUploaded(String reference) {
         var owners = state.images()
                 .values()
@@ -252,7 +272,10 @@ final class OutsideObjects {
         });
     }
 
-    /** A one-off service receives the registry credentials of the service that it names as its source. */
+    /**
+     * Refuses a one-off service that names another stack's service as its source, because it would receive that
+     * service's registry credentials.
+     */
     private void source(String name) {
         boolean awaited = state.stacks()
                 .values()
@@ -268,7 +291,10 @@ final class OutsideObjects {
         }
     }
 
-    /** False if there is no such object, because the engine may know one of that name. */
+    /**
+     * Whether the caller owns all of the objects. Returns false if there are none, because the name could then refer to
+     * an object that exists only in a node's engine.
+     */
     private static <T> boolean allOwned(Stream<T> named, Predicate<T> owned) {
         var all = named.toList();
         return !all.isEmpty() && all.stream().allMatch(owned);

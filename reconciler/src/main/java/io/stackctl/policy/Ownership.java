@@ -50,7 +50,10 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
         return prefixLength(name, permitted) > 0;
     }
 
-    /** The existing outside stack that a name belongs to. DNS ignores case, so this does too. */
+    /**
+     * Returns the existing stack, other than the caller's, that a name belongs to. The comparison ignores case, as DNS
+     * does.
+     */
     Optional<String> outsideStackOf(String name) {
         return outsideStacksLongerThan(prefixLength(name, permitted))
                 .filter(stack -> name.regionMatches(true, 0, stack + "_", 0, stack.length() + 1))
@@ -85,7 +88,10 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
                 && !recordedAsOutside(name);
     }
 
-    /** The record of a volume's owner outlives that stack, as the data does. */
+    /**
+     * Whether a matching volume is recorded as owned by a stack that is not the caller's. That record, like the data,
+     * remains after the stack is removed.
+     */
     private boolean recordedAsOutside(NamePattern name) {
         return state.volumes()
                 .values()
@@ -97,14 +103,18 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
     }
 
     /**
-     * Whether another spec's volume name can expand to the same text. A template that is not limited to the caller's prefixes does not
-     * count, because it would block every name; the node finds such a volume by its label.
+     * Whether another spec's volume name can expand to the same text. A template that is not limited to the caller's
+     * prefixes does not count, because it would conflict with every name; the node checks the owner of such a volume by
+     * its stack label instead.
      */
     boolean conflictsWith(NamePattern own, NamePattern other) {
         return own.overlaps(other) && hasOwnPrefix(other.fixedPrefix());
     }
 
-    /** A stack may have chosen any name with {@code name:}. A stack that only mounts a volume as external puts no label on it. */
+    /**
+     * Returns the names of the volumes that the services' stacks declare as their own. These are recognized by the
+     * stack label, which external volumes lack, because {@code name:} can give a volume any name.
+     */
     private Stream<NamePattern> declaredVolumeNames(Stream<Service> services) {
         return services.map(state::spec)
                 .flatMap(spec -> namedVolumes(spec)

@@ -12,10 +12,10 @@ import java.util.stream.Collectors;
  * @param value compared exactly; empty only for {@link Kind#PRIVILEGED}
  */
 public record Permission(Kind kind, String value) {
-    /** Ends the value of a bind mount that is read-only. */
+    /** The suffix of the value for a read-only bind mount. */
     static final String READ_ONLY = ":ro";
 
-    /** What a permission covers. */
+    /** What a permission covers. "Outside" means that the object belongs to none of the caller's stacks. */
     public enum Kind {
         PRIVILEGED("privileged mode"),
         CAPABILITY("the capability"),
@@ -48,7 +48,7 @@ public record Permission(Kind kind, String value) {
             this.description = description;
         }
 
-        /** As in {@code security-opt}. */
+        /** Returns the name used in {@code --allow}, such as {@code security-opt}. */
         public String text() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }
@@ -66,7 +66,7 @@ public record Permission(Kind kind, String value) {
                 .map(kind -> kind == Kind.CAPABILITY ? capability(value) : new Permission(kind, value));
     }
 
-    /** Explains the first text that is not a permission. */
+    /** Returns an error message for the first value that is not a valid permission. */
     public static Optional<String> problem(Collection<String> texts) {
         var kinds = Arrays.stream(Kind.values())
                 .filter(kind -> kind != Kind.PRIVILEGED)
@@ -79,7 +79,7 @@ public record Permission(Kind kind, String value) {
                         + "\": expected privileged or KIND=VALUE, where KIND is one of " + kinds);
     }
 
-    /** Accepts every spelling that the engine does. */
+    /** Creates a capability permission. Like the engine, it ignores case and an optional {@code CAP_} prefix. */
     static Permission capability(String name) {
         var upper = name.toUpperCase(Locale.ROOT);
         return new Permission(Kind.CAPABILITY, upper.startsWith("CAP_") ? upper.substring("CAP_".length()) : upper);
@@ -97,7 +97,7 @@ public record Permission(Kind kind, String value) {
         return kind == Kind.PRIVILEGED ? kind.text() : kind.text() + "=" + value;
     }
 
-    /** As in {@code the capability NET_ADMIN}. */
+    /** Describes the permission for messages, such as {@code the capability NET_ADMIN}. */
     String description() {
         return value.isEmpty() ? kind.description : kind.description + " " + value;
     }

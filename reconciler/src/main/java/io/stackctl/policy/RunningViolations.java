@@ -49,7 +49,10 @@ final class RunningViolations {
                 : Stream.of(byGrant.getFirst().getFirst());
     }
 
-    /** A spec from before log format 8 has no scope, so only the history of its stack can rule out the deploy role. */
+    /**
+     * Whether only admins can have deployed the service's spec. A spec stored before log format 8 does not record the
+     * submitter's grant, so the callers in the stack's revision history are checked too.
+     */
     private boolean deployedByAdmins(Service service) {
         var revisions = service.stack().flatMap(state.stacks()::get).stream()
                 .flatMap(stack -> stack.revisions().stream())
@@ -59,7 +62,10 @@ final class RunningViolations {
                 && revisions.stream().allMatch(revision -> isAdmin(state, revision.caller()));
     }
 
-    /** A revision without a caller is an automatic rollback, or was created before client roles existed. */
+    /**
+     * Whether a revision's caller is an admin. An empty caller counts as one, because such a revision is an automatic
+     * rollback or was created before client roles existed.
+     */
     static boolean isAdmin(ClusterState state, String caller) {
         var named = state.trust().stream()
                 .flatMap(trust -> trust.clients().stream())

@@ -19,7 +19,10 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Checks the changes that a request would make. It sees only their result, so every command is covered, including future ones. */
+/**
+ * Checks that the changes a request would make are allowed for a client with the deploy role. It examines the changes
+ * rather than the command, so every command is covered, including future ones.
+ */
 public final class SpecPolicy {
     private static final List<String> PREDEFINED_NETWORKS = List.of(NetworkSpec.INGRESS, "host", "none", "bridge");
 
@@ -34,7 +37,10 @@ public final class SpecPolicy {
                 .toList();
     }
 
-    /** Creates the policy for the tasks of a spec that was submitted with this scope. */
+    /**
+     * Creates the policy for the tasks of a stored spec. {@code scope} holds the stacks and allowances of the client
+     * that submitted the spec.
+     */
     public SpecPolicy(DeployScope scope) {
         this(new Grant(Grant.Role.DEPLOY, scope.stacks(), scope.allowances()));
     }
@@ -82,7 +88,8 @@ public final class SpecPolicy {
                         target.addAll(names.check(spec));
                     });
         }
-        // A pre-deploy job repeats the settings of its service, which is the one that the user wrote.
+        // A pre-deploy job copies its service's settings. Report such a violation only for the service, which the user
+        // wrote.
         jobViolations.removeIf(jobViolation ->
                 found.stream().anyMatch(violation -> violation.needs().equals(jobViolation.needs())));
         found.addAll(jobViolations);
@@ -113,7 +120,10 @@ public final class SpecPolicy {
         return withoutAllowed(new ExpandedMounts(service, permitted, this::allows).check(written, expanded, existing));
     }
 
-    /** Returns the violations that a task would gain from the tasks on its node, which may be newer than the check of its spec. */
+    /**
+     * Returns the violations that a task would gain by sharing Linux namespaces with the tasks on its node. Those tasks
+     * may have been deployed after its spec was checked.
+     */
     public List<Violation> checkJoined(ServiceSpec spec, List<ServiceSpec> onNode) {
         return withoutAllowed(JoinedAccess.of(
                 spec,
@@ -145,14 +155,20 @@ public final class SpecPolicy {
         return allowed.stream().anyMatch(permission -> permission.covers(needed));
     }
 
-    /** Records the caller's scope in the specs that the changes store or roll back to, so that nodes can enforce it. */
+    /**
+     * Records the caller's stacks and allowances in the specs that the changes store or roll back to, so that nodes can
+     * enforce them.
+     */
     public static List<Change> withScope(Grant grant, ClusterState before, List<Change> changes) {
         return before.settings().format() < DeployScope.FORMAT
                 ? changes
                 : new SpecScopes(grant, before).record(changes);
     }
 
-    /** The specs that the stack's current revision gains. A revision that waits for pre-deploy commands applies them without another request. */
+    /**
+     * Returns the specs that are new in the stack's current revision. They must be checked now, because a revision that
+     * waits for pre-deploy commands applies them later without another request.
+     */
     static List<SpecKey> addedSpecs(ClusterState before, Stack stack) {
         var known = before.stacks().get(stack.id()).flatMap(Stack::current);
         return stack.current().stream()
@@ -163,7 +179,10 @@ public final class SpecPolicy {
                 .toList();
     }
 
-    /** What an admin deployed may be kept, scaled, stopped and restarted, because none of that chooses the code that it runs. */
+    /**
+     * Whether the service already runs this spec, ignoring scaling and forced updates. The deploy role may keep, scale,
+     * stop and restart a service that an admin deployed, because none of that changes the code that it runs.
+     */
     static boolean alreadyRuns(ClusterState before, SpecKey key, ServiceSpec spec) {
         return before.services()
                 .get(key.service())
@@ -177,7 +196,10 @@ public final class SpecPolicy {
         return spec.withMode(other.mode()).withForceUpdate(other.forceUpdate()).equals(other);
     }
 
-    /** Other stacks' services are attached to the ingress network and to the engine's networks by their names. */
+    /**
+     * Refuses a stack network that has the name of the ingress network or of an engine network. Other stacks' services
+     * attach to those networks by name, and could end up on this one.
+     */
     private static List<Violation> checkPredefinedName(ClusterState state, Network network) {
         return !OwningStack.of(state, network).isEmpty() && PREDEFINED_NETWORKS.contains(network.name())
                 ? List.of(new Violation(

@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 
-/** Decides which {@link DeployScope} the specs of an accepted request get. */
+/**
+ * Decides which {@link DeployScope} the specs of an accepted request get. A scope records the stacks and allowances of
+ * the client that submitted a spec, so that nodes can enforce them.
+ */
 record SpecScopes(Grant grant, ClusterState before) {
     List<Change> record(List<Change> changes) {
         var recorded = new ArrayList<Change>();
@@ -30,7 +33,8 @@ record SpecScopes(Grant grant, ClusterState before) {
                     change instanceof Change.PutSpec(var key, var spec) ? put(key, spec, scope(key, spec)) : change);
         }
         used.removeAll(stored);
-        // A rollback only refers to a stored spec, which has no scope if it is older than log format 8.
+        // A rollback reuses a stored spec, which has no scope if it is older than log format 8. Add the caller's scope
+        // to such a spec.
         for (var key : used) {
             before.specs()
                     .get(key)
@@ -51,7 +55,10 @@ record SpecScopes(Grant grant, ClusterState before) {
         return Optional.of(new DeployScope(grant.stacks(), grant.allowances())).filter(_ -> !grant.isAdmin());
     }
 
-    /** Scaling or restarting is not checked by the policy, so it can only widen a scope. It never creates or removes a scope. */
+    /**
+     * Returns the scope to store with the spec. The policy does not check scaling or restarting, so these never add,
+     * remove or narrow a scope: the caller's scope replaces the old one only if it includes it.
+     */
     private Optional<DeployScope> scope(SpecKey key, ServiceSpec spec) {
         if (!SpecPolicy.alreadyRuns(before, key, spec)) {
             return callerScope().or(spec.submitted()::scope);
@@ -62,7 +69,10 @@ record SpecScopes(Grant grant, ClusterState before) {
                 .map(old -> callerScope().filter(_ -> covers(old)).orElse(old));
     }
 
-    /** Patterns are matched as text: {@code shop*} covers {@code shop-*}, because only a wildcard matches a wildcard. */
+    /**
+     * Whether the caller's grant includes everything in the scope. The scope's stack patterns are matched as if they
+     * were stack names: {@code shop*} covers {@code shop-*}, because only a wildcard matches a wildcard.
+     */
     private boolean covers(DeployScope scope) {
         var policy = new SpecPolicy(grant);
         return scope.stacks().stream().allMatch(grant::covers)
@@ -83,7 +93,10 @@ record SpecScopes(Grant grant, ClusterState before) {
                         .isPresent());
     }
 
-    /** The revision that first had the spec, at any scale. Empty if that may be a revision which is no longer retained. */
+    /**
+     * Returns the first revision that had the spec, ignoring its replica count. Returns empty if the preceding revision
+     * is no longer retained, because the spec may then be older.
+     */
     private Optional<StackRevision> firstRevisionWith(Stack stack, SpecKey key, ServiceSpec spec) {
         return stack.revisions().stream()
                 .filter(revision -> revision.services().values().stream()

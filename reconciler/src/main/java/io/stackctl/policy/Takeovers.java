@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Finds existing objects that a request would move into one of the caller's stacks. Afterward they would pass every other check. */
+/**
+ * Finds existing objects that a request would move into one of the caller's stacks. This must be refused, because once
+ * the caller owned them they would pass every other check.
+ */
 final class Takeovers {
     private Takeovers() {}
 

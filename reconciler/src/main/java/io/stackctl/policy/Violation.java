@@ -3,9 +3,10 @@ package io.stackctl.policy;
 import java.util.regex.Pattern;
 
 /**
- * A setting that needs a permission.
+ * A setting that the deploy role may not use without a {@link Permission}.
  *
- * @param section the top-level compose key of the object: {@link #SERVICES}, {@code networks}, {@code secrets} or {@code configs}
+ * @param section the top-level compose key of the object: {@link #SERVICES}, {@code networks}, {@code secrets} or
+ *     {@code configs}
  * @param name the object's name in the cluster
  * @param key the compose key of the setting within the object; empty for the object itself
  * @param item identifies the entry if the key has several, such as a mount's target; otherwise empty

@@ -13,7 +13,10 @@ import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds failed deploys of stacks, and failed updates of single services. Either ends when a later change has succeeded. */
+/**
+ * Finds failed deploys of stacks, and failed updates of single services. Such a problem is resolved when a later change
+ * has succeeded.
+ */
 final class DeployProblems {
     private static final String KIND = "deploy-failed";
 
@@ -32,7 +35,7 @@ final class DeployProblems {
         var revision = release.revision();
         var id = release.stack().id().value();
         var name = release.stack().name();
-        // The message identifies an automatic rollback, because a short history may not retain the failed revision.
+        // Recognize an automatic rollback by its message, because a short history may not retain the failed revision.
         long before = revision.number() - 1;
         if (revision.restores().isPresent() && revision.message().startsWith("revision " + before + " failed")) {
             var message = revision.message();
@@ -42,7 +45,8 @@ final class DeployProblems {
             found.add(KIND, id, before, name, name, message);
         } else if (revision.result() != StackRevision.Result.SETTLED) {
             boolean failed = revision.result() == StackRevision.Result.FAILED;
-            // A new revision that waits for its pre-deploy commands has not touched the services that failed before.
+            // A revision that waits for its pre-deploy commands has not updated any service yet, so do not blame it for
+            // earlier failures.
             var cause = (failed ? release.owned() : revision.waits() ? Stream.<Service>empty() : release.services())
                     .flatMap(service -> (failed
                                     ? failure(service)
@@ -66,7 +70,7 @@ final class DeployProblems {
     }
 
     private static void find(ClusterState state, Service service, Problems found) {
-        // The client that started a one-off command gets its exit code.
+        // Skip one-off commands: the client that started one already gets its exit code.
         if (state.specs().get(service.spec()).flatMap(RunOnce::source).isPresent()) {
             return;
         }
@@ -77,7 +81,8 @@ final class DeployProblems {
         boolean changedAlone = !inRelease
                 && revision.map(current -> service.updatedAt().isAfter(current.at()))
                         .orElse(true);
-        // A deploy that only starts a project's ended tasks changes neither the revision nor the service.
+        // A deploy that only restarts a project's exited tasks creates no revision and does not change the service's
+        // update time, so detect its failure separately.
         boolean restartFailed = !inRelease
                 && Release.failure(service).isPresent()
                 && state.specs()
@@ -108,7 +113,7 @@ final class DeployProblems {
         };
     }
 
-    /** A rollout's message names the failed task, but not its error. */
+    /** Appends the failed task's error to a rollout's failure reason, which only names the task. */
     private static String withTaskError(ClusterState state, Service service, String reason) {
         return reason
                 + state.tasks()

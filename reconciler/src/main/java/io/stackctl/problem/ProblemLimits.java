@@ -2,7 +2,7 @@ package io.stackctl.problem;
 
 import java.time.Duration;
 
-/** The thresholds of problems, and the limits of a webhook's stored state. */
+/** The thresholds at which problems are reported and resolved, and the limits of a webhook's stored state. */
 public final class ProblemLimits {
     /** The number of consecutive restarts that make a crash loop. */
     static final int CRASH_LOOP_RESTARTS = 3;

@@ -13,11 +13,11 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The problems of a cluster, as a pure function of its state. To add a kind, add a source to {@link #of} and a row to the table in
- * docs/notifications.md.
+ * The problems of a cluster, as a pure function of its state. To add a kind, add a source to {@link #of} and a row to
+ * the table in docs/notifications.md.
  *
- * <p>A problem begins and ends at different thresholds, so that it does not flap. Between them it is <em>unresolved</em>: not a reason to
- * notify, and not yet over if it has begun.
+ * <p>A problem begins and ends at different thresholds, so that it does not flap. Between the two thresholds it is
+ * <em>unresolved</em>: it triggers no new notification, but if it was already reported, it stays open.
  */
 public final class Problems {
     private final List<ClusterProblem> active = new ArrayList<>();
@@ -35,7 +35,7 @@ public final class Problems {
         return found;
     }
 
-    /** The problems that are a reason to notify. Those of nodes come first, because they often cause the others. */
+    /** The problems that are a reason to notify. Node problems come first, because they often cause the others. */
     public List<ClusterProblem> active() {
         return Collections.unmodifiableList(active);
     }
@@ -81,7 +81,8 @@ public final class Problems {
                 occurrence,
                 line(subject, ProblemLimits.MAX_SUBJECT_LENGTH),
                 line(stack, ProblemLimits.MAX_SUBJECT_LENGTH),
-                // A health check can print anything, including secrets, and notifications leave the cluster.
+                // Strip health check output: it can contain anything, including secrets, and notifications leave the
+                // cluster.
                 line(TaskFailureCause.withoutProbeOutput(message), ProblemLimits.MAX_MESSAGE_LENGTH)));
     }
 

@@ -12,7 +12,7 @@ public final class TaskFailureCause {
 
     private TaskFailureCause() {}
 
-    /** One line, such as {@code exit 137: unhealthy}. */
+    /** Returns the cause as one line, such as {@code exit 137: unhealthy}. */
     public static String of(Task task) {
         var status = task.status();
         String cause = status.error()

@@ -26,7 +26,10 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     private static final String CRASH_LOOP = "crash-loop";
     private static final String JOB_FAILED = "job-failed";
 
-    /** A task that fills its slot is preferred to a newer one that failed to replace it. */
+    /**
+     * Orders a slot's tasks so that the greatest is its current task. A live task ranks above a newer task that failed
+     * to replace it.
+     */
     private static final Comparator<Task> CURRENT =
             Comparator.comparing(TaskProblems::fillsSlot).thenComparing(Task::born);
 
@@ -110,7 +113,10 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
         }
     }
 
-    /** A drain leaves the slot empty if the service is never restarted, which is the default in a project. */
+    /**
+     * Whether a node drain stopped the task and nothing replaces it. That happens if the restart condition is {@code
+     * none}, which is the default in a project.
+     */
     private boolean wasEvicted(Task task) {
         return task.phase() == Phase.SHUTDOWN
                 && task.desired() == Desired.SHUTDOWN
@@ -120,8 +126,8 @@ record TaskProblems(ClusterState state, Instant now, Service service, List<Task>
     }
 
     /**
-     * Whether nothing will replace the task. A rollout normally replaces an outdated task, but a settled rollout has
-     * skipped the nodes that take no new tasks.
+     * Whether nothing will replace the task. A rollout normally replaces a task with an outdated spec, but it skips
+     * nodes that accept no new tasks, so an outdated task that remains after the rollout has settled is not replaced.
      */
     private boolean isLastAttempt(Task task) {
         return task.version().equals(service.version())

@@ -1,4 +1,6 @@
-/** Finds the problems that need a person, and decides which notifications a webhook gets. Not exported. */
+/**
+ * Finds the problems that need an operator's attention, and decides which notifications a webhook gets. Not exported.
+ */
 @NullMarked
 package io.stackctl.problem;
 

@@ -7,7 +7,10 @@ import java.util.Collection;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** Tracks the IPv4 ranges in use. It is queried for every subnet of a pool, and a pool can have tens of thousands. */
+/**
+ * Tracks the IPv4 ranges in use. Lookups must be fast, because every subnet of a pool is tested and a pool can have
+ * tens of thousands.
+ */
 final class AddressSpace {
     private static final int NEIGHBORHOOD_PREFIX = 16;
 
@@ -51,8 +54,8 @@ final class AddressSpace {
     }
 
     /**
-     * Marks the range around each node's addresses as used. A cloud network is usually a /16, whose other subnets a host
-     * reaches through its default route, so no route shows them.
+     * Marks the /16 that contains each node address as used. A cloud network is usually a /16, whose other subnets a
+     * host reaches through its default route, so no route shows them.
      */
     AddressSpace withNeighborhoods(ClusterState state) {
         for (var node : state.nodes()) {

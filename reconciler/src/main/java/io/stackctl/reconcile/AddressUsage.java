@@ -24,8 +24,8 @@ import java.util.TreeSet;
  */
 final class AddressUsage {
     /**
-     * The prefix length up to which a subnet counts as large, and the prefix lengths of a node's range in large and
-     * small subnets.
+     * Each node gets a range of addresses for standalone containers: a /27 in a subnet of /22 or larger, otherwise a
+     * /28.
      */
     private static final int MAX_LARGE_SUBNET_PREFIX = 22;
 
@@ -34,12 +34,12 @@ final class AddressUsage {
 
     private final TreeMap<NetworkId, BitSet> used = new TreeMap<>();
 
-    /** The fixed addresses of current specs, which are never allocated dynamically. */
+    /** The static addresses ({@code ipv4_address}) of current specs, which are never allocated dynamically. */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> reserved = new TreeMap<>();
 
     /**
-     * The fixed addresses of all stored specs. A rollback or a waiting deploy may need them, so they are allocated
-     * last.
+     * The fixed addresses of all stored specs. A rollback, or a deploy that waits for pre-deploy commands, may need
+     * them, so they are allocated last.
      */
     private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
 

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /*
- * This is the only place where a spec changes under its key. It changes only service labels, and it amends every stored
- * spec of the service alike, so that a rollback finds the same volumes and no drift appears.
+ * This stage modifies stored specs in place, without a new spec version. It changes only service labels, and it amends
+ * every stored spec of the service in the same way, so that a rollback finds the same volumes and no drift appears.
  */
 /**
  * Records the {@code VOLUME}s that nodes find in a service's image, so that their locations are tracked like those of
@@ -66,7 +66,8 @@ final class AnonymousVolumeRecorder implements Stage {
     }
 
     /**
-     * A spec that did not keep its anonymous volumes counts as the first generation, which takes those volumes over.
+     * Returns the generation of the spec's anonymous volumes. A spec whose anonymous volumes were not persistent counts
+     * as the first generation, because the first generation adopts those volumes.
      */
     private static int generation(ServiceSpec spec) {
         return Math.max(AnonymousVolumes.FIRST_GENERATION, AnonymousVolumes.generation(spec));

@@ -44,7 +44,7 @@ final class AttachedRanges {
                 || !network.vxlan().map(Vxlan::encrypted).orElse(false);
     }
 
-    /** Returns false if the network has no free range or the tick is full. */
+    /** Returns false if the network has no free range or the tick has reached its change limit. */
     private static boolean allocate(Draft draft, Network found, Node node) {
         draft.addresses().load(draft.state(), List.of(found.id()));
         var network = draft.state().networks().get(found.id()).orElseThrow();

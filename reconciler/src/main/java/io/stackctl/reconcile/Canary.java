@@ -20,7 +20,7 @@ final class Canary {
         return Math.max(0, service.canary().get() - taken);
     }
 
-    /** Whether a slot that is filled beyond the canary size can use the previous spec. */
+    /** Whether a new task can be created with the previous spec, for a slot that would exceed the canary size. */
     static boolean canUsePreviousSpec(Draft draft, Service service) {
         return applies(draft, service)
                 && service.previous()
@@ -28,7 +28,10 @@ final class Canary {
                         .isPresent();
     }
 
-    /** Stored state may have a canary on a job, whose tasks cannot run two versions side by side. */
+    /**
+     * Whether a canary limit is in effect. Stored state may have a canary on a job; it is ignored, because a job cannot
+     * run two versions side by side.
+     */
     private static boolean applies(Draft draft, Service service) {
         return service.canary().isPresent() && !draft.spec(service).mode().job();
     }

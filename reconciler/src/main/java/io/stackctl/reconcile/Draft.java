@@ -26,8 +26,8 @@ import java.util.TreeMap;
 /*
  * Stages see a state that includes all changes so far, which is cheap because tables share structure. Writes are
  * tracked by key and turned into changes at the end, so ten writes to a network become one change. Related changes are
- * added together or, if the tick is full, not at all. The draft is then marked full, and the next tick, which follows
- * immediately, finds the same work again.
+ * added together or, if they would exceed the tick's change limit, not at all. The draft then records that it has
+ * reached the limit, and the next tick, which follows immediately, finds the same work again.
  */
 /**
  * The transaction that a tick is building: the resulting state, the modified objects, and the timers for later ticks.
@@ -109,14 +109,15 @@ final class Draft {
         return new Birth(revision(), nextOrdinal++);
     }
 
-    /** Whether this tick examines the service or, for a deleted service, its leftovers. */
+    /** Whether this tick examines the service or, for a deleted service, the objects that it left behind. */
     boolean examines(ServiceId service) {
         return work.has(service) || (work.sweeps() && !before.services().contains(service));
     }
 
     /**
-     * Whether this tick may read and change the stack. A stage that iterates over stacks must skip the others, so that a
-     * quarantine contains a bug in that stage. {@link #services} is filtered already.
+     * Whether this tick may read and change the stack. It is false for a quarantined stack. A stage that iterates over
+     * stacks must check it, or quarantining a stack would not stop it from triggering a bug in that stage. {@link
+     * #services} is filtered already.
      */
     boolean reconciles(StackId stack) {
         return !observed.skipped().contains(new Workload.OfStack(stack));
@@ -151,7 +152,10 @@ final class Draft {
         return work.sweeps();
     }
 
-    /** Forces another sweep in the next tick, because this sweep depends on tasks. */
+    /**
+     * Makes the next tick also examine objects other than services and tasks. Call it when the outcome for such an
+     * object depends on tasks.
+     */
     void requestAnotherSweep() {
         needsAnotherSweep = true;
     }
@@ -160,7 +164,10 @@ final class Draft {
         return needsAnotherSweep;
     }
 
-    /** The services to examine, including the changes of earlier stages. None once the tick has no room for changes. */
+    /**
+     * The services to examine, including the changes of earlier stages. Empty once the tick has reached its change
+     * limit.
+     */
     List<Service> services() {
         if (isExhausted()) {
             return List.of();
@@ -212,8 +219,8 @@ final class Draft {
     }
 
     /**
-     * The newest revision applied by every node that is neither down nor out of sync. Calling this makes the service
-     * depend on that revision.
+     * The newest revision applied by every node that is neither down nor out of sync. Calling this also makes the
+     * reconciler examine the service again when that revision changes.
      */
     Revision appliedEverywhere(Service service) {
         wakeConditions.onNodeSync(service.id());
@@ -307,7 +314,10 @@ final class Draft {
         return full;
     }
 
-    /** Whether further work can be left to the next tick: this one is full, and has made progress. */
+    /**
+     * Whether further work can be left to the next tick: this tick has reached its change limit and has at least one
+     * change.
+     */
     boolean isExhausted() {
         return full && edits.size() > 0;
     }

@@ -24,12 +24,13 @@ import java.util.function.Predicate;
 
 /**
  * Replaces tasks that cannot stay on their node because it is down, is drained, no longer meets the constraints, is
- * being rebalanced, or is not the node of their colocation group. The old task stays wanted until its replacement can
- * take over, so a task that fits nowhere else is kept.
+ * being rebalanced, or is not the node of their colocation group. The old task is not shut down until its replacement
+ * can take over, so a task that fits on no other node keeps running.
  */
 final class Evacuator implements Stage {
     /**
-     * A node is in sync again after two updates: the update that it applied late, and the next one, applied in time.
+     * How long a task waits for its out-of-sync node before it is replaced. This allows for the two updates that a node
+     * needs to be in sync again: the update that it applied late, and the next one, applied in time.
      */
     private static final Duration STRANDED_TIMEOUT = Limits.ACKNOWLEDGE_WITHIN.multipliedBy(2);
 
@@ -77,7 +78,10 @@ final class Evacuator implements Stage {
         draft.put(task.reporting(task.status().moved(Phase.ORPHANED, draft.now(), reason)));
     }
 
-    /** {@code placementStable} is true if no node is down or drained and the service has no constraints or group. */
+    /**
+     * {@code placementStable} is true if no node is down or drained and the service has no constraints or colocation
+     * group.
+     */
     private static void replace(
             Draft draft,
             Service service,
@@ -109,8 +113,8 @@ final class Evacuator implements Stage {
     }
 
     /**
-     * Stops a run-once task that cannot stay. A task on a lost node is left alone: it may still finish, and report its
-     * result when the node returns.
+     * Stops a task that cannot stay on its node and whose restart policy allows no replacement. A task on a lost node
+     * is left alone: it may still finish, and report its result when the node returns.
      */
     private static void stopIfEvicted(Draft draft, Service service, Predicate<Node> allowed, Task task) {
         if (!draft.isLost(task.node()) && mustMove(draft, service, allowed, task)) {
@@ -118,7 +122,10 @@ final class Evacuator implements Stage {
         }
     }
 
-    /** A drained node still serves traffic, so a start-first service runs the new task alongside the old task. */
+    /**
+     * Returns the task that must end before the replacement starts, if any. A drained node still serves traffic, so a
+     * start-first service runs the new task alongside the old task.
+     */
     private static Optional<TaskId> predecessor(Draft draft, Task old) {
         var spec = draft.spec(old);
         boolean startFirst = spec.order(spec.update()) == Rollout.Order.START_FIRST && !draft.isLost(old.node());
@@ -127,8 +134,8 @@ final class Evacuator implements Stage {
 
     /**
      * Cancels a replacement. If the old task's node recovered before the replacement started, the old task continues.
-     * If the replacement's node was lost before it took over, it is removed so that the stage that wanted it creates
-     * another, unless it is a run-once task that may be running there.
+     * If the replacement's node was lost before it took over, it is removed so that the stage that created it creates
+     * another, unless it may be running there and its restart policy allows no second run.
      */
     private static void cancelReplacement(Draft draft, Service service, Predicate<Node> allowed, List<Task> staying) {
         var old = staying.getFirst();
@@ -175,7 +182,8 @@ final class Evacuator implements Stage {
 
     /**
      * Whether the task is running but cannot get traffic because its node is out of sync. A task with a writable mount
-     * waits instead of moving, since its data may be on that node. A run-once task also waits.
+     * waits instead of moving, since its data may be on that node. So does a task whose restart policy allows no
+     * replacement.
      */
     private static boolean isStranded(Draft draft, Service service, Task task) {
         return task.serving() instanceof Serving.Pending pending
@@ -187,7 +195,10 @@ final class Evacuator implements Stage {
                 && hasWaitedForNode(draft, service, task);
     }
 
-    /** A node that is only busy catches up, and replacing its tasks at once would start them twice and add to the load. */
+    /**
+     * Whether the task has waited {@link #STRANDED_TIMEOUT} for its node. A node that is merely busy will catch up, and
+     * replacing its tasks immediately would start them twice and add to the load.
+     */
     private static boolean hasWaitedForNode(Draft draft, Service service, Task task) {
         var until = task.status().runningSince().orElse(task.createdAt()).plus(STRANDED_TIMEOUT);
         if (draft.now().isBefore(until)) {

@@ -45,7 +45,10 @@ final class Ipv6Subnets {
                 .findFirst();
     }
 
-    /** IDs are random, so networks get different subnets, even the networks of two clusters on one host. */
+    /**
+     * Hashes a network ID to choose its subnet. IDs are random, so networks get different subnets, even the networks of
+     * two clusters on one host.
+     */
     private static long hash(String id) {
         long hash = FNV_OFFSET_BASIS;
         for (int i = 0; i < id.length(); i++) {

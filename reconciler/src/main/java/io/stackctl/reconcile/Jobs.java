@@ -9,7 +9,9 @@ import io.stackctl.cluster.Task;
 final class Jobs {
     private Jobs() {}
 
-    /** Whether a job task completed successfully. It stays wanted, so it fills its slot permanently. */
+    /**
+     * Whether a job task completed successfully. Its desired state stays COMPLETE, so it fills its slot permanently.
+     */
     static boolean succeeded(Task task) {
         return task.desired() == Desired.COMPLETE && task.phase() == Phase.COMPLETE;
     }

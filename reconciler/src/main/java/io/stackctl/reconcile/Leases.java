@@ -13,7 +13,10 @@ import java.util.Optional;
 final class Leases {
     private Leases() {}
 
-    /** Whether the task is on a lost node and its lease has not expired. Keeps the service awake until it does. */
+    /**
+     * Whether the task is on a lost node and its lease has not expired. If so, the service is examined in every tick
+     * until the lease expires.
+     */
     static boolean isHeldOnLostNode(Draft draft, Service service, Task task) {
         var lease = draft.spec(task).pace().lease();
         if (lease.isEmpty() || !mayRun(task) || !draft.isLost(task.node())) {
@@ -55,7 +58,10 @@ final class Leases {
                         : " until its lease expires");
     }
 
-    /** A node that has failed to kill a container cannot enforce its lease either. Removing the node overrides this. */
+    /**
+     * Whether the task may keep running after its lease expires, because its node has failed to kill the container and
+     * so cannot enforce the lease. False once the node is removed from the cluster.
+     */
     private static boolean outlivesLease(Draft draft, Task task) {
         return task.stopFailure().isPresent()
                 && task.node().flatMap(id -> draft.state().nodes().get(id)).isPresent();

@@ -28,10 +28,11 @@ import java.util.function.Function;
 /*
  * A tick is a function of its inputs, so a service that needed nothing in the last tick needs nothing now if its inputs
  * are the same objects. Its inputs are the service, its tasks, their nodes (all nodes for a global service), the
- * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A spec changes under its
- * key only in a tick that examines its service. A service that waits for anything else, such as capacity, is examined
- * in every tick. Comparing by identity is safe: at worst, an equal but distinct object is examined again. Services and
- * their tasks are both in ID order and are iterated together, so a tick over 10,000 idle services needs no lookups.
+ * settings, its stack and, if it depends on them, the nodes' applied revisions and the time. A stored spec is modified
+ * in place only in a tick that examines its service. A service that waits for anything else, such as capacity, is
+ * examined in every tick. Comparing by identity is safe: at worst, an equal but distinct object is examined again.
+ * Services and their tasks are both in ID order and are iterated together, so a tick over 10,000 idle services needs no
+ * lookups.
  */
 /**
  * A cache that a leader keeps between ticks to skip unchanged services. It is not state: an empty memo leads to the
@@ -89,7 +90,7 @@ public final class Memo {
     /** Returns all work that is due, and keeps in the memo only the services that are still idle. */
     private TickWork allWork(ClusterState state, Observed observed) {
         if (!skipped.equals(observed.skipped())) {
-            // The last sweep did not cover the workloads that were skipped then.
+            // Force a full pass: the last one did not cover the workloads that were skipped then.
             skipped = observed.skipped();
             lastSweptState = Optional.empty();
         }
@@ -97,13 +98,14 @@ public final class Memo {
         boolean sameInputs = wallOffset.equals(observed.wallOffset())
                 && lastExaminedState.map(before -> sameClusterInputs(before, state)).orElse(false);
         wallOffset = observed.wallOffset();
-        // Every write stores a request result, which must not trigger a sweep by itself.
+        // Every write stores a request result, so only the expiry of results triggers a sweep (a pass over objects
+        // other than services and tasks), not their addition.
         var resultsExpireAt = RequestExpiry.nextExpiry(state.requests());
         boolean sweeps = !lastSweptState.map(before -> sameObjects(before, state)).orElse(false)
                 || sweepAt.map(when -> !observed.now().isBefore(when)).orElse(false)
                 || resultsExpireAt.map(when -> !observed.now().isBefore(when)).orElse(false);
         if (!sweeps) {
-            // Keeps the next comparison as small as the next transaction.
+            // Advance the baseline, so that the next comparison covers only the changes made after this state.
             lastSweptState = Optional.of(state);
         }
         var clusterWakeAt = sweeps ? Optional.<Instant>empty() : WakeConditions.earliest(sweepAt, resultsExpireAt);
@@ -172,7 +174,10 @@ public final class Memo {
         return changed;
     }
 
-    /** Volumes can be on any node, so a service that has some depends on all nodes, as a global service does. */
+    /**
+     * Whether a change to any of these nodes can affect the service. Volumes can be on any node, so a service with
+     * volumes depends on all nodes, as a global service does.
+     */
     private static boolean dependsOnAny(
             Set<NodeId> nodes, ClusterState state, Service service, Table<TaskId, Task> tasks) {
         if (nodes.isEmpty()) {
@@ -221,7 +226,10 @@ public final class Memo {
                 && before.logins() == after.logins();
     }
 
-    /** A sweep removes only the secrets and configs of stacks, so a new standalone one gives it no work. */
+    /**
+     * Whether the only changes are new secrets or configs that belong to no stack. Those need no sweep, because a sweep
+     * removes only the secrets and configs of stacks.
+     */
     private static <K extends Comparable<K>, V> boolean onlyGainedStandalone(
             Table<K, V> before, Table<K, V> after, Function<V, Optional<StackId>> owner) {
         var others = new ArrayList<K>();
@@ -245,7 +253,7 @@ public final class Memo {
             sweepAt = draft.wakeConditions().clusterTimer();
         }
         if (draft.isFull()) {
-            return; // Work that did not fit in the tick is indistinguishable from no work.
+            return; // Mark nothing idle: a service whose changes did not fit in the tick would look idle.
         }
         var updated = new ArrayList<>(idle);
         for (var id : work.awake()) {

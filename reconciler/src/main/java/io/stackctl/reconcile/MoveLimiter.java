@@ -8,8 +8,8 @@ import io.stackctl.schedule.Place;
 import java.util.OptionalInt;
 
 /**
- * Limits how many tasks of a service move at once off nodes that still serve, such as drained nodes. The limit is the
- * update parallelism. Tasks that are not serving, and tasks on lost nodes, do not count.
+ * Limits how many tasks of a service move at the same time off nodes that still serve traffic, such as drained nodes.
+ * The limit is the update parallelism. Tasks that are not serving, and tasks on lost nodes, do not count.
  */
 final class MoveLimiter {
     private final Draft draft;
@@ -23,8 +23,8 @@ final class MoveLimiter {
 
     /** Whether the task may move now. A serving task counts against the limit. */
     boolean tryAcquire(Task task) {
-        // A serving task counts even if some node, such as a new one, has not applied that yet: the other nodes send it
-        // traffic.
+        // A serving task counts even if some node, such as a new one, has not added it to its load balancer yet,
+        // because the other nodes send it traffic.
         if (draft.isLost(task.node()) || !(task.serving() instanceof Serving.In)) {
             return true;
         }
@@ -53,7 +53,8 @@ final class MoveLimiter {
         }
         var newest = staying.getLast();
         if (staying.size() > 1) {
-            // A replacement that waits for its data moves nothing, and must not keep the other slots from trying.
+            // A replacement that is waiting for a volume does not count, so that it does not block the moves of other
+            // slots.
             return !draft.isLost(staying.getFirst().node())
                     && newest.volumeWait().isEmpty();
         }

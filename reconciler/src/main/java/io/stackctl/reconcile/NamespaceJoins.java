@@ -11,9 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /*
- * A task may start, and keep running, only while each owner of its namespaces has exactly one started task on its node.
- * The owner's next task is started by a later stage, so this stage sees every change of owner as a moment with zero or
- * two such tasks, and no task has to record which container it joined.
+ * An "owner" is a service whose Linux namespaces a task joins. The task may start, and keep running, only while each
+ * owner has exactly one started task on the same node. The owner's next task is started by a later stage, so whenever
+ * the owner's task is replaced, this stage sees a moment with zero or two such tasks. No task therefore has to record
+ * which container it joined.
  */
 /** Replaces a task when the container whose namespaces it joined is stopped or replaced, whatever its restart policy. */
 final class NamespaceJoins implements Stage {
@@ -26,10 +27,10 @@ final class NamespaceJoins implements Stage {
                 continue;
             }
             if (Colocation.hasPeers(draft.spec(service))) {
-                // Its node depends on the tasks of other services.
+                // Examine the service in every tick, because its placement depends on the tasks of other services.
                 draft.keepAwake(service);
             }
-            // A job must not run twice.
+            // Do not replace a job's tasks, because a job must not run twice.
             if (!draft.spec(service).mode().job()) {
                 for (var place : draft.slotIndex(service).places()) {
                     Replacement.suspend(draft, service, place, task -> hasLostOwner(draft, service, task));
@@ -64,12 +65,13 @@ final class NamespaceJoins implements Stage {
         return task.waiting().filter(reason -> reason.startsWith(WAIT_PREFIX)).isPresent();
     }
 
-    /** Whether the owner that the task waits for is still rolling out, or has come up since the last check. */
+    /** Whether the owner that the task waits for is still rolling out, or has become joinable since the last check. */
     static boolean ownerMayComeUp(Draft draft, Task task) {
         return awaitedOwner(draft, task)
                 .map(name -> owner(draft, task, name)
                         .filter(owner -> owner.progress() instanceof Progress.Rolling
-                                // Otherwise two services that join each other would wait forever.
+                                // Exclude owners that join namespaces too, or two that join each other would wait
+                                // forever.
                                 && SharedNamespaces.of(draft.spec(owner)).isEmpty())
                         .isPresent())
                 .orElse(true);
@@ -83,7 +85,10 @@ final class NamespaceJoins implements Stage {
                 .findFirst();
     }
 
-    /** An owner that an update is about to replace is not joined, so that the task starts only once. */
+    /**
+     * Whether the task can join the owner's task on its node. An owner's task that an update is about to replace is not
+     * joined, because the joining task would then have to restart.
+     */
     private static boolean isJoinable(Draft draft, Service owner, Task task) {
         var started = startedTasks(draft, owner, task);
         if (started.size() != 1) {

@@ -15,7 +15,10 @@ import java.util.Optional;
 final class NetworkNames {
     private final Draft draft;
 
-    /** Most lookups repeat a few names. Only the last stage of a tick changes which network has a name. */
+    /**
+     * Caches the lookups, most of which repeat a few names. This is safe because only the last stage of a tick changes
+     * which network has a name.
+     */
     private final Map<String, Optional<NetworkId>> ids = new LinkedHashMap<>();
 
     NetworkNames(Draft draft) {

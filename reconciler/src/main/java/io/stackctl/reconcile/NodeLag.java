@@ -81,7 +81,7 @@ public final class NodeLag {
         return changes;
     }
 
-    /** Extends the node's deadline by a time in which the leader was too busy to send it an update. */
+    /** Extends the node's deadline by the time during which the leader was too busy to send it an update. */
     public void excuse(NodeId node, Duration delay) {
         goals.computeIfPresent(
                 node,
@@ -136,7 +136,10 @@ public final class NodeLag {
         }
     }
 
-    /** Updates and acknowledgements are batched more in a large cluster, and queue behind those of more nodes. */
+    /**
+     * The timeout grows with the number of nodes, because in a large cluster updates and acknowledgements are batched
+     * more and wait in longer queues.
+     */
     private static Duration syncTimeout(ClusterState state) {
         return Limits.ACKNOWLEDGE_WITHIN.multipliedBy(1 + state.nodes().size() / NODES_PER_TIMEOUT_STEP);
     }

@@ -13,7 +13,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * The inputs of a tick that only the leader knows and that are never stored: the time, and each node's progress.
+ * The inputs of a tick that only the leader knows and that are never stored: the time, and the revision that each node
+ * has applied.
  *
  * @param now never before {@link io.stackctl.cluster.ClusterState#at()}
  * @param since when this leader was elected
