@@ -105,7 +105,8 @@ final class Placer implements Stage {
                         && other.alive()
                         && other.node().isPresent())
                 .toList();
-        // Once the task may run, it no longer waits for another task's resources.
+        // Only a task that waits for a predecessor to stop can reuse the resources of older tasks. Once the task may
+        // run, it overlaps with them.
         return task.after().isPresent() && task.desired() == Desired.READY
                 ? new Candidate(service, task, older, Optional.empty())
                 : new Candidate(
@@ -127,8 +128,8 @@ final class Placer implements Stage {
         }
         var groups = new ArrayList<Group>();
         bySpec.forEach((spec, tasks) -> groups.add(Group.of(spec, loads.demand(spec), tasks)));
-        // One group at a time, so that a large backlog is not scheduled only to be discarded. Tasks that are bound to a
-        // node go first.
+        // Schedule one group at a time, so that no placements are computed beyond this tick's change limit and then
+        // discarded. Tasks that must run on a specific node go first.
         groups.sort(
                 Comparator.comparing(group -> group.tasks().getFirst().bound().isEmpty()));
         for (var group : groups) {

@@ -50,7 +50,9 @@ final class Ports {
         return port.mode() == PortSpec.PublishMode.INGRESS && port.published().isEmpty();
     }
 
-    /** An assigned port number stays with its target port. */
+    /**
+     * Returns the spec's ports, reusing any published port number that was already assigned to the same target port.
+     */
     private static List<PortSpec> keepAssigned(List<PortSpec> spec, List<PortSpec> before) {
         if (spec.stream().noneMatch(Ports::needsNumber)) {
             return spec;

@@ -27,10 +27,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /*
- * As in Compose, the conditions of indirect dependencies count too, and only tasks of a dependency's current spec and
- * current run meet a condition. Everything is derived from the services' progress and tasks, so a new leader continues
- * in the same order. A rollback keeps the order but is never held back by a failure: the previous version of a
- * migration may well reject the newer schema, and the application must still roll back.
+ * As in Compose, the depends_on conditions of indirect dependencies count too. Only tasks of a dependency's current
+ * spec meet a condition, and not those that ended before its current rollout began. Everything is derived from the
+ * services' progress and tasks, so a new leader continues in the same order. A rollback keeps the order but is never
+ * held back by a failure: the previous version of a migration may well reject the newer schema, and the application
+ * must still roll back.
  */
 /** Implements {@code depends_on} for every rollout of a project's service. */
 final class ProjectOrder {
@@ -107,7 +108,10 @@ final class ProjectOrder {
         return true;
     }
 
-    /** Without a revision to return to, a failed service rolls back by itself. Its old version meets no condition. */
+    /**
+     * Whether the dependency failed and rolled back on its own, which happens if the stack has no settled revision to
+     * roll back to. Its old version does not satisfy any {@code depends_on} condition.
+     */
     private boolean rolledBackAlone(String name, Service other) {
         var deployed = release.revision().services().get(name);
         return deployed != null
@@ -124,7 +128,10 @@ final class ProjectOrder {
         };
     }
 
-    /** Every slot must meet the condition while the service is being updated, and one slot at other times. */
+    /**
+     * Whether the service meets a {@code depends_on} condition. During an update, and for {@code COMPLETED}, every slot
+     * must meet it; otherwise one slot is enough.
+     */
     static boolean isMet(Draft draft, Service service, Condition condition) {
         if (draft.spec(service).schedule().isPresent()) {
             return true;
@@ -150,7 +157,7 @@ final class ProjectOrder {
         if (ProjectRollout.needsRestart(draft, service, place)) {
             return false;
         }
-        // The last task of a service that always restarts is never a completed one.
+        // If the service always restarts, a completed task is replaced at once, so search the slot's older tasks too.
         boolean repeats = draft.spec(service).restart().condition() == Restart.Condition.ANY
                 && !draft.spec(service).mode().job();
         var tasks = repeats && condition == Condition.COMPLETED

@@ -86,7 +86,7 @@ final class ProjectRollout {
     private static void restart(Draft draft, Service service, Place place) {
         var changes = new ArrayList<Change>();
         if (draft.spec(service).mode().job()) {
-            // A job's completed tasks are its progress, so those of the previous run must go.
+            // Completed tasks count toward a job's completions, so remove the tasks of the previous run.
             place.tasks()
                     .forEach(task -> changes.add(new Change.PutTask(TaskShutdown.begin(draft, task, Desired.REMOVE))));
         }

@@ -35,7 +35,10 @@ final class ReachabilityGate {
         return false;
     }
 
-    /** A network that exists on only one node affects no other node. */
+    /**
+     * Whether the nodes on the task's networks have applied the revision that scheduled it. Out-of-sync nodes, and
+     * networks that exist on only one node, are ignored.
+     */
     private static boolean isApplied(Draft draft, Task task) {
         for (var address : task.addresses()) {
             var gateways = draft.state()

@@ -41,7 +41,10 @@ public final class Reconciler {
         return result(work, run(new Draft(state, observed, ids, work)));
     }
 
-    /** Skips whatever {@code memo} knows to need no work. A memo with a limit may leave work for later ticks. */
+    /**
+     * Runs a tick that skips whatever the {@code memo} cache records as needing no work. If the memo limits the work
+     * per tick, the rest is left for later ticks.
+     */
     public static Tick tick(ClusterState state, Observed observed, Ids ids, Memo memo) {
         var work = memo.workFor(state, observed);
         if (work.isEmpty()) {

@@ -14,17 +14,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Performs the automatic transitions of a release, and prunes the leftovers of a settled release. */
+/**
+ * Performs the automatic transitions of a release, and prunes the objects that a settled release no longer includes.
+ */
 final class ReleaseTransitions {
     private ReleaseTransitions() {}
 
     /**
-     * Reads the services as they were before this tick, because the sweep that calls this method is triggered by state
-     * changes.
+     * Advances each unfinished release, judging by its services as they were before this tick. A change made in this
+     * tick triggers another call in a later tick.
      */
     static void run(Draft draft) {
         for (var stack : draft.before().stacks()) {
-            // A release that failed in this tick is already decided.
+            // Skip a stack that changed in this tick: if its release has just failed, that result must not be
+            // overwritten.
             if (draft.reconciles(stack.id())
                     && draft.state().stacks().get(stack.id()).equals(Optional.of(stack))) {
                 Release.of(draft.before(), stack)
@@ -61,8 +64,8 @@ final class ReleaseTransitions {
     }
 
     /**
-     * The start position for rollouts that begin in the last stage, so that no task created in this tick counts toward
-     * them.
+     * A position in the task creation order that follows all tasks of this tick. Rollouts that begin in the tick's last
+     * stage start there, so that none of those tasks counts as theirs.
      */
     static Birth afterThisTick(Draft draft) {
         return new Birth(draft.revision(), Integer.MAX_VALUE);
@@ -88,8 +91,8 @@ final class ReleaseTransitions {
     private static void advance(Draft draft, Release release) {
         var revision = release.revision();
         if (revision.waits()) {
-            // A change made in this tick triggers another sweep. Waiting for that sweep gives the same result with and
-            // without the memo.
+            // If a service of the release changed in this tick, wait: the change triggers another call in a later tick.
+            // The result is then the same with and without the Memo cache.
             if (release.owned()
                     .allMatch(service ->
                             draft.state().services().get(service.id()).equals(Optional.of(service)))) {
@@ -122,8 +125,8 @@ final class ReleaseTransitions {
     }
 
     /**
-     * Without a fallback revision, a failed service rolls back to its previous spec on its own. With one, the whole
-     * stack is rolled back instead.
+     * Whether a failed service of the release has rolled back to its previous spec on its own. That happens only if the
+     * stack has no settled revision; otherwise the whole stack is rolled back.
      */
     private static boolean partlyRolledBack(Release release) {
         return release.fallback().isEmpty() && release.services().anyMatch(service -> !release.drives(service));
@@ -145,9 +148,9 @@ final class ReleaseTransitions {
     }
 
     /**
-     * Later releases roll back to a settled revision, so it must not reference a spec whose tasks never came up. That
-     * can happen when a service rolled itself back, and in state stored by an earlier version, where a manual update created no
-     * revision.
+     * Returns the revision with the specs that its services actually run. Later releases roll back to a settled
+     * revision, so it must not reference a spec whose tasks never came up. That can happen when a service rolled itself
+     * back, and in state stored by an earlier version, where a manual update created no revision.
      */
     private static StackRevision withRunningSpecs(Release release) {
         var services = new TreeMap<>(release.revision().services());

@@ -33,7 +33,8 @@ final class Replacement {
     static void replace(Draft draft, Service service, Place place, Rollout.Order order) {
         var old = bestTask(place);
         boolean keepsOld = old.filter(Replacement::isStartingOrRunning).isPresent();
-        // A volume takes over the old task's writable copy when the new task starts, so the copy must be final by then.
+        // Use stop-first if the new task mounts a volume where the old task has a writable copy of uploaded files. The
+        // volume takes over that copy when the new task starts, so the old task must have stopped writing.
         boolean startFirst = order == Rollout.Order.START_FIRST
                 && keepsOld
                 && !ArchiveConfigs.mountsVolumeOverWritableCopy(
@@ -53,8 +54,8 @@ final class Replacement {
     }
 
     /**
-     * Stops the slot's selected tasks. If that empties the slot, creates a replacement, which waits until it may use
-     * their storage again.
+     * Stops the slot's selected tasks. If that empties the slot, creates a replacement, which starts only when the
+     * storage of the stopped tasks is available again.
      */
     static void suspend(Draft draft, Service service, Place place, Predicate<Task> selected) {
         var staying = place.staying();

@@ -12,7 +12,9 @@ import io.stackctl.schedule.Place;
 import io.stackctl.spec.Restart;
 import java.util.Optional;
 
-/** Finalizes tasks that ended while they were wanted, and creates another attempt if the restart policy allows it. */
+/**
+ * Finalizes tasks that ended without being asked to stop, and creates another attempt if the restart policy allows it.
+ */
 final class Restarter implements Stage {
     @Override
     public void run(Draft draft) {
@@ -106,7 +108,8 @@ final class Restarter implements Stage {
     }
 
     /**
-     * Returns the attempts with the current rollout's early failures counted, if that rollout created the ended task.
+     * Returns the ended task's attempt counters, with one more early failure if the task failed before it served or
+     * within the rollout's monitor period. Resets that count if the current rollout did not create the task.
      */
     private static Attempts countEarlyFailure(Draft draft, Service service, Task ended) {
         if (!(service.progress() instanceof Progress.Rolling rolling)

@@ -46,8 +46,8 @@ final class RolloutMonitor {
     }
 
     /**
-     * Another service failed the release in this tick. The release's rollback covers this service too, so it must not
-     * roll back on its own.
+     * Whether another service has made this service's release fail in this tick. The release's rollback covers this
+     * service too, so it must not roll back on its own.
      */
     private static boolean isInFailedRelease(Release release, Service service) {
         return release.revision().result() == StackRevision.Result.FAILED

@@ -73,8 +73,8 @@ final class Router implements Stage {
     }
 
     /**
-     * A task whose process has exited or is unhealthy gets no traffic. Neither does a task on a lost node, unless no other task serves:
-     * then there is no harm in trying it.
+     * Removes a serving task from the load balancers if its process has exited, it is unhealthy, or its node is lost. A
+     * task on a lost node stays if no other task serves, because there is then no harm in trying it.
      */
     private static void suspend(Draft draft, Service service, Task task) {
         if (!task.alive()) {

@@ -22,8 +22,9 @@ import java.util.Optional;
 /** Starts the runs of services that have a cron schedule. */
 final class ScheduledRuns {
     /**
-     * As in cron, a clock that is set back by more than this was wrong, and the schedule starts over. Otherwise a clock that was briefly
-     * years ahead would suspend every schedule for years.
+     * As in cron, if the clock is set back by more than this, its earlier time is treated as wrong and the schedule
+     * starts over from the new time. Otherwise a clock that was briefly years ahead would suspend every schedule for
+     * years.
      */
     private static final Duration MAX_CLOCK_SETBACK = Duration.ofHours(3);
 
@@ -53,8 +54,8 @@ final class ScheduledRuns {
     }
 
     /**
-     * Whether the schedule started over on a clock that was far behind, and the corrected clock is back at a time whose
-     * scheduled run has already started.
+     * Whether the due run would repeat the last run. This happens if the clock was set far back, so that the schedule
+     * started over, and was then corrected before the next run after the last one is due.
      */
     private static boolean returnedToLastRun(Draft draft, Schedule schedule, Due due) {
         var wallTime = wallTime(draft);

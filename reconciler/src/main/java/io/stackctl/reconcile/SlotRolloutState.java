@@ -13,7 +13,7 @@ record SlotRolloutState(Place place, Stage stage, Optional<Task> failure) {
     enum Stage {
         /** The slot has yet to be updated. */
         OUTDATED,
-        /** The slot's new task occupies a place in the update window. */
+        /** The slot is being updated, and counts toward the update's parallelism limit. */
         IN_WORK,
         /**
          * The slot's new task is serving and is only monitored. Also used for a failed slot, which must not block the

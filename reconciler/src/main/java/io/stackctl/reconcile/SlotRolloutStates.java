@@ -91,8 +91,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
             return new SlotRolloutState(place, SlotRolloutState.Stage.FAILED_FOR_GOOD, failure);
         }
         if (!hasOutdatedTask && task.rests(draft.now())) {
-            // The task was created when the previous run ended, so the update delay for the next slot counts from
-            // then.
+            // The task waits for its next periodic run. It was created when the previous run ended, so the update delay
+            // for the next slot counts from its creation.
             var next = task.createdAt()
                     .plus(RolloutMonitor.policy(draft, service, rolling).delay());
             boolean delayElapsed = !created || hasPassed(draft, service, next);
@@ -113,8 +113,8 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     /**
-     * A global slot cannot move, and must not block the update of other nodes. Jobs are exempt because they need no
-     * traffic.
+     * Whether this is a global service's slot on an out-of-sync node. The rollout skips such a slot, because it cannot
+     * move to another node and must not block the others. Jobs are exempt because they need no traffic.
      */
     private static boolean waitsForNodeSync(Draft draft, Service service, Place place) {
         return place.slot() instanceof Slot.OnNode(var node)
@@ -182,10 +182,11 @@ record SlotRolloutStates(List<SlotRolloutState> all) {
     }
 
     /**
-     * The progress deadline counts from the start of the rollout for a slot that keeps failing, and from the task's own
-     * start otherwise. A crash-looping slot is abandoned after half the deadline but no sooner, because it may be
-     * waiting for another service whose image is still being pulled. If the next attempt after a failure is due only
-     * after the deadline, as with periodic tasks, the slot is overdue immediately.
+     * Whether the task has missed its progress deadline. The deadline counts from the start of the rollout for a slot
+     * that keeps failing, and from the task's own start otherwise. A crash-looping slot is abandoned after half the
+     * deadline but no sooner, because it may be waiting for another service whose image is still being pulled. If the
+     * next attempt after a failure is due only after the deadline, as with periodic tasks, the slot is overdue
+     * immediately.
      */
     private static boolean isOverdue(Draft draft, Service service, Progress.Rolling rolling, Task task) {
         boolean keepsFailing = task.attempts().consecutive() >= Limits.RESTARTS_AT_POLICY_DELAY;

@@ -25,10 +25,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /*
- * Outside a project's rollouts, only a service's first start waits. Once one of its tasks has been allowed to run, restarts, updates and scaling
- * ignore the order. This needs no extra state, because the tasks show it. The wait cannot deadlock: it ignores
- * dependencies that are missing, are being removed, have zero replicas, or themselves wait for the waiting service. If
- * a dependency never comes up, its own rollout ends with a reason, and then so does the rollout of the waiting service.
+ * Except in the rollouts of a project, a service waits for its dependencies only before its first start. Once one of
+ * its tasks has been allowed to run, restarts, updates and scaling ignore the order. This needs no extra state, because
+ * the tasks show whether the service has started. The wait cannot deadlock: it ignores dependencies that are missing,
+ * are being removed, have zero replicas, or themselves wait for the waiting service. If a dependency never comes up,
+ * the dependency's rollout fails with an error message, and then the rollout of the waiting service fails too.
  */
 /**
  * Implements {@code depends_on}: determines which other services of its stack a service waits for before its first
@@ -80,8 +81,9 @@ final class StartOrder {
     }
 
     /**
-     * When the owner of a shared namespace is updated, the tasks that joined it stop. Such a task must not restart with
-     * its old spec just before its own update.
+     * Whether the task is outdated and joins a Linux namespace of the unmet dependency, while both services are being
+     * updated. Updating the namespace's owner stops the tasks that joined it. Such a task waits, so that it does not
+     * restart with its old spec just before its own update.
      */
     private boolean isReplacedOnceOwnerIsUp(Service service, Task task, UnmetDependency unmet) {
         return task.desired() == Desired.READY
@@ -119,7 +121,8 @@ final class StartOrder {
         }
         var unmet = blockingDependency(
                 service, draft.slotIndex(service).place(task.slot()).orElseThrow(), task);
-        // The updater decides when the wait of a project's service has failed.
+        // For a project's service, an unmet dependency is never a failure here: the Updater stage decides when to give
+        // up.
         return unmet.isEmpty()
                 ? isBlocked(task)
                         && !Writers.waitsForStorage(task)
@@ -136,8 +139,8 @@ final class StartOrder {
         for (var dependency :
                 draft.spec(service).dependencies().orElseThrow().on().entrySet()) {
             if (service.preDeploy() && startsLater(service, dependency.getKey())) {
-                // The dependency has not started yet, so the result names the job's own service in its place. If the
-                // dependency fails, so does the release, which ends the wait.
+                // The release has not started the dependency yet, so the pre-deploy job's own service stands in for it
+                // in the result. If the dependency fails, so does the release, which ends the wait.
                 return Optional.of(new UnmetDependency(service, dependency.getKey(), dependency.getValue()));
             }
             var other = find(service, dependency.getKey());
@@ -150,7 +153,7 @@ final class StartOrder {
         return Optional.empty();
     }
 
-    /** Whether the release of the pre-deploy job has yet to start that dependency. */
+    /** Whether the release that runs this pre-deploy job has not yet started the dependency named {@code shortName}. */
     private boolean startsLater(Service job, String shortName) {
         return Release.of(draft.state(), job)
                 .filter(release ->
@@ -198,7 +201,7 @@ final class StartOrder {
 
     private boolean isMet(Service service, Condition condition) {
         if (draft.spec(service).schedule().isPresent()) {
-            return true; // A scheduled service runs on its own schedule.
+            return true; // A service with a cron schedule is never waited for.
         }
         if (ProjectLifecycle.applies(draft.spec(service))) {
             return ProjectOrder.isMet(draft, service, condition);
@@ -206,7 +209,7 @@ final class StartOrder {
         var places =
                 draft.slotIndex(service).places().stream().filter(Place::inUse).toList();
         if (places.isEmpty()) {
-            // Its tasks may be missing only because this tick is full.
+            // Its tasks may be missing only because this tick has reached its change limit.
             return !draft.isFull() && RolloutOutcome.expectedSlots(draft, service) == 0;
         }
         return switch (condition) {
@@ -251,7 +254,10 @@ final class StartOrder {
         return (task.alive() && task.serving() instanceof Serving.In) || succeeded(task);
     }
 
-    /** Excludes a task that is being removed: it ended because it was stopped, and is about to be deleted. */
+    /**
+     * Whether the task completed successfully. A task that is being removed does not count: it ended because it was
+     * stopped, and is about to be deleted.
+     */
     private static boolean succeeded(Task task) {
         return task.phase() == Phase.COMPLETE && task.desired() != Desired.REMOVE;
     }

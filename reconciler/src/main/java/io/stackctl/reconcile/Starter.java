@@ -28,7 +28,8 @@ final class Starter implements Stage {
                 for (var task : place.tasks()) {
                     if (task.desired() == Desired.READY && task.staying() && task.alive()) {
                         if (draft.spec(service).dependencies().isPresent()) {
-                            // Whether it still waits, and whether the wait can succeed, depends on other services.
+                            // Examine this service in every tick: whether the task must still wait, and whether the
+                            // wait can succeed, depends on other services.
                             draft.keepAwake(service);
                         }
                         start(draft, order, writers, service, place, task);
@@ -103,8 +104,8 @@ final class Starter implements Stage {
     }
 
     /**
-     * A task next to an old task does not start before it is scheduled: if both do not fit, it must wait for the old
-     * task instead.
+     * Whether the task has a node or is the only active task of its slot. A start-first replacement must be scheduled
+     * before it may start: if there is no room for both tasks, it must wait for the old task to stop.
      */
     private static boolean placedOrAlone(Place place, Task task) {
         return task.node().isPresent() || place.staying().size() == 1;

@@ -17,7 +17,10 @@ import java.util.TreeSet;
 final class StopOrder {
     private StopOrder() {}
 
-    /** The slots of a stopped service that keep serving for now. A task that ends meanwhile is not replaced. */
+    /**
+     * The slots of a stopped service that keep serving until its dependents have stopped. A task that ends meanwhile is
+     * not replaced.
+     */
     static List<Place> deferredSlots(Draft draft, Service service, List<Place> surplus) {
         if (!service.stopped() || !ProjectLifecycle.applies(draft.spec(service))) {
             return List.of();
@@ -27,7 +30,7 @@ final class StopOrder {
         if (serving.isEmpty() || !draft.now().isBefore(deadline) || !hasStoppingDependent(draft, service)) {
             return List.of();
         }
-        // The end of another service's task does not wake this service.
+        // Examine this service in every tick, because the end of a dependent's task does not trigger an examination.
         draft.keepAwake(service);
         draft.wakeAt(service, deadline);
         return serving;

@@ -72,8 +72,9 @@ final class Subnets {
     }
 
     /**
-     * First avoids the whole address range around each node's addresses. If that finds nothing, avoids only the nodes'
-     * own addresses and routes, because an operator may have placed the pool inside such a range.
+     * Searches for a free subnet, at first avoiding the whole address range around each node's addresses. If that finds
+     * nothing, avoids only the nodes' own addresses and routes, because an operator may have placed the pool inside
+     * such a range.
      */
     private static Optional<Subnet> searchAvoidingNodes(
             ClusterState state, boolean includePoolWideRoutes, Function<AddressSpace, Optional<Subnet>> search) {

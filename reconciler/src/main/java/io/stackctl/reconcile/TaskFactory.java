@@ -40,7 +40,10 @@ final class TaskFactory {
         return task(draft, service, version(service, previous), previous.slot(), after, notBefore, attempts);
     }
 
-    /** While a rollout is in progress or paused, only the rollout may change a slot's spec. */
+    /**
+     * The spec version for a restarted task. While a rollout is in progress or paused, the slot keeps its version,
+     * because only the rollout may change it.
+     */
     private static SpecVersion version(Service service, Task previous) {
         return switch (service.progress()) {
             case Progress.Rolling _, Progress.Paused _ -> previous.version();

@@ -54,7 +54,10 @@ public final class Teardown {
                 .run(workload -> workloads.contains(workload));
     }
 
-    /** Deletes everything that is being removed without waiting for agents. For safe mode, which sends them nothing. */
+    /**
+     * Deletes everything that is being removed without waiting for agents. Used in safe mode, where the leader sends
+     * nothing to agents.
+     */
     public static List<Change> immediately(ClusterState state) {
         var teardown = new Teardown(state, _ -> false);
         teardown.removeNetworks(network -> network.removing() && network.stack().isEmpty());
@@ -164,8 +167,8 @@ public final class Teardown {
     }
 
     /**
-     * Once a change exceeds the transaction's size limit, so does every later one, so the order above also holds across
-     * transactions.
+     * Adds the change unless the transaction has reached its size limit. All later changes are then dropped too, so the
+     * order of removal is preserved across transactions.
      */
     private void put(Change change) {
         if (changes.size() < Limits.CHANGES_PER_TICK) {

@@ -14,12 +14,21 @@ import java.util.Optional;
  * A tick has room for a fixed number of changes. If it examined a whole backlog, it would take seconds, the early
  * stages would use up that limit, and no task would start until all had been created.
  */
-/** Spreads a large backlog over consecutive ticks, in ID order. A round ends when every awake service has had its turn. */
+/**
+ * Spreads a large backlog over consecutive ticks, in ID order. A round is a series of ticks that examines every service
+ * that may need changes.
+ */
 final class TickBatches {
-    /** A new task needs a change, and most existing tasks need none. */
+    /**
+     * A task that must be created counts as this many existing tasks, because it needs a change and most existing tasks
+     * need none.
+     */
     private static final int NEW_TASK_WEIGHT = 4;
 
-    /** The inputs with which the round began. If they have changed by its end, its first services may have new work. */
+    /**
+     * The inputs with which the round began. If they have changed when the round ends, the services that it examined
+     * first may have new work.
+     */
     private record Start(ClusterState state, Observed observed) {}
 
     private final int tasksPerTick;
@@ -30,20 +39,24 @@ final class TickBatches {
 
     private Optional<ServiceId> previousCursor = Optional.empty();
 
-    /** The earliest timer seen in this round. The memo keeps only the timers of sleeping services. */
+    /**
+     * The earliest timer seen in this round. It is tracked here because {@link Memo} keeps only the timers of idle
+     * services.
+     */
     private Optional<Instant> timer = Optional.empty();
 
     TickBatches(int tasksPerTick) {
         this.tasksPerTick = tasksPerTick;
     }
 
-    /** Returns the next batch of the work, which asks for another tick if there is more to examine. */
+    /** Returns the next batch of the work. If there is more to examine, the batch requests another tick immediately. */
     TickWork next(TickWork allWork, ClusterState state, Observed observed) {
         if (cursor.isEmpty()) {
             start = Optional.of(new Start(state, observed));
             timer = Optional.empty();
         }
-        // A sleeping service whose turn has passed may wake before the round ends.
+        // Keep the timers of idle services too: one that this round has already passed may be due before the round
+        // ends.
         timer = WakeConditions.earliest(timer, allWork.wakeAt());
         previousCursor = cursor;
         var batch = new ArrayList<ServiceId>();

@@ -14,7 +14,7 @@ import java.util.SortedSet;
  *
  * @param awake the services that may need changes, in ID order
  * @param sweeps whether objects other than services and tasks may need changes
- * @param wakeAt the earliest time at which a sleeping service needs attention
+ * @param wakeAt the earliest time at which a currently idle service must be examined again
  */
 record TickWork(List<ServiceId> awake, boolean sweeps, Optional<Instant> wakeAt) {
     static TickWork everything(ClusterState state) {

@@ -27,7 +27,10 @@ final class TransitPorts {
         this.draft = draft;
     }
 
-    /** A port keeps its number for as long as the service publishes it. */
+    /**
+     * Allocates a forwarding port number for each of the service's ingress ports. The number does not change for as
+     * long as the service publishes the port.
+     */
     void allocate(Service service) {
         if (!draft.state().settings().joinsNodes() || draft.isFull()) {
             return;
@@ -65,8 +68,8 @@ final class TransitPorts {
     }
 
     /**
-     * Reserves and returns a free number. The search starts from the revision, which only increases, so a number is
-     * reused only long after every node has dropped its previous port.
+     * Reserves and returns a free number. The search starts at an offset given by the cluster revision, which only
+     * increases, so a number is reused only long after every node has stopped using it.
      */
     private Optional<Integer> reserveNumber() {
         var used = taken.orElseGet(() -> taken(draft.state()));

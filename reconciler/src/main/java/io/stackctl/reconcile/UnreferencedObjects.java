@@ -71,7 +71,7 @@ final class UnreferencedObjects {
     /** Deletes networks that are being removed once their last task has ended, and the gateways of removed nodes. */
     static void removeNetworks(Draft draft) {
         boolean examined = false;
-        // Hashed, because there is about one gateway per task.
+        // Use a hash set: it is queried for every gateway, and there are about as many gateways as tasks.
         var nodes = new LinkedHashSet<NodeId>();
         draft.state().nodes().forEach(node -> nodes.add(node.id()));
         for (var network : draft.state().networks()) {

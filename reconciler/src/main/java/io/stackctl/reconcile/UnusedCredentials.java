@@ -20,7 +20,7 @@ final class UnusedCredentials {
             return;
         }
         var used = new TreeMap<ServiceId, SortedSet<String>>();
-        // Use the specs from the start of the tick: removing a spec triggers another sweep.
+        // The specs from the start of the tick are enough: removing a spec triggers another call in a later tick.
         draft.before().specs().forEach((key, spec) -> {
             if (draft.reconciles(key.service())) {
                 used.computeIfAbsent(key.service(), _ -> new TreeSet<>())

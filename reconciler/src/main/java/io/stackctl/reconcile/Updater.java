@@ -103,7 +103,10 @@ final class Updater implements Stage {
         return starts ? order.blockingDependency(service) : Optional.empty();
     }
 
-    /** Tasks that a resumed or promoted rollout inherited do not count as its failures, but if they never come up, the release has failed. */
+    /**
+     * Returns the changes that end the rollout. Tasks created before the rollout was resumed, or its canary promoted,
+     * do not count as its failures; but if too many of them never come up, the release fails.
+     */
     private static List<Change> finish(
             Draft draft,
             Service service,
@@ -129,7 +132,10 @@ final class Updater implements Stage {
                 * Math.max(1, Math.min(rolling.slots(), service.canary().orElse(Integer.MAX_VALUE)));
     }
 
-    /** A service's first tasks are given time to come up, unless its stack can be rolled back. */
+    /**
+     * Whether the failed slots exceed the maximum failure ratio. Never true for a service's first rollout, whose tasks
+     * get time to come up, unless a failure would roll back its stack.
+     */
     private static boolean tooManyFailed(
             Draft draft, Service service, Progress.Rolling rolling, Rollout policy, SlotRolloutStates slots) {
         boolean firstRollout = rolling.direction() == Progress.Direction.FORWARD

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 
 /**
  * Records the volumes of tasks that already have a node: after an upgrade, after a volume stops being disposable, and
- * when a node returns before its task has failed over. Runs first, so that no replacement is placed before its volumes'
- * locations are recorded.
+ * when a node returns before its task has failed over. Runs before scheduling, so that no replacement is placed before
+ * its volumes' locations are recorded.
  */
 final class VolumeLocator implements Stage {
     @Override
@@ -27,8 +27,8 @@ final class VolumeLocator implements Stage {
         }
         var services = draft.services().stream()
                 .filter(service -> !service.removing() && VolumeMount.any(draft.spec(service)))
-                // A pre-deploy or `stackctl run` task is placed with its service's data, so its node is no
-                // evidence of where the data is.
+                // Skip pre-deploy and `stackctl run` tasks: they are placed where their service's data is assumed to
+                // be, so their node is no evidence of the data's location.
                 .filter(service -> RunOnce.source(draft.spec(service)).isEmpty())
                 .sorted(Comparator.comparing(service -> VolumeMount.isOneOff(draft.spec(service))))
                 .toList();
@@ -79,8 +79,8 @@ final class VolumeLocator implements Stage {
     }
 
     /**
-     * Whether the task's replica has no claim on the volume yet. False if the copy on its node is retired, because that
-     * copy was abandoned deliberately.
+     * Whether the volume is not yet recorded as holding the data of the task's replica. False if the copy on its node
+     * is retired, because that copy was abandoned deliberately.
      */
     private static boolean needsClaim(Draft draft, LocalVolume volume, Task task) {
         var node = task.node().orElseThrow();

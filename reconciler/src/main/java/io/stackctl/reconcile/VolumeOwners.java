@@ -64,7 +64,8 @@ final class VolumeOwners implements Stage {
         var owner = previousOwner
                 .filter(stack -> owners.contains(stack))
                 .orElse(owners.isEmpty() ? EXTERNAL : owners.first());
-        // A volume without a location needs no record if it has its stack's name, because its label is then right.
+        // Do not create a record for a volume whose name starts with the owning stack's name: the engine's label then
+        // already shows the right owner.
         boolean impliedByName = existing.isEmpty() && !owners.isEmpty() && name.startsWith(owner + "_");
         boolean fits = existing.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
         if (!impliedByName
@@ -77,7 +78,8 @@ final class VolumeOwners implements Stage {
     }
 
     /**
-     * Whether an engine reports the volume as shared storage. Deleting such a volume leaves its data in that storage.
+     * Whether an engine reports the volume as shared storage. Such a volume needs no new owner record, because deleting
+     * it leaves its data in that storage.
      */
     private static boolean isShared(Draft draft, String name) {
         return draft.state()

@@ -6,7 +6,10 @@ import io.stackctl.cluster.Task;
 import io.stackctl.volume.VolumeMount;
 import java.util.Optional;
 
-/** Stops the tasks of volumes that are being moved, imported or restored, and ends transfers that are no longer renewed. */
+/**
+ * Stops the tasks of volumes that are being moved, imported or restored, and ends transfers whose deadline has passed
+ * without being extended.
+ */
 final class VolumeTransfers implements Stage {
     @Override
     public void run(Draft draft) {

@@ -41,9 +41,9 @@ final class VxlanIds {
     }
 
     /**
-     * The search starts at a cluster-specific offset, because a host may run nodes of several clusters. It also
-     * advances with the revision, which only increases, so an ID is reused only long after every node has dropped its
-     * previous network.
+     * The search starts at a cluster-specific offset, because a host may run nodes of several clusters. The offset also
+     * advances with the cluster revision, which only increases, so an ID is reused only long after every node has
+     * removed the network that last used it.
      */
     private static Optional<Integer> findFreeId(ClusterState state) {
         var taken = new TreeSet<Integer>();
@@ -69,8 +69,8 @@ final class VxlanIds {
     }
 
     /**
-     * The MTU that fits the smallest data path that nodes currently report. {@code extraOverhead} is the additional overhead per
-     * packet.
+     * The overlay MTU that fits within the smallest MTU that the nodes currently report for overlay traffic. {@code
+     * extraOverhead} is the additional overhead per packet.
      */
     private static int mtu(ClusterState state, int extraOverhead) {
         int smallest = ETHERNET_MTU;

@@ -3,8 +3,9 @@ package io.stackctl.reconcile;
 import io.stackctl.cluster.Desired;
 
 /**
- * Stops a task whose storage passes to another service. Its replacement waits, and takes the storage back if the
- * successor fails or is rolled back. A job is left to finish, because a replacement would run it twice.
+ * Stops a task when another service takes over the storage that it writes. The task's replacement waits, and takes the
+ * storage back if the other service fails or is rolled back. A job is left to finish, because a replacement would run
+ * it twice.
  */
 final class WriterHandover implements Stage {
     @Override
@@ -19,7 +20,8 @@ final class WriterHandover implements Stage {
                     if (task.desired() == Desired.READY || !writers.mayBeOutranked(task)) {
                         return false;
                     }
-                    // The rival belongs to another service, whose changes do not wake this one.
+                    // Examine this service in every tick: the competing task belongs to another service, whose changes
+                    // do not trigger an examination of this one.
                     draft.keepAwake(service);
                     return writers.mustYield(task);
                 });

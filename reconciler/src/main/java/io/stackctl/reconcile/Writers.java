@@ -24,13 +24,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /*
- * Two tasks are rivals if they belong to different services, write the same storage, one of them is departing, and no
- * compose file declares both as writers. A task never starts while a rival may run. Which of them runs follows from
- * their ranks, which are derived from the state, so a rollback reverses a handover although the handover is not
- * recorded.
+ * Two tasks are rivals if they belong to different services, write the same storage, one of them is departing (its
+ * service is removed or pruned, or no longer writes the storage), and no compose file declares both as writers. A task
+ * never starts while a rival may run. The task with the higher rank runs. Ranks are derived from the cluster state, so
+ * a rollback returns the storage to the old task without any record of the handover.
  */
 /**
- * Keeps a departing writer and its successor from using the same storage at once. An instance is valid for one stage.
+ * Keeps two services from writing the same storage at once while one of them takes it over from the other. An instance
+ * is valid for one stage.
  */
 final class Writers {
     private static final String WAIT_PREFIX = "waiting for exclusive use of ";
@@ -42,7 +43,7 @@ final class Writers {
         DEPARTING,
         /** The service's rollout failed while a pruned service could still take its place. */
         FAILED,
-        /** The service is being pruned, but is what the stack returns to if the release fails. */
+        /** The service is being pruned, but a rollback restores it if the release fails. */
         FALLBACK,
         CURRENT;
 
@@ -78,8 +79,8 @@ final class Writers {
     }
 
     /**
-     * Whether a rival of higher rank is prepared and waits only for the storage. The running task is thus not stopped
-     * for a rival whose image is missing.
+     * Whether the task must stop because a rival of higher rank is prepared and waits only for the storage. The running
+     * task is thus not stopped for a rival whose image is missing.
      */
     boolean mustYield(Task task) {
         return rivals(task)
@@ -97,7 +98,10 @@ final class Writers {
         return task.desired() != Desired.READY && (task.wanted() || task.node().isPresent());
     }
 
-    /** Includes a restart, so that the storage does not change hands between two attempts. */
+    /**
+     * Whether the task is prepared or follows an earlier task of its slot. This includes a pending restart, so that a
+     * rival does not take the storage between two attempts.
+     */
     private static boolean isAboutToRun(Task task) {
         return task.staying() && (task.phase() == Phase.READY || task.after().isPresent());
     }
@@ -131,7 +135,10 @@ final class Writers {
                                 .anyMatch(task -> rank(task, storage).isDeparting()));
     }
 
-    /** As when a slot's task is replaced, a task does not wait for a task on a different, lost node. */
+    /**
+     * Whether the two tasks may access the same data. A task on a different, lost node is ignored, as it is when a
+     * slot's task is replaced.
+     */
     private boolean mayShareStorage(Task task, Task other, WrittenStorage storage) {
         if (task.node().isEmpty() || other.node().isEmpty() || task.node().equals(other.node())) {
             return true;
@@ -234,7 +241,10 @@ final class Writers {
         return replaceable ? Rank.FAILED : Rank.CURRENT;
     }
 
-    /** The revision is ahead of the service while pre-deploy commands run, and after the service has rolled back alone. */
+    /**
+     * The spec that the service is meant to reach. That is the spec in the stack's current revision while pre-deploy
+     * commands run, and after the service has rolled back on its own; otherwise the service's own spec.
+     */
     private SpecKey targetSpec(Service service) {
         return stack(service)
                 .flatMap(Stack::current)
@@ -259,7 +269,10 @@ final class Writers {
         return draft.state().services().get(task.service()).orElseThrow();
     }
 
-    /** The tasks that have not ended, by the storage that they write. Quarantined services may have lost a spec. */
+    /**
+     * The tasks that have not ended, by the storage that they write. Missing specs are skipped, because a quarantined
+     * service may have lost one.
+     */
     private Map<String, Map<ServiceId, List<TaskKey>>> index() {
         if (index != null) {
             return index;

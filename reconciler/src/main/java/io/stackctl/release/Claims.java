@@ -11,7 +11,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * Determines which specs are still needed, and with them their names, published ports, networks, secrets and configs.
+ * Determines which specs are still needed, and therefore which service names, published ports, networks, secrets and
+ * configs are reserved.
  */
 public final class Claims {
     private Claims() {}
@@ -24,8 +25,8 @@ public final class Claims {
     public record Reservation(Stack stack, long revision, ServiceId service, ServiceSpec spec) {}
 
     /**
-     * The specs that revisions waiting for pre-deploy commands will run, and the specs that undoing a release would
-     * restore.
+     * The specs that will run once a release's pre-deploy commands have finished, and the specs that a rollback of an
+     * unfinished release would restore.
      */
     public static Stream<Reservation> reserved(ClusterState state) {
         return state.stacks()

@@ -10,12 +10,18 @@ public final class JoinedChange {
 
     private JoinedChange() {}
 
-    /** The message of the revision that follows {@code open}. {@code command} is a word such as {@code update}. */
+    /**
+     * The message of the revision that a manual change adds after the unfinished revision {@code open}. {@code command}
+     * is a word such as {@code update}.
+     */
     public static String message(String command, Service service, StackRevision open) {
         return PREFIX + command + " " + service.name() + DURING + open.number();
     }
 
-    /** Only its message identifies such a revision. No new field is needed, so this works in every log format. */
+    /**
+     * Whether a manual change added the revision to an unfinished release. Only its message shows this. No new field is
+     * needed, so this works in every log format.
+     */
     static boolean isJoinedChange(StackRevision revision) {
         return revision.message().startsWith(PREFIX) && revision.message().endsWith(DURING + (revision.number() - 1));
     }

@@ -55,7 +55,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
         return revision.result() == StackRevision.Result.ROLLING || revision.result() == StackRevision.Result.PAUSED;
     }
 
-    /** The revision that undoing the release restores: the last one that settled. */
+    /** The revision that a rollback of the release restores: the last one that settled. */
     public Optional<StackRevision> fallback() {
         return stack.settledBefore();
     }
@@ -71,7 +71,10 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 .findFirst();
     }
 
-    /** Whether the service differs between the fallback and this revision: the release creates, updates or prunes it. */
+    /**
+     * Whether the service differs between the last settled revision and this revision: the release creates, updates or
+     * prunes it.
+     */
     public boolean changes(ServiceId service) {
         return fallback()
                 .map(before -> !key(before, service).equals(key(service)))
@@ -94,7 +97,8 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
 
     /** The failure action for a service that the release {@link #drives}. */
     public Rollout.OnFailure onFailure(ServiceSpec spec) {
-        // While pre-deploy commands run, a failed dependency cancels the release, so it must not roll back on its own.
+        // While pre-deploy commands run, a failed dependency cancels the release, so the dependency must not roll back
+        // on its own.
         return revision.waits() ? Rollout.OnFailure.PAUSE : requestedAction(spec);
     }
 
@@ -108,7 +112,10 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 .orElse(spec.update().onFailure());
     }
 
-    /** Whether the operator counts on being able to undo the release: it has a canary, or a failure rolls it back. */
+    /**
+     * Whether the operator relies on being able to roll the release back: it has a canary, or its failure action is
+     * rollback.
+     */
     boolean keepsFallbackReady() {
         return undecided()
                 && (services().anyMatch(service -> service.canary().isPresent())
@@ -135,7 +142,10 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 .filter(service -> !service.removing() && service.stack().equals(owner));
     }
 
-    /** The jobs of the last deploy's pre-deploy commands. They stay for their output until the next deploy. */
+    /**
+     * The jobs of the last deploy's pre-deploy commands. They are kept until the next deploy, so that their output can
+     * be read.
+     */
     public Stream<Service> jobs() {
         return owned().filter(Service::preDeploy);
     }
@@ -152,8 +162,9 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
     }
 
     /**
-     * Whether the fallback's service was removed early, because a later deploy gave its published port to another service. Undoing the release
-     * recreates such a service, but not one that an operator removed.
+     * Whether a service of the last settled revision was removed before the release settled, because a later deploy
+     * gave its published port to another service. A rollback recreates such a service, but not one that an operator
+     * removed.
      */
     public boolean displaced(SpecKey key) {
         if (service(key.service()).isPresent()) {
@@ -175,8 +186,9 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                     .filter(other -> !earlier.contains(other))
                     .flatMap(other -> cluster.spec(other).ports().stream())
                     .toList();
-            // Only a limited number of revisions is kept, so those that gave the service its port, or took it, may be
-            // gone.
+            // Only a limited number of revisions is kept, so those that gave the service its port, or reassigned the
+            // port, may be gone. If revisions are missing and any ports are involved, assume that the port was
+            // reassigned.
             boolean gap = next.number() > before.number() + 1;
             if (sameName.isPresent()) {
                 ports.addAll(sameName.get().ports());

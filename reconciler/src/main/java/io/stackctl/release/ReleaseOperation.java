@@ -11,8 +11,9 @@ import static io.stackctl.release.Transition.SUPERSEDE;
 import static io.stackctl.release.Transition.UNDO;
 
 /**
- * Every operation on a stack, with its transition in each state of the release. Both APIs use this table, and a test compares the manual with it.
- * The four open states after {@link ReleaseState#PREPARING} share their transitions.
+ * Every operation on a stack, with its transition in each state of the release. The stackctl API and the Docker API
+ * both use this table, and a test compares the manual with it. Each constant lists three transitions: for {@link
+ * ReleaseState#PREPARING}, for the other unfinished states, and for a release that has ended.
  */
 public enum ReleaseOperation {
     /** A deploy, including each call of {@code docker stack deploy}. */
@@ -31,7 +32,7 @@ public enum ReleaseOperation {
     EDIT_OTHER_SERVICE(APPLY, APPLY, APPLY),
     /** An update, scale, rollback, stop or pause of the job that runs a pre-deploy command. */
     EDIT_PRE_DEPLOY(REFUSE, REFUSE, REFUSE),
-    /** The removal of that job before it has succeeded. */
+    /** The removal of a pre-deploy job before it has succeeded. */
     REMOVE_PRE_DEPLOY(CANCEL, APPLY, APPLY),
     RUN(APPLY, APPLY, APPLY),
     /** The removal of a network, secret or config. {@link Claims} decides whether it is in use. */

@@ -26,7 +26,8 @@ import java.util.Optional;
  * @param hostPorts the host ports that it needs exclusively, sorted
  * @param plugins the engine plugins that it needs, as {@code type/name}, excluding built-in plugins
  * @param encrypted its encrypted networks
- * @param format the log format that the node's daemon must read; an older daemon would skip part of the spec
+ * @param format the minimum log format version that the node's daemon must support; an older daemon would skip part of
+ *     the spec
  */
 public record Demand(
         Resources.Reservation reservation,

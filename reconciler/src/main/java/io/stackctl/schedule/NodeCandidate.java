@@ -5,7 +5,8 @@ import io.stackctl.cluster.Node;
 /**
  * A node as a candidate for the tasks of one service. Better candidates sort first, following Docker's ranking: nodes
  * where the service keeps failing come last, and the rest are ordered by the service's task count, then by total load.
- * Nodes with conditions come after all others on which the service does not keep failing.
+ * A node with a condition, such as clock skew, ranks after healthy nodes but before those where the service keeps
+ * failing.
  */
 final class NodeCandidate implements Comparable<NodeCandidate> {
     /** The number of recent failures at which a node is avoided. */

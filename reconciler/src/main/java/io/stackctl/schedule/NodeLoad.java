@@ -8,7 +8,8 @@ import java.util.TreeMap;
  * The remaining resources of one node. Updated as tasks are placed, and owned by one {@link NodeLoads}, so it lasts for
  * one tick.
  *
- * <p>Every task that has not ended holds its reservations and ports, but only wanted tasks count as load.
+ * <p>Every task that has not ended holds its reservations and ports, but a task that was told to stop does not count as
+ * load.
  */
 public final class NodeLoad {
     private final Node node;
@@ -52,7 +53,7 @@ public final class NodeLoad {
         return generic.getOrDefault(kind, 0L);
     }
 
-    /** The number of wanted tasks on this node, across all services. */
+    /** The number of tasks on this node that were not told to stop, across all services. */
     public int tasks() {
         return tasks;
     }

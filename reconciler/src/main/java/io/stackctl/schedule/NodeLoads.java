@@ -49,8 +49,9 @@ public final class NodeLoads {
     }
 
     /**
-     * Nodes compare their clocks with the leader's. If most of them disagree with it, the leader's clock is the wrong
-     * one, and avoiding them would put every new task on the leader.
+     * Marks the nodes that the scheduler avoids because they report a condition. Clock skew is ignored if at least half
+     * of the nodes report it: they compare their clocks with the leader's, so the leader's clock is then the wrong one,
+     * and avoiding them would put every new task on the leader.
      */
     private void findImpaired() {
         long skewed = nodes.stream()
@@ -112,7 +113,7 @@ public final class NodeLoads {
         return Optional.ofNullable(byId.get(id));
     }
 
-    /** The number of the service's wanted tasks on the node. */
+    /** The number of the service's tasks on the node that were not told to stop. */
     public int tasks(ServiceId service, NodeId node) {
         return node(node).map(load -> service(service).tasks(load.index())).orElse(0);
     }
@@ -142,7 +143,10 @@ public final class NodeLoads {
         });
     }
 
-    /** Counted on first use, because a tick places the tasks of few services. */
+    /**
+     * The service's task and failure counts per node. Computed on first use, because a tick places the tasks of only a
+     * few services.
+     */
     private ServiceLoad service(ServiceId service) {
         return services.computeIfAbsent(service, _ -> count(tasks.of(service)));
     }

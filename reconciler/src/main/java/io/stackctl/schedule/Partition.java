@@ -7,8 +7,8 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 /**
- * The nodes partitioned by label values, with one level per spread preference. Shared by all groups that spread over
- * the same labels.
+ * The nodes partitioned by label values, with one level per spread preference. Shared by all task groups that spread
+ * over the same labels.
  */
 final class Partition {
     private final String label;
@@ -32,8 +32,8 @@ final class Partition {
     }
 
     /**
-     * On the last level, the nodes with the fewest tasks first. Valid until the next call. The order is kept between
-     * groups, because sorting a nearly sorted list takes linear time.
+     * The nodes of a last-level partition, those with the fewest tasks first. The list is valid until the next call. It
+     * is sorted in place and reused for the next task group, because sorting a nearly sorted list takes linear time.
      */
     List<NodeLoad> byLoad() {
         nodes.sort(NodeLoad::compareLoad);

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 /*
  * The failed tasks in the state are the only record of where a service fails, so a new leader avoids the same nodes.
  * However, a slot retains fewer old tasks than it takes to mark a node as faulty. The restart history of the slot's
- * newest task fills the gap: restarts whose task was deleted are attributed to the node of the oldest remaining task.
+ * newest task supplies the missing failures: restarts whose task was deleted are attributed to the node of the oldest
+ * remaining task.
  */
 /**
  * Finds the nodes on which a service's replicas failed recently. Tasks bound to a node are ignored because they cannot

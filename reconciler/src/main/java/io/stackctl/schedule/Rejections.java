@@ -26,7 +26,10 @@ final class Rejections {
                 .collect(Collectors.joining("; ", "no suitable node (", ")"));
     }
 
-    /** The reason for a task that is bound to one node, without the prefix. Empty if the node accepts the task. */
+    /**
+     * The reason for a task that is bound to one node, without the {@code no suitable node} prefix. Empty if the node
+     * accepts the task.
+     */
     static String of(Demand demand, NodeCandidate candidate) {
         return Filters.firstRejecting(demand, candidate)
                 .map(filter -> filter.explain(1))

@@ -43,7 +43,8 @@ public final class Scheduler {
 
     /**
      * Places up to {@code count} tasks and returns their nodes. The ranking of candidates applies only within a branch
-     * of the spread preferences, so a first pass keeps tasks out of branches in which every node has a condition.
+     * of the spread preferences, so a first pass keeps tasks out of branches in which every node is avoided, for
+     * example because it reports a node condition.
      */
     private static List<NodeId> spread(
             NodeLoads loads, SpecKey spec, Demand demand, Predicate<NodeId> eligible, int count) {
@@ -112,8 +113,8 @@ public final class Scheduler {
     }
 
     /**
-     * A node without WireGuard can use an encrypted network only if no other node does, so it must not be scheduled
-     * first.
+     * Orders the tasks so that those on nodes with WireGuard come first. A node without WireGuard can use an encrypted
+     * network only if no other node does, so its task must not be scheduled first.
      */
     private static List<Group.Wanted> encryptingFirst(NodeLoads loads, Group group) {
         if (group.demand().encrypted().isEmpty()) {

@@ -10,7 +10,7 @@ final class ServiceCandidates {
     private final boolean encrypted;
     private final BitSet impaired;
 
-    /** {@code impaired} holds the indexes of the nodes to avoid for their conditions. */
+    /** {@code impaired} holds the indexes of the nodes to avoid because they report a node condition. */
     ServiceCandidates(ServiceLoad service, SpecVersion version, Demand demand, BitSet impaired) {
         this.impaired = impaired;
         this.service = service;

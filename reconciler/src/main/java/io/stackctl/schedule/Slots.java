@@ -88,8 +88,8 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         if (used.size() <= replicas) {
             return new Slots(used, surplus, freeSlots(used, replicas - used.size()), replicas);
         }
-        // A service with data keeps its lowest slots: a restarted stack fills those slots, and must find the data that
-        // was in use.
+        // A service with local data keeps its lowest-numbered slots: a stack that is stopped and started again fills
+        // those slots, and must find the data that was in use.
         var order = hasData(spec) ? used : ScaleDown.keepFirst(used);
         surplus.addAll(order.subList(replicas, order.size()));
         var kept = new ArrayList<>(order.subList(0, replicas));
@@ -125,7 +125,7 @@ public record Slots(List<Place> kept, List<Place> surplus, List<Slot> missing, i
         return free;
     }
 
-    /** A node that is down or paused keeps its task. A drained node does not. */
+    /** The slots of a global service. A node that is down or paused keeps its task. A drained node does not. */
     private static Slots onEachNode(ServiceSpec spec, List<Place> places, Iterable<Node> nodes) {
         var allowed = Constraints.all(spec.placement().constraints());
         var eligible = new TreeMap<NodeId, Node>();

@@ -8,12 +8,14 @@ import java.util.function.Predicate;
 /*
  * The nodes form a tree with one level per spread preference and one branch per label value. Each task descends into
  * the branch with the fewest tasks of the service, then takes the best candidate node. This fills the emptiest branches
- * up to the level of the others, as Docker's division by counts does, and a full branch drops out. A candidate's
- * capacity is checked only when it reaches the top of a heap. Placing a group never frees resources, so a candidate
- * that is rejected once is dropped, and each task costs a few heap operations instead of a scan of all nodes.
+ * up to the level of the others, with the same result as Docker's scheduler, which divides the task count among the
+ * branches. A branch without room is dropped. A candidate's capacity is checked only when it reaches the top of a heap.
+ * Placing a group never frees resources, so a candidate that is rejected once is dropped, and each task costs a few
+ * heap operations instead of a scan of all nodes.
  */
 /**
- * A branch of the spread tree, used to place one group. Ordered by its number of tasks of the service, then by label.
+ * A branch of the spread tree, used to place one group of identical tasks. Ordered by its number of tasks of the
+ * service, then by label.
  */
 final class SpreadBranch implements Comparable<SpreadBranch> {
     private final String label;
@@ -22,7 +24,9 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
     private final PriorityQueue<SpreadBranch> branches = new PriorityQueue<>();
     private final ServiceCandidates service;
 
-    /** The suitable nodes that are new to the service and not in the heap yet, best first. */
+    /**
+     * The suitable nodes on which the service has had no task or failure, and that are not in the heap yet, best first.
+     */
     private final ArrayDeque<NodeLoad> fresh = new ArrayDeque<>();
 
     private SpreadBranch(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suitable) {
@@ -66,7 +70,8 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
 
     private Optional<NodeCandidate> placeOnNode(Demand demand) {
         while (!candidates.isEmpty() || !fresh.isEmpty()) {
-            // Add one fresh node for each node taken from the heap, so that the best fresh node is always in the heap.
+            // Before taking a node from the heap, add the best node that the service has not used yet, so that it is
+            // always considered.
             if (!fresh.isEmpty()) {
                 candidates.add(service.of(fresh.remove()));
             }

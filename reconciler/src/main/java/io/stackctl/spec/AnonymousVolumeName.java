@@ -6,8 +6,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The name of a kept anonymous volume, such as {@code shop_db.1.var.lib.mysql}, or {@code shop_db.1-v2.var.lib.mysql}
- * after a renewal. It contains the path, because only the name outlives the service. Names are stored: do not change them.
+ * The name given to an anonymous volume that is preserved when its task is replaced, such as {@code
+ * shop_db.1.var.lib.mysql}, or {@code shop_db.1-v2.var.lib.mysql} after {@code --renew-anon-volumes}. It contains the
+ * mount path, because only the name remains after the service is removed. Do not change the naming scheme: existing
+ * volumes are found by these names.
  *
  * @param path empty if the path is too long for a name
  */
@@ -19,7 +21,7 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
     private static final Pattern AFTER_SERVICE = Pattern.compile("(?:[0-9]+|global)(?:-v([1-9][0-9]{0,7}))?\\.(.+)");
     private static final Pattern ESCAPE = Pattern.compile("--([0-9a-f]{2})|--u([0-9a-f]{4})");
 
-    /** Empty if the volume is not a kept anonymous volume of this service. */
+    /** Empty if the volume is not a preserved anonymous volume of this service. */
     public static Optional<AnonymousVolumeName> parse(String service, String volume) {
         if (!volume.startsWith(service) || !volume.startsWith(".", service.length())) {
             return Optional.empty();
@@ -40,7 +42,10 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
                 + (generation == AnonymousVolumes.FIRST_GENERATION ? "" : "-v" + generation) + "." + encode(path);
     }
 
-    /** A slash becomes a dot. Other characters that a name cannot contain, or that would be ambiguous, become a code such as {@code --2e} or {@code --u20ac}. */
+    /**
+     * Encodes a path for use in a volume name. A slash becomes a dot. Other characters that a name cannot contain, or
+     * that would be ambiguous, become a code such as {@code --2e} or {@code --u20ac}.
+     */
     static String encode(String path) {
         var characters = path.toCharArray();
         var text = new StringBuilder();

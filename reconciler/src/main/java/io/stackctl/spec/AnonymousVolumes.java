@@ -12,23 +12,27 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Presents the anonymous volumes of a project's service as named volumes, one for each replica and path. Service labels
- * hold the state, so that recording it replaces no task and a one-off task does not inherit it.
+ * Presents the anonymous volumes of a project's service as named volumes, one for each replica and path. This preserves
+ * their data when tasks are replaced. The volumes' generation and paths are stored in service labels, so that recording
+ * them replaces no task and a one-off task does not inherit them.
  */
 public final class AnonymousVolumes {
     /**
-     * The service label that preserves the volumes when tasks are replaced. Its value is their generation, which a
-     * renewal increases.
+     * The service label that preserves the volumes when tasks are replaced. Its value is their generation, a number
+     * that {@code --renew-anon-volumes} increases to start with empty volumes.
      */
     public static final String LABEL = "io.stackctl.anonymous-volumes";
 
     /** The first generation, which takes over the data of the engine's anonymous volumes. */
     public static final int FIRST_GENERATION = 1;
 
-    /** The maximum number of image {@code VOLUME}s that are kept for a service. */
+    /** The maximum number of image {@code VOLUME}s that are preserved for a service. */
     public static final int MAX_IMAGE_PATHS = 64;
 
-    /** The prefix of a service label whose value is a {@code VOLUME} of the image, which only a node can find. */
+    /**
+     * The prefix of a service label whose value is a {@code VOLUME} of the image, which is known only after a node has
+     * inspected the image.
+     */
     private static final String IMAGE_LABEL = "io.stackctl.image-volume.";
 
     private static final int MAX_PATH_LENGTH = 4096;
@@ -43,15 +47,15 @@ public final class AnonymousVolumes {
     }
 
     /**
-     * The generation of the kept volumes, or 0 if each task gets new volumes. The slots of a job have no data of their
-     * own.
+     * The generation of the preserved volumes, or 0 if each task gets new volumes. Always 0 for a job, whose slots have
+     * no data of their own.
      */
     public static int generation(ServiceSpec spec) {
         var text = spec.labels().get(LABEL);
         return text != null && !spec.mode().job() && GENERATION.matcher(text).matches() ? Integer.parseInt(text) : 0;
     }
 
-    /** The spec's mounts, with a name for each anonymous volume that is kept, followed by the image's volumes. */
+    /** The spec's mounts, with a name for each anonymous volume that is preserved, followed by the image's volumes. */
     public static List<MountSpec> mounts(ServiceSpec spec) {
         if (generation(spec) == 0) {
             return spec.container().mounts();
@@ -66,7 +70,7 @@ public final class AnonymousVolumes {
         return mounts;
     }
 
-    /** Returns an equivalent spec that lists the kept volumes as named ones. */
+    /** Returns an equivalent spec that lists the preserved anonymous volumes as named volumes. */
     public static ServiceSpec withNamedVolumes(ServiceSpec spec) {
         if (generation(spec) == 0) {
             return spec;
@@ -76,7 +80,7 @@ public final class AnonymousVolumes {
         return spec.withLabels(labels).withContainer(spec.container().withMounts(mounts(spec)));
     }
 
-    /** The paths at which the service's anonymous volumes are kept, as far as they are known. */
+    /** The known mount paths of the service's preserved anonymous volumes. */
     public static SortedSet<String> paths(ServiceSpec spec) {
         var paths = new TreeSet<String>();
         if (generation(spec) > 0) {
@@ -95,7 +99,10 @@ public final class AnonymousVolumes {
                 .toList();
     }
 
-    /** Those of an image's paths for which the engine creates a volume. A mount of a parent directory does not prevent that. */
+    /**
+     * The image's {@code VOLUME} paths for which the engine creates an anonymous volume, because nothing is mounted at
+     * exactly that path. A mount of a parent directory does not count.
+     */
     public static SortedSet<String> unmountedImagePaths(ServiceSpec spec, Collection<String> imagePaths) {
         var container = spec.container();
         var targets = Stream.concat(
@@ -124,7 +131,10 @@ public final class AnonymousVolumes {
                 .toList();
     }
 
-    /** Returns the spec with its volumes kept in this generation, and with exactly these paths of its images. */
+    /**
+     * Returns the spec with labels that preserve its anonymous volumes under the given generation, and that list
+     * exactly the given image {@code VOLUME} paths.
+     */
     public static ServiceSpec withGeneration(ServiceSpec spec, int generation, Collection<String> imagePaths) {
         var labels = new TreeMap<>(spec.labels());
         labels.keySet().removeIf(key -> key.startsWith(IMAGE_LABEL));
@@ -136,7 +146,10 @@ public final class AnonymousVolumes {
         return spec.withLabels(labels);
     }
 
-    /** Adds paths of the image to a spec whose volumes are kept. Any other spec is returned unchanged. */
+    /**
+     * Adds image {@code VOLUME} paths to a spec whose anonymous volumes are preserved. Any other spec is returned
+     * unchanged.
+     */
     public static ServiceSpec withImagePaths(ServiceSpec spec, Collection<String> additional) {
         int generation = generation(spec);
         return generation == 0

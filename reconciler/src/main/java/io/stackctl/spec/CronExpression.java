@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 public final class CronExpression {
     private static final int FIELDS = 5;
 
-    /** The longest wait is for 29 February across a century that is not a leap year: eight years. */
+    /**
+     * The longest gap between runs is eight years: from one 29 February to the next, across a year such as 2100 that is
+     * not a leap year.
+     */
     private static final int MAX_SEARCH_DAYS = 9 * 366;
 
     private final long minutes;
@@ -93,7 +96,7 @@ public final class CronExpression {
 
     /** The first run strictly after the given time. */
     public Optional<Instant> next(Instant after, ZoneId zone) {
-        // A run that a clock change postponed can belong to the day before.
+        // Start a day early, because a daylight saving change can postpone a run of the previous day.
         var start = LocalDate.ofInstant(after, zone).minusDays(1);
         for (int day = 0; day < MAX_SEARCH_DAYS; day++) {
             var date = start.plusDays(day);
@@ -120,7 +123,10 @@ public final class CronExpression {
                 .flatMap(time -> instants(time, rules));
     }
 
-    /** A local time has no offset when the clock skips it, and two when the clock repeats it. */
+    /**
+     * The instants at which a local time occurs: none if daylight saving skips it, and two if it repeats. A {@code
+     * fixedTime} job always gets exactly one.
+     */
     private Stream<Instant> instants(LocalDateTime time, ZoneRules rules) {
         var offsets = rules.getValidOffsets(time);
         if (!fixedTime) {

@@ -8,14 +8,14 @@ import java.util.List;
  * the tasks there, as it does for a local volume. A container label declares it, so the mounts stay ordinary binds for
  * agents and Docker clients.
  *
- * @param volume the name of its location record
+ * @param volume the volume name under which the cluster records the directory's node
  * @param readOnly whether the service only reads it
  */
 public record DataDirectory(String volume, String path, boolean readOnly) {
     /** The prefix of the label. The rest of the key is the volume name after {@code STACK_path.}, and the value is the path. */
     public static final String LABEL = "io.stackctl.data-directory.";
 
-    /** The declared directories of which the service binds at least a part. */
+    /** The declared directories that the service bind-mounts, in whole or in part. */
     public static List<DataDirectory> of(ServiceSpec spec) {
         var labels = spec.container().labels();
         if (spec.container().mounts().isEmpty() || !labels.containsKey(Namespace.LABEL)) {

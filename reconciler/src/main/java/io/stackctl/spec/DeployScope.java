@@ -3,13 +3,14 @@ package io.stackctl.spec;
 import java.util.List;
 
 /**
- * The grant of the client with the deploy role that submitted a spec. Nodes check the spec's tasks against it.
+ * The permissions of the client that submitted a spec, if it has the {@code deploy} role. Nodes check the spec's tasks
+ * against these permissions.
  *
  * @param stacks patterns for stack names
  * @param allowances the arguments of {@code --allow}
  */
 public record DeployScope(List<String> stacks, List<String> allowances) {
-    /** The first log format that stores scopes. */
+    /** The first log format version that stores these permissions. */
     public static final int FORMAT = 8;
 
     public DeployScope {

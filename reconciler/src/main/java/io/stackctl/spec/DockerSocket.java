@@ -9,7 +9,10 @@ import java.util.Locale;
  * Docker client can set it, and a change replaces the tasks.
  */
 public enum DockerSocket {
-    /** The daemon's API, which includes the cluster, as the engine's socket does in swarm mode. The default. */
+    /**
+     * The Docker API of {@code stackd}, which also shows the cluster's objects, as the engine's socket does in swarm
+     * mode. The default.
+     */
     CLUSTER,
     /** The node's Docker Engine, which knows nothing about the cluster. */
     ENGINE;
@@ -26,7 +29,10 @@ public enum DockerSocket {
         return ENGINE.text().equals(container.labels().get(LABEL)) ? ENGINE : CLUSTER;
     }
 
-    /** Whether a host path is the engine's usual socket. Files written for Windows start it with two slashes. */
+    /**
+     * Whether a host path is the engine's usual socket. Repeated slashes are ignored, because compose files written for
+     * Windows start the path with two.
+     */
     public static boolean isEnginePath(String source) {
         return source.startsWith("/")
                 && ENGINE_PATHS.contains(Arrays.stream(source.split("/", -1))

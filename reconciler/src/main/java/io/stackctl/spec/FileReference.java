@@ -6,7 +6,7 @@ import java.util.Optional;
  * A secret or config that is mounted as a file in a service's tasks.
  *
  * @param name the name of the secret or config in the cluster
- * @param version the content version; empty until the planner pins it
+ * @param version the content version; empty until the planner resolves the name to a specific version
  * @param target the file's path: absolute, or relative to {@code /run/secrets} (secrets) or {@code /} (configs)
  * @param mode the permission bits, such as 0444
  */

@@ -29,7 +29,10 @@ public sealed interface MountSpec {
             SortedMap<String, String> labels,
             Optional<Driver> driver)
             implements MountSpec {
-        /** With the value {@code true}, this label lets tasks move away from the volume. {@code x-disposable} sets it. */
+        /**
+         * With the value {@code true}, this label lets tasks move to another node and leave the volume's data behind.
+         * {@code x-disposable} sets it.
+         */
         public static final String DISPOSABLE_LABEL = "io.stackctl.disposable";
 
         /**
@@ -59,7 +62,7 @@ public sealed interface MountSpec {
                     && !effective.options().containsKey("device");
         }
 
-        /** Whether tasks may move away from the data, as they may from a cache. */
+        /** Whether tasks may move to another node and leave the data behind, as is acceptable for a cache. */
         public boolean disposable() {
             return "true".equals(labels.get(DISPOSABLE_LABEL));
         }

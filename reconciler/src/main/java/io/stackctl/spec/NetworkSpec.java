@@ -25,7 +25,7 @@ public record NetworkSpec(
     /** The network over which published ports reach services that have no other network. */
     public static final String INGRESS = "ingress";
 
-    /** Docker's name for the driver option. Its value is ignored. */
+    /** The driver option that enables encryption, as in Docker. Only its presence matters, not its value. */
     private static final String ENCRYPTED = "encrypted";
 
     /** An address pool. {@code range} restricts which of its addresses are allocated. */

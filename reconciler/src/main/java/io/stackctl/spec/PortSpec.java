@@ -21,7 +21,10 @@ public record PortSpec(
         Optional<String> hostAddress,
         Optional<Duration> park,
         boolean proxyProtocol) {
-    /** The maximum time that nodes hold a connection, regardless of the spec, because each connection uses a socket. */
+    /**
+     * The maximum time that nodes hold a new connection while no task is serving, regardless of the spec, because each
+     * waiting connection uses a socket.
+     */
     public static final Duration LONGEST_PARK = Duration.ofMinutes(10);
 
     /** The transport protocol of a port. */

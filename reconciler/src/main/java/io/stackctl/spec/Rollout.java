@@ -6,7 +6,7 @@ import java.time.Duration;
  * The configuration of a rolling update or a rollback.
  *
  * @param parallelism the number of slots updated at once; 0 means all
- * @param delay the time between finishing one slot and starting the slot that takes its place in the update window
+ * @param delay the time between finishing the update of one slot and starting the update of the next
  * @param monitor how long a new task is monitored for failure after it starts serving
  * @param maxFailureRatio the tolerated ratio of failed slots to all slots of the rollout; exceeding it triggers {@code
  *     onFailure}

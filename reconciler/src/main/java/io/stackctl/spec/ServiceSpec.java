@@ -14,8 +14,8 @@ import java.util.SortedMap;
  * @param networks sorted by network name
  * @param ports sorted
  * @param forceUpdate a counter; changing it replaces all tasks
- * @param preDeploy a command that runs once, in a container with the new spec, before a deploy that replaces tasks
- *     changes anything; empty for none
+ * @param preDeploy a command that runs once, in a container with the new spec, when a deploy would replace tasks; the
+ *     deploy changes nothing until it has succeeded. Empty for none
  * @param schedule when its tasks run; empty to run continuously or, for a job, once
  * @param submitted how an Engine API client wrote the spec; ignored when specs are compared
  */

@@ -47,7 +47,7 @@ public final class StoredReference {
         var full = normalize(name);
         int slash = full.indexOf('/');
         if (slash > 0 && !ImageRegistry.of(full).equals(ImageRegistry.HUB)) {
-            // The registry becomes a path component, which has neither a port nor capitals.
+            // The registry becomes a path component, which must not contain a colon or upper-case letters.
             full = full.substring(0, slash).toLowerCase(Locale.ROOT).replace(':', '-') + full.substring(slash);
         }
         return parse(PREFIX + full + "@sha256:" + id);
@@ -60,12 +60,15 @@ public final class StoredReference {
         return parts.tag().isPresent() || parts.digest().isPresent() ? shortName : shortName + ":latest";
     }
 
-    /** Returns the name under which a node's engine knows an image. Engines resolve only digests that a registry assigned. */
+    /**
+     * Returns the name under which a node's engine knows an image. A stored image has its ID as the tag, because
+     * engines resolve only digests that a registry assigned.
+     */
     public static String inEngine(String image) {
         return parse(image).map(StoredReference::engineName).orElse(image);
     }
 
-    /** Whether a node gave an image this name when it loaded it. */
+    /** Whether this is the name under which a node loaded a stored image into its engine. */
     public static boolean isEngineName(String name) {
         return name.startsWith(PREFIX) && name.matches(".*:[0-9a-f]{64}");
     }

@@ -12,17 +12,18 @@ import org.jspecify.annotations.Nullable;
  * @param differences how an Engine API client wrote the spec, where that differs from the normalized spec: list order,
  *     spelling, and which defaults it sent. Keyed by JSON path, and encoded by {@code
  *     io.stackctl.wire.engine.SubmittedJson}. This lets an inspect request return what the client sent
- * @param scope set by the leader for a client with the deploy role; clients neither send nor receive it
+ * @param scope the permissions of the submitting client, set by the leader if the client has the deploy role; clients
+ *     neither send nor receive this field
  */
 public record SubmittedForm(SortedMap<String, String> differences, Optional<DeployScope> scope) {
-    /** The form of a spec that did not come through the Engine API. */
+    /** For a spec that did not come through the Engine API. */
     public static final SubmittedForm NONE = new SubmittedForm(Immutable.emptyMap());
 
     public SubmittedForm {
         differences = Immutable.sorted((Map<String, String>) differences);
     }
 
-    /** Creates the form of a spec without a scope. */
+    /** Creates an instance that records no client permissions. */
     public SubmittedForm(SortedMap<String, String> differences) {
         this(differences, Optional.empty());
     }

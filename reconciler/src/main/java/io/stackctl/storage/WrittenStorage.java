@@ -20,10 +20,13 @@ import java.util.regex.Pattern;
  * A volume or a host directory that a task mounts for writing.
  *
  * @param name the volume's name, or the directory's absolute path
- * @param local false if the spec shows that all nodes may reach the same data under this name
+ * @param local false if the spec indicates shared storage, where several nodes may access the same data under this name
  */
 public record WrittenStorage(String name, boolean local) {
-    /** The host's sockets, devices and settings, which services commonly bind without {@code :ro}. */
+    /**
+     * Host paths that do not count as written storage: sockets, devices and settings, which services commonly
+     * bind-mount without {@code :ro}.
+     */
     private static final Pattern SYSTEM_PATHS =
             Pattern.compile("/|/(dev|proc|sys|run|etc|var/run)(/.*)?|/(tmp|var/log)/?");
 
@@ -62,7 +65,8 @@ public record WrittenStorage(String name, boolean local) {
         try {
             return GoTemplate.parse(text, TaskPlaceholders.FUNCTIONS).applyStrictly(data, TEMPLATE_BUDGET);
         } catch (TemplateException _) {
-            // The agent rejects the task, so it writes nothing that another service could have.
+            // The agent rejects a task with an invalid template, so return a name that no other service's storage can
+            // match.
             return spec.name() + "/" + text;
         }
     }

@@ -229,7 +229,7 @@ final class Evaluator {
                                 : arguments.stream().map(Value::present).toList()));
     }
 
-    /** The parser accepts only known function names. */
+    /** The function always exists, because the parser accepts only known function names. */
     private TemplateFunction function(String name) {
         return Objects.requireNonNull(functions.get(name));
     }

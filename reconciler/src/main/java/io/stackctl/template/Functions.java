@@ -60,7 +60,10 @@ final class Functions {
         return Collections.unmodifiableMap(functions);
     }
 
-    /** Table headers go through the row template, but functions must not change their text. */
+    /**
+     * The functions for table headers. Headers are rendered with the row template, so the functions that would change
+     * their text return it unchanged.
+     */
     private static Map<String, TemplateFunction> headerFunctions() {
         var functions = new LinkedHashMap<>(ROW_FUNCTIONS);
         for (String name : List.of("json", "title", "lower", "upper", "truncate")) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * omitted field, and an error for a field that the type does not have.
  */
 public sealed interface Shape {
-    /** A single value. */
+    /** A string (TEXT), integer (WHOLE), floating-point number (DECIMAL) or boolean (FLAG). */
     enum Scalar implements Shape {
         TEXT,
         WHOLE,
@@ -38,6 +38,7 @@ public sealed interface Shape {
             return with(Scalar.TEXT, names);
         }
 
+        /** Adds integer fields. */
         public Struct wholes(String... names) {
             return with(Scalar.WHOLE, names);
         }
@@ -59,6 +60,7 @@ public sealed interface Shape {
             return with(new Dictionary(), names);
         }
 
+        /** Adds a field that is a list of objects. */
         public Struct several(String name, Struct element) {
             return with(new Items(element), name);
         }

@@ -42,7 +42,10 @@ public final class TemplateException extends RuntimeException {
         return reason;
     }
 
-    /** The error message for a template that is itself a secret. Text that fails to parse is not quoted. */
+    /**
+     * The error message for a template that is itself a secret. A parse error is reported without details, because they
+     * could quote the secret.
+     */
     public String reasonOfSecret() {
         return parsing ? "invalid template syntax" : reason;
     }

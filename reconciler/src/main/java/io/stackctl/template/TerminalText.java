@@ -89,7 +89,9 @@ public final class TerminalText {
         return copied == 0 ? plain : out.append(plain, copied, plain.length()).toString();
     }
 
-    /** The runner trims leading white space. */
+    /**
+     * Whether only white space precedes the index on its line. A CI runner trims that before it looks for a command.
+     */
     private static boolean startsLine(String text, int index) {
         for (int i = index - 1; i >= 0 && !isLineBreak(text.charAt(i)); i--) {
             char c = text.charAt(i);
@@ -100,7 +102,10 @@ public final class TerminalText {
         return true;
     }
 
-    /** Distinguishes a command from an IPv6 address such as {@code ::1}. */
+    /**
+     * Whether a letter and then a closing {@code ::} follow on the same line. This distinguishes a CI runner command
+     * from an IPv6 address such as {@code ::1}.
+     */
     private static boolean isClosedOnItsLine(String text, int from) {
         for (int i = from; i < text.length() && !isLineBreak(text.charAt(i)); i++) {
             if (text.startsWith("::", i)) {

@@ -11,10 +11,12 @@ import java.util.function.Function;
 public sealed interface Value {
     record Text(String text) implements Value {}
 
+    /** An integer. */
     record Whole(long number) implements Value {}
 
     record Decimal(double number) implements Value {}
 
+    /** A boolean. */
     record Flag(boolean set) implements Value {}
 
     record Items(List<Value> items) implements Value {
@@ -51,6 +53,7 @@ public sealed interface Value {
     /** An omitted list, map or struct field. An omitted scalar is represented by its zero value instead. */
     record Absent(Shape shape) implements Value {}
 
+    /** Go's nil, or a missing map entry. */
     record Nothing() implements Value {}
 
     static Value nothing() {
@@ -94,7 +97,7 @@ public sealed interface Value {
         };
     }
 
-    /** Replaces an absent list or dictionary with an empty one. Only JSON distinguishes them. */
+    /** Replaces an absent list or dictionary with an empty one. Only JSON output distinguishes absent from empty. */
     default Value present() {
         return switch (this) {
             case Absent(Shape.Items _) -> new Items(List.of());

@@ -93,9 +93,10 @@ final class Assignments {
     }
 
     /**
-     * A stack that is deployed while its predecessor is being removed has secrets and configs with the same names and
-     * versions. Each task must use those of its own stack, because the others will be deleted. Objects that existed
-     * when the task was created therefore sort first, newest first.
+     * Sorts the candidates by preference. A stack that is deployed while an earlier stack of the same name is being
+     * removed has secrets and configs with the same names and versions. Each task must use those of its own stack,
+     * because the others will be deleted. Objects that existed when the task was created therefore sort first, newest
+     * first.
      */
     private static <T> List<T> newestFor(Task task, Stream<T> candidates, Function<T, Instant> createdAt) {
         return candidates

@@ -13,7 +13,8 @@ final class AttachedContainers {
 
     /**
      * The node's containers that are advertised to other nodes. Excludes containers on a lost node, and containers with
-     * an address outside the engine's range, which a task may be using.
+     * an address outside the range reserved for that node's standalone containers, because a task may be using that
+     * address.
      */
     static List<AttachedContainer> of(ClusterState state, NodeId id) {
         return state.nodes()
@@ -31,7 +32,7 @@ final class AttachedContainers {
     }
 
     static List<AttachedContainer> on(ClusterState state, NetworkId network) {
-        // Only a node with a range on the network can have containers on it.
+        // Only a node that has an address range on the network can have standalone containers on it.
         return state.networks().get(network).stream()
                 .flatMap(found -> found.ranges().keySet().stream())
                 .flatMap(node -> of(state, node).stream())

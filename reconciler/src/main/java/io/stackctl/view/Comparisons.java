@@ -15,6 +15,9 @@ public interface Comparisons {
         }
     };
 
-    /** {@code difference} must be a constant function that depends only on its immutable arguments. */
+    /**
+     * {@code difference} must be a pure function of its immutable arguments, and the same instance on every call, so
+     * that results can be cached.
+     */
     <T, D> D between(T before, T after, BiFunction<T, T, D> difference);
 }

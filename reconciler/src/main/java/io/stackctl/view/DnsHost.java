@@ -12,7 +12,8 @@ import java.util.Optional;
  * @param aliases its short ID, its hostname, and in a project the name that Compose generates; lower case
  * @param service empty for a container that is not a task
  * @param stack lower case; empty outside a stack
- * @param virtualIp the virtual IP by which the task's stack reaches it while no task of the service is healthy
+ * @param virtualIp the service's virtual IP, through which tasks of the same stack reach this task while no task of the
+ *     service is healthy
  */
 public record DnsHost(
         String name,

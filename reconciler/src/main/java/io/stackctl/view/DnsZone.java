@@ -23,7 +23,10 @@ public record DnsZone(SortedMap<String, List<Ipv4Address>> names, Table<Ipv4Addr
     /** Separates a name from its stack. Neither can contain it. */
     private static final String STACK_SEPARATOR = "/";
 
-    /** Has no slash, because older nodes conclude from a slash that stacks share the network. */
+    /**
+     * The prefix of the marker entries for service names. It must not contain a slash, because older nodes take a slash
+     * in any name to mean that several stacks share the network.
+     */
     private static final String SERVICE_PREFIX = "service ";
 
     public DnsZone {

@@ -34,7 +34,7 @@ public record Endpoints(Table<NetworkId, Table<Ipv4Address, String>> byNetwork) 
         return new Endpoints(next);
     }
 
-    /** Pass the task as it was when it was added. */
+    /** Removes the task's addresses. Pass the task as it was when it was added. */
     Endpoints without(Task task) {
         var next = byNetwork;
         if (task.alive() && task.node().isPresent()) {

@@ -11,15 +11,18 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What to send to a node for a task whose assignment cannot be computed or encoded. An agent removes the container of a
- * task that it is no longer sent, and it can report a task as stopped only if it receives the task.
+ * What to send to a node for a task whose assignment cannot be computed or encoded. Omitting the task is harmful: an
+ * agent removes the container of a task that it no longer receives, and cannot report such a task as stopped.
  */
 public final class FallbackAssignments {
     private static final String UNKNOWN = "unknown";
 
     private FallbackAssignments() {}
 
-    /** Whether the service depends on this task. A failure for an outdated task must not block its replacement. */
+    /**
+     * Whether the task should run and has its service's current spec, so that a failure to compute its assignment
+     * counts against the service. A failure for an outdated task must not block its replacement.
+     */
     public static boolean needed(ClusterState state, Task task) {
         return task.wanted()
                 && task.alive()
@@ -52,7 +55,10 @@ public final class FallbackAssignments {
                 task.key(), task.version(), task.slot(), task.desired(), spec, task.addresses(), files);
     }
 
-    /** The agent finds the container by the service's name, and must keep enforcing a lease. */
+    /**
+     * Keeps only what the agent needs for an existing container, including the service's name, by which it finds the
+     * container, and the lease, which it must keep enforcing.
+     */
     private static ServiceSpec minimal(ServiceSpec spec) {
         return NewService.of(spec.name(), spec.container().image())
                 .withMode(spec.mode())

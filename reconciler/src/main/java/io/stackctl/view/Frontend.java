@@ -16,7 +16,7 @@ import java.util.Optional;
  *     shutting down, which other nodes may learn about late, and tasks that are about to serve
  * @param transit the port on a node's {@link Transit} address that accepts forwarded traffic for this port; empty until
  *     the managers allocate it
- * @param park how long to hold a new connection while there are no backends; empty for the node's default
+ * @param park how long a new connection waits for a backend while there is none; empty for the node's default
  * @param proxyProtocol whether each connection starts with a PROXY protocol header that carries the client's address
  * @param alsoHeld the virtual IPs and port at which connections from containers also wait for a serving task, if the
  *     user configured {@code park}

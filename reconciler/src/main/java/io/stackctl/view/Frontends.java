@@ -82,8 +82,9 @@ final class Frontends {
     }
 
     /**
-     * Excludes PROXY protocol ports, whose header would be prepended to a container's data, and ports bound to one
-     * address, which containers cannot reach.
+     * The port on the service's virtual IPs at which connections from containers wait for a serving task ({@code
+     * x-park}). Empty for PROXY protocol ports, whose header would be prepended to a container's data, and for ports
+     * bound to one address, which containers cannot reach.
      */
     private static Optional<Frontend.ServicePort> parkedServicePort(Service service, PortSpec port) {
         boolean parked = port.park().isPresent()

@@ -28,7 +28,7 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
         var revision = after.state().revision();
         var changedNodes = new TreeSet<NodeId>();
         var changedNetworks = new TreeSet<NetworkId>();
-        // Starting over after a removal keeps the tables from growing.
+        // When a node or network is removed, reset the tables, so that they do not keep entries for removed objects.
         var removed = new ArrayList<Object>();
         before.state().nodes().forEachChange(after.state().nodes(), (id, _) -> changedNodes.add(id), removed::add);
         before.state()
@@ -37,7 +37,8 @@ public record LastChanges(Revision shared, Table<NodeId, Revision> nodes, Table<
                         after.state().networks(),
                         (id, network) -> {
                             changedNetworks.add(id);
-                            // Gaining or losing a range changes which networks a node has.
+                            // A node gets every network on which it has an address range for standalone containers, so
+                            // a changed range affects the node.
                             changedNodes.addAll(network.ranges().keySet());
                             before.state()
                                     .networks()

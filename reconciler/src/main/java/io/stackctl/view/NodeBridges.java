@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The nodes' own addresses on the networks where other nodes must know them. A node that routes an IPv6 client to a
- * task on another node connects from its own address, and the response must find its way back. This never happens on
- * encrypted or internal networks.
+ * The addresses of the nodes' bridges on IPv6 networks. A node that routes an IPv6 client to a task on another node
+ * connects from its bridge address, so the other node must know that address to route the response. Encrypted and
+ * internal networks never carry such traffic, and are omitted.
  */
 final class NodeBridges {
     private NodeBridges() {}

@@ -73,8 +73,8 @@ public record NodePicture(
     }
 
     /**
-     * Whether the service's own containers still hold the port. After a switch from host mode, they hold it for as long
-     * as they run.
+     * Whether a task of the same service on this node still binds the port in host mode. After a port is switched from
+     * host mode to ingress mode, old tasks keep it bound for as long as they run.
      */
     public boolean isHeldByOwnTask(Frontend frontend) {
         return tasks.values().stream()

@@ -7,11 +7,17 @@ import io.stackctl.cluster.Workload;
 import java.util.ArrayList;
 import java.util.SortedSet;
 
-/** Builds desired node states that omit the views which cannot be computed. */
+/**
+ * Builds desired node states without the parts (assignments, DNS names, addresses, published ports) that cannot be
+ * computed.
+ */
 public final class PartialPictures {
     private PartialPictures() {}
 
-    /** Contains the cluster state but no views. An agent that received this would remove all its containers. */
+    /**
+     * Returns the cluster state without any assignments, DNS names, addresses or published ports. An agent that
+     * received this would remove all its containers.
+     */
     public static Pictures withoutViews(ClusterState state) {
         var empty = Pictures.of(ClusterState.EMPTY);
         return new Pictures(state, empty.byNode(), empty.names(), empty.frontends(), empty.common());

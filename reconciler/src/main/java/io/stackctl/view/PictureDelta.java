@@ -253,7 +253,7 @@ public record PictureDelta(
         return merged;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Zones keeps an unchanged zone as the same object.
+    @SuppressWarnings("ReferenceEquality") // The Zones class reuses the object of an unchanged zone.
     private static boolean isSame(DnsZone before, DnsZone after) {
         return before == after;
     }

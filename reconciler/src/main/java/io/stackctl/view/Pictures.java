@@ -62,7 +62,8 @@ public record Pictures(
     }
 
     /**
-     * Computes everything from the full state. {@code guard} can isolate a failure in the views of a single service.
+     * Computes everything from the full state. {@code guard} can keep an exception for one service from affecting the
+     * others.
      */
     public static Pictures of(ClusterState state, ViewGuard guard) {
         var tasks = Table.<NodeId, Table<TaskKey, TaskAssignment>>empty();
@@ -104,7 +105,7 @@ public record Pictures(
         return next(after, changes, ViewGuard.NONE);
     }
 
-    /** Applies a transaction. {@code guard} can isolate a failure in the views of a single service. */
+    /** Applies a transaction. {@code guard} can keep an exception for one service from affecting the others. */
     public Pictures next(ClusterState after, List<Change> changes, ViewGuard guard) {
         var services = new TreeSet<ServiceId>();
         var tasks = new TreeSet<TaskKey>();
@@ -196,7 +197,10 @@ public record Pictures(
                         addresses(guard, after, services));
     }
 
-    /** The assignments of a project's tasks include settings of their service's current spec. */
+    /**
+     * Whether the spec of a project's service changed. Its tasks' assignments must then be rebuilt, because they
+     * include settings of the service's current spec.
+     */
     private boolean changesProjectSpec(ClusterState after, ServiceId id) {
         var previous = state.services().get(id).map(Service::spec);
         var current = after.services().get(id).map(Service::spec);
@@ -216,7 +220,10 @@ public record Pictures(
                                         .isPresent()));
     }
 
-    /** Tasks that have ended stay assigned, and may outlive their secrets and configs. */
+    /**
+     * The tasks that mount any of these deleted secrets and configs. Such tasks can exist, because ended tasks stay
+     * assigned to their node.
+     */
     private List<TaskKey> tasksMounting(Collection<AssignedFile.ContentKey> contents) {
         return contents.isEmpty()
                 ? List.of()
@@ -237,7 +244,10 @@ public record Pictures(
                 new Common(zones, common.frontends(), common.endpoints(), common.nodes(), common.services()));
     }
 
-    /** As with task addresses, all old virtual IPs are removed first. */
+    /**
+     * Updates the virtual IPs of the services. All old ones are removed first, because another service may already have
+     * reused one.
+     */
     private ServiceAddresses addresses(ViewGuard guard, ClusterState after, SortedSet<ServiceId> touched) {
         var next = common.services();
         for (var id : touched) {
@@ -306,8 +316,8 @@ public record Pictures(
     }
 
     /**
-     * The services for which a network name may now refer to a different network. A network that only had addresses
-     * allocated affects no service.
+     * The services for which a network name may now refer to a different network, because a network was created or
+     * removed. Other changes to a network, such as address allocation, affect no service.
      */
     private List<ServiceId> servicesOnRenamedNetworks(ClusterState after, Collection<NetworkId> networks) {
         var changed = new TreeSet<String>();

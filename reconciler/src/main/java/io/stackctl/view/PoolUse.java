@@ -30,7 +30,10 @@ public record PoolUse(long all, long used) {
         return new PoolUse(all, used);
     }
 
-    /** Small networks may share a pool subnet, and a large network covers several. */
+    /**
+     * Counts the pool's subnets that any network overlaps. Small networks may share one of them, and a large network
+     * covers several.
+     */
     private static long used(Subnet pool, int prefix, Iterable<Subnet> subnets) {
         long size = 1L << (32 - prefix);
         long end = pool.base().unsigned() + pool.size();

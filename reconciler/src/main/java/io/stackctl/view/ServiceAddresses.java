@@ -28,7 +28,7 @@ public record ServiceAddresses(Table<NetworkId, Table<Ipv4Address, List<Ipv4Addr
         return new ServiceAddresses(next);
     }
 
-    /** Pass the service as it was when it was added. */
+    /** Removes the service's virtual IPs. Pass the service as it was when it was added. */
     ServiceAddresses without(Service service) {
         var next = byNetwork;
         for (var virtualIp : service.addresses().entrySet()) {

@@ -53,8 +53,8 @@ final class ServiceDnsNames {
     }
 
     /**
-     * The tasks that accept only forwarded traffic: tasks that are finishing their connections, and tasks that wait for
-     * their own node to be ready.
+     * The tasks that accept only traffic forwarded by other nodes: tasks that are draining their connections, and tasks
+     * that will serve once their node is ready to accept such traffic.
      */
     static List<Task> forwardedOnly(Table<TaskId, Task> tasks) {
         return select(

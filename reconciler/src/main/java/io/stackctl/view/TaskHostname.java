@@ -18,12 +18,18 @@ final class TaskHostname {
     /** The longest hostname that Linux accepts. */
     private static final int MAX_LENGTH = 64;
 
-    /** Far above what a hostname needs. Managers expand the template at every change of a task. */
+    /**
+     * The limit on a template's output and steps. It is far above what a hostname needs, but bounds the cost, because
+     * managers expand the template whenever a task changes.
+     */
     private static final long TEMPLATE_BUDGET = 16 << 10;
 
     private TaskHostname() {}
 
-    /** In lower case. Empty without a {@code hostname}, and for a template that fails: the agent rejects that task. */
+    /**
+     * Returns the hostname in lower case. Returns empty if the spec sets no {@code hostname}, or if its template fails
+     * to expand, in which case the agent rejects the task.
+     */
     static Optional<String> of(ClusterState state, Task task, ServiceSpec spec) {
         return spec.container()
                 .naming()
@@ -32,7 +38,7 @@ final class TaskHostname {
                 .flatMap(text -> text.contains("{{")
                         ? task.node().flatMap(state.nodes()::get).flatMap(node -> expandTemplate(text, task, spec, node))
                         : Optional.of(text))
-                // DnsZone reserves the slash.
+                // Skip names that contain '/', which DnsZone uses for stack-scoped names.
                 .filter(name -> !name.isEmpty()
                         && name.length() <= MAX_LENGTH
                         && DnsZone.stack(name).isEmpty())
@@ -47,7 +53,10 @@ final class TaskHostname {
                 && previous.map(Node.Description::platform).equals(current.map(Node.Description::platform));
     }
 
-    /** A spec from {@link RunOnce#like} copies the hostname of a service, and must not receive that service's connections. */
+    /**
+     * Whether the spec looks like a one-off task's, as created by {@link RunOnce#like}. Such a task copies a service's
+     * hostname but gets no DNS record for it, so that it does not receive that service's connections.
+     */
     private static boolean isOneOff(ServiceSpec spec) {
         return spec.restart().condition() == Restart.Condition.NONE
                 && spec.endpointMode() == EndpointMode.DNSRR

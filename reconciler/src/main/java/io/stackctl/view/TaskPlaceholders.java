@@ -15,7 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.SortedMap;
 
-/** What templates in a service spec can refer to. Agents expand them for the container, managers for the task's DNS name. */
+/**
+ * What templates in a service spec can refer to. Agents expand the templates to create the container, and managers
+ * expand the hostname template to get the task's DNS name.
+ */
 public final class TaskPlaceholders {
     /** The functions that such templates have besides Go's own. */
     public static final SortedMap<String, TemplateFunction> FUNCTIONS =
@@ -63,7 +66,8 @@ public final class TaskPlaceholders {
             throw TemplateException.executing("join needs a separator");
         }
         var texts = arguments.stream().map(Value::text).toList();
-        // The template's budget is charged only after the result has been built.
+        // Check the size in advance, because the template's execution budget is charged only after the result has been
+        // built.
         if ((long) texts.getFirst().length() * (texts.size() - 2) > MAX_JOINED_LENGTH) {
             throw TemplateException.executing("the result of join is too long");
         }

@@ -33,14 +33,19 @@ public record Transit(Ipv4Address own, int port, int prefix, TransitNodes all, i
         this(own, port, nodes, USUAL_PREFIX, Collections.emptySortedSet());
     }
 
-    /** Like {@link #equals}, but the lists of all nodes are compared once instead of once for each node. */
-    @SuppressWarnings("ReferenceEquality") // The usual case needs no cache entry.
+    /**
+     * Like {@link #equals}, but the comparison of the node lists is cached in {@code comparisons}, so that it runs once
+     * instead of once per node.
+     */
+    @SuppressWarnings("ReferenceEquality") // Usually both are the same object, which needs no cached comparison.
     boolean equalTo(Transit other, Comparisons comparisons) {
         return new Transit(own, port, prefix, other.all, wireguardPort).equals(other)
                 && (all == other.all || comparisons.between(all, other.all, EQUAL));
     }
 
-    /** Maps the transit address of every node to the host address that its packets are sent to. */
+    /**
+     * Maps every node's address on this network (its transit address) to the host address that its packets are sent to.
+     */
     public SortedMap<Ipv4Address, String> nodes() {
         return all.ways();
     }

@@ -17,7 +17,8 @@ import java.util.TreeSet;
 /**
  * The nodes of the routing mesh. The desired states of all nodes share one instance.
  *
- * @param ways maps each node's transit address to the host address that its packets are sent to
+ * @param ways maps each node's transit address, its address on the routing mesh network, to the host address that its
+ *     packets are sent to
  * @param down the lost nodes
  * @param keys the WireGuard public keys of the nodes that support encryption
  * @param ipv6 the nodes whose containers support IPv6
@@ -68,7 +69,7 @@ public record TransitNodes(
         return new TransitNodes(nodeAddresses, down, keys, ipv6);
     }
 
-    /** Empty for a node without WireGuard. */
+    /** The node's WireGuard public key, or an empty string if it has none. */
     static String key(ClusterState state, NodeId node) {
         return state.nodes()
                 .get(node)

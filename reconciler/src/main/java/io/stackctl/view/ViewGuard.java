@@ -4,7 +4,7 @@ import io.stackctl.cluster.ServiceId;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Decides what happens when the code that derives the views of one service throws. */
+/** Decides what happens when computing one service's part of the desired node state throws an exception. */
 public interface ViewGuard {
 
     /** Lets every exception propagate. */

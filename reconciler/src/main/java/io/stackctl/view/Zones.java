@@ -80,8 +80,9 @@ public record Zones(Table<NetworkId, Zone> byNetwork) {
     }
 
     /**
-     * An alias that several services share resolves to all of them, except that tasks resolve it within their own stack
-     * first. An alias never adds addresses to the record for another service's full name.
+     * Builds the DNS zone of a network. An alias that several services share resolves to all of them, except that tasks
+     * resolve it within their own stack first. An alias never adds addresses to the record for another service's full
+     * name.
      */
     private static Zone zone(
             ClusterState state,

@@ -17,7 +17,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/** Decides which nodes a service's group allows. An instance is valid for one tick or one plan. */
+/**
+ * Decides on which nodes a service may run, given the group of services that must share a node with it. An instance is
+ * valid for one tick or one plan.
+ */
 final class GroupAffinity {
     private static final int MAX_LISTED_SERVICES = 5;
 
@@ -26,7 +29,10 @@ final class GroupAffinity {
 
     private final VolumeIndex index;
 
-    /** The node of each group's first task. A plan creates no tasks from which to read it. */
+    /**
+     * The node chosen for each group's first task. It is remembered here, because planning a deploy creates no tasks
+     * from which it could be read.
+     */
     private final TreeMap<String, NodeId> chosen = new TreeMap<>();
 
     private final TreeMap<String, Result> cached = new TreeMap<>();
@@ -36,7 +42,10 @@ final class GroupAffinity {
         this.index = index;
     }
 
-    /** If the whole group cannot run on one node, only the services that share namespaces stay together. */
+    /**
+     * The service's group and its location. If the whole group cannot run on one node, only the services that share
+     * Linux namespaces stay together.
+     */
     Optional<LocatedGroup> of(ClusterState state, ServiceSpec spec) {
         return ServiceGroup.of(state, index, spec)
                 .flatMap(group ->
@@ -95,7 +104,10 @@ final class GroupAffinity {
         return located.location() instanceof Result.OnNode(var node, var _) ? Optional.of(node) : Optional.empty();
     }
 
-    /** Whether the task is on a node that it could keep, but its group is on another node or is going to another one. */
+    /**
+     * Whether the task should move to join its group: its own node is usable, but the group runs on another node or
+     * will be placed on one.
+     */
     boolean isSeparated(ClusterState state, ServiceSpec spec, Task task) {
         var currentNode = task.node().flatMap(state.nodes()::get).filter(Node::keepsTasks);
         if (currentNode.isEmpty() || VolumeMount.isOneOff(spec) || !index.isRetained(spec.name())) {
@@ -112,8 +124,8 @@ final class GroupAffinity {
     }
 
     /**
-     * Whether the task's volumes allow any of the target nodes. If not, its replacement would be placed with the data
-     * again.
+     * Whether the task's volumes allow any of the target nodes. If not, its replacement would be placed on the node
+     * with the data again.
      */
     private boolean mayLeave(ClusterState state, ServiceSpec spec, Task task, List<NodeId> targets) {
         return switch (new VolumeAffinity(state, index, spec, task.slot()).nodes()) {

@@ -28,10 +28,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /*
- * Nothing records a group's node. It is the node of the members' data, or else the node with most of their tasks. Tasks
- * move only toward that node, so the choice is stable, and every leader makes the same one.
+ * A group's node is not stored in the cluster state. It is derived as the node that has the members' data, or else the
+ * node with most of their tasks. Tasks move only toward that node, so the choice is stable, and every leader makes the
+ * same one.
  */
-/** Decides on which node a group of services runs. */
+/** Decides on which node a group of co-located services runs. */
 final class GroupLocation {
     /** The decision. */
     sealed interface Result {
@@ -52,7 +53,9 @@ final class GroupLocation {
     private final VolumeIndex index;
     private final List<Member> members;
 
-    /** The members that run on one node. A global service only limits the choice with its constraints. */
+    /**
+     * The members that run on one node. Global services are excluded: only their constraints limit the choice of node.
+     */
     private final List<Member> singleNodeMembers;
 
     private GroupLocation(ClusterState state, VolumeIndex index, ServiceGroup group) {
@@ -109,7 +112,7 @@ final class GroupLocation {
             }
             narrowest = narrows ? anchor : narrowest;
         }
-        // The data of a removed node still counts until an operator forgets it.
+        // The data of a removed node still counts until an operator runs `stackctl volume forget`.
         nodes.removeIf(node -> state.nodes().contains(node) && !eligible.contains(node));
         if (nodes.isEmpty()) {
             return new Result.NoCommonNode(describe(narrowest)
@@ -145,7 +148,8 @@ final class GroupLocation {
                 }
             }
         }
-        // Once its volumes have moved, a task follows them regardless of what else it leaves behind.
+        // A task's current node pins the group only if no volume does. Once its volumes have moved, a task follows
+        // them, even if it leaves devices or other data behind.
         if (anchors.isEmpty()) {
             var allowed = Constraints.all(spec.placement().constraints());
             placedTasks(member)
@@ -167,7 +171,7 @@ final class GroupLocation {
                 .toList();
     }
 
-    /** For each slot that is being filled, the newest task that has a node, unless tasks must leave that node. */
+    /** For each slot with a live task, the newest task that has a node, unless that node is lost or drained. */
     private Stream<Task> placedTasks(Member member) {
         return places(member).stream()
                 .filter(place -> place.staying().stream().anyMatch(Task::alive))
@@ -195,7 +199,10 @@ final class GroupLocation {
                                 recorded.stream().noneMatch(data -> (path + "/").startsWith(data.path() + "/")));
     }
 
-    /** The engine's anonymous volumes have no recorded location, and an older daemon does not even report them. */
+    /**
+     * Whether the task may have anonymous volumes created by the engine, whose location is not recorded. Assumed on a
+     * node with an older daemon, which does not report them.
+     */
     private boolean mayHaveUnrecordedData(Task task) {
         return task.status().anonymousVolumes().values().stream().anyMatch(AnonymousVolumes::isEngineName)
                 || task.node()
@@ -213,7 +220,10 @@ final class GroupLocation {
         return maxPerNode > 0 && replicas(spec) > maxPerNode;
     }
 
-    /** The size of a node whose engine is not responding is unknown, and must not break up its group. */
+    /**
+     * Whether the node's CPU and memory cover the group's reservations. Assumed if its engine is not responding, so
+     * that an unknown size does not split the group.
+     */
     private boolean isLargeEnough(Node node) {
         var size = node.description();
         return size.engine().isEmpty()
@@ -227,7 +237,7 @@ final class GroupLocation {
                 .sum();
     }
 
-    /** 0 for a job, which occupies its node only for a while. */
+    /** The number of replicas that need room on the node. 0 for a job, which occupies its node only temporarily. */
     static int replicas(ServiceSpec spec) {
         return spec.mode() instanceof Mode.Replicated(int replicas) ? replicas : 0;
     }

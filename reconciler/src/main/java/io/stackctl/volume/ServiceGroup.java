@@ -19,8 +19,8 @@ import java.util.function.BiPredicate;
 record ServiceGroup(List<Member> members) {
 
     /**
-     * {@code dependent} is false for a service that a member lists as a peer, but that does not list the member back.
-     * Such a service stays on its node, and the rest of the group moves there.
+     * {@code dependent} is false for a service that another member asks to be co-located with, but that does not ask
+     * for the same in return. Such a service stays on its node, and the rest of the group moves there.
      */
     record Member(SpecKey key, ServiceSpec spec, boolean dependent) {
         String name() {
@@ -28,7 +28,10 @@ record ServiceGroup(List<Member> members) {
         }
     }
 
-    /** The group of a service, or of the service from which a one-off service was derived; empty if it has no peers. */
+    /**
+     * The group of a service, or of the service from which a one-off service was derived; empty if it needs no other
+     * service on its node.
+     */
     static Optional<ServiceGroup> of(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         // A pre-deploy job uses the group of the new spec, whose rollout waits for the job.
         return RunOnce.source(spec)
@@ -40,8 +43,8 @@ record ServiceGroup(List<Member> members) {
     }
 
     /**
-     * The part of the group that shared namespaces connect to the service. Unlike the other members, these cannot run
-     * on separate nodes.
+     * The members that share Linux namespaces with the service, directly or through other members. Unlike the other
+     * members, these cannot run on separate nodes.
      */
     ServiceGroup sharingNamespaces(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         var name = RunOnce.source(spec).orElse(spec.name());
@@ -89,8 +92,8 @@ record ServiceGroup(List<Member> members) {
     }
 
     /**
-     * A service of the revision that waits for pre-deploy commands. These commands create the first volumes, and so
-     * choose the node.
+     * Finds a service in a revision whose pre-deploy commands are still running. It already counts as a member, because
+     * those commands create the first volumes and so determine the group's node.
      */
     private static Optional<Member> waitingMember(ClusterState state, ServiceSpec sibling, String name) {
         return state.stacks()

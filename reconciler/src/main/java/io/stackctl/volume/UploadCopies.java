@@ -10,13 +10,16 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds the writable copies of an upload that a new volume replaces. Only the node that has a copy can move the written
- * data into the volume.
+ * Finds the tasks that have a writable copy of uploaded project files at a path where a new spec mounts a volume. Only
+ * the node that has a copy can move the written data into the volume.
  */
 final class UploadCopies {
     private UploadCopies() {}
 
-    /** The tasks that have a copy where one of the specs mounts a volume: running tasks first, then the newest. */
+    /**
+     * The tasks that have a writable copy at a path where one of the specs mounts a volume: running tasks first, then
+     * the newest.
+     */
     static List<Task> tasks(ClusterState state, VolumeIndex index, Stream<ServiceSpec> specs) {
         return specs.filter(
                         spec -> !ArchiveConfigs.projectVolumes(spec.container()).isEmpty())

@@ -24,17 +24,17 @@ import java.util.TreeSet;
  * Records the location of volumes that exist in the engines but are unknown to the cluster, before services that mount
  * them are planned.
  *
- * @param changes the records, to be committed with the services
- * @param notes explain the choices among several copies
- * @param refusals the choices that are left to the user
+ * @param changes the volume location records, to be committed with the services
+ * @param notes messages that explain which copy was chosen where a volume exists on several nodes
+ * @param refusals error messages for the volumes that need a decision by the user
  */
 public record VolumeAdoption(List<Change> changes, List<String> notes, List<String> refusals) {
-    /** What a node's engine has under a volume's name. */
+    /** The state of a volume as a node's engine reports it. */
     public enum EngineVolumeState {
         EMPTY,
         /** It has data, or the node cannot determine whether it is empty. */
         DATA,
-        /** It is not on the node's disk. */
+        /** It is on shared storage, not on the node's disk. */
         SHARED
     }
 
@@ -98,7 +98,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                                 .isPresent()
                         || index.isShared(name));
         if (!uses.isEmpty()) {
-            // Running tasks show which copies are in use. The reconciler records those.
+            // Skip volumes that running tasks mount: the reconciler records their location from those tasks.
             state.tasks()
                     .values()
                     .filter(task -> task.wanted() && task.alive() && task.node().isPresent())
@@ -133,7 +133,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             var withData = nodesWith(name, EngineVolumeState.DATA);
             var empty = nodesWith(name, EngineVolumeState.EMPTY);
             boolean exists = !withData.isEmpty() || !empty.isEmpty();
-            // Old and incomplete copies were abandoned deliberately.
+            // Ignore copies that are already recorded as old or incomplete: they were abandoned deliberately.
             withData.removeAll(volume.copies().keySet());
             empty.removeAll(volume.copies().keySet());
             if (!withData.isEmpty()) {
@@ -188,7 +188,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
             }
         }
 
-        /** Whether each service's constraints leave it exactly one of the nodes. */
+        /** Whether each service's constraints allow exactly one of the nodes. */
         private boolean isSeparated(List<Use> uses, SortedSet<NodeId> nodes) {
             return uses.stream()
                     .allMatch(use -> allowed(List.of(use)).stream()

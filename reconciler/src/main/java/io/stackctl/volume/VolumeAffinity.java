@@ -32,12 +32,15 @@ public final class VolumeAffinity {
         /** No data exists yet, or none that the task needs. */
         record Any() implements Nodes {}
 
-        /** These nodes keep the task with the volume's other services. If it does not fit there, it gets a copy of its own. */
+        /**
+         * On these nodes, the task runs with the other services that use the volume. If it fits on none of them, it
+         * runs elsewhere with a separate copy of the volume.
+         */
         record Preferred(SortedSet<NodeId> nodes) implements Nodes {}
 
         /**
-         * These nodes have the data of {@code volume}, and of the task's other volumes. For a new volume, the data is
-         * in the writable copy of an upload that the volume replaces.
+         * These nodes have the data of {@code volume}, and of the task's other volumes. If the volume does not exist
+         * yet, the data is in a task's writable copy of uploaded files, which the volume replaces.
          */
         record Only(SortedSet<NodeId> nodes, String volume) implements Nodes {}
 
@@ -139,7 +142,10 @@ public final class VolumeAffinity {
                 .flatMap(volume.claims()::get);
     }
 
-    /** Of several copies, the one that the first replica of a writing service uses. */
+    /**
+     * The node of the copy to use when the volume has several: preferably the copy of the first replica of a service
+     * that writes it.
+     */
     private NodeId primaryCopyNode(LocalVolume volume, SortedSet<NodeId> holders) {
         var writers = index.users()
                 .pinnedUsers(volume.name())
@@ -156,7 +162,10 @@ public final class VolumeAffinity {
                 .orElse(holders.first());
     }
 
-    /** Chooses among the nodes that allow every service that shares volumes with this task, directly or indirectly. */
+    /**
+     * The nodes for a task whose volumes do not exist yet. Prefers nodes that satisfy the constraints of every service
+     * that shares volumes with this task, directly or indirectly.
+     */
     private Nodes firstPlacement() {
         var volumes =
                 index.users().connected(mounts.stream().map(VolumeMount::name).toList());
@@ -164,8 +173,8 @@ public final class VolumeAffinity {
         for (var name : volumes) {
             state.volumes().get(name).ifPresent(volume -> narrow(common, volume::isOn));
         }
-        // Services that constraints keep apart each get a separate volume, so only this service's own writable copies
-        // count.
+        // Services that constraints keep apart each get a separate volume, so in that case only this service's own
+        // writable copies of uploaded files count.
         var others = volumes.stream()
                 .filter(_ -> !common.isEmpty())
                 .flatMap(index.users()::pinnedUsers)
@@ -189,7 +198,10 @@ public final class VolumeAffinity {
                 : new Nodes.Preferred(common);
     }
 
-    /** If constraints keep the volumes' services apart, no move could bring the volumes together. */
+    /**
+     * Handles volumes that are on different nodes. If constraints keep the volumes' services apart, no move could bring
+     * the volumes together, so the task follows its first volume.
+     */
     private Nodes separatedVolumes(List<LocalVolume> needed) {
         if (!commonNodes(needed.stream().map(LocalVolume::name).toList()).isEmpty()) {
             return new Nodes.Split(needed);
@@ -208,7 +220,10 @@ public final class VolumeAffinity {
         return nodes;
     }
 
-    /** Whether constraints keep this service and another user of the volume apart, so that no move could help. */
+    /**
+     * Whether this service gets a separate copy of the volume: constraints keep it apart from another service that
+     * mounts the volume, so moving the volume could not serve both.
+     */
     private boolean getsOwnCopy(LocalVolume volume) {
         return holders(volume).stream().noneMatch(this::allows)
                 && index.users()
@@ -303,7 +318,10 @@ public final class VolumeAffinity {
         return service.equals(claim.service());
     }
 
-    /** True for a removed node: its data still counts until an operator forgets it. */
+    /**
+     * Whether the service's constraints allow the node. True for a removed node, whose data still counts until an
+     * operator runs {@code stackctl volume forget}.
+     */
     private boolean allows(NodeId node) {
         return state.nodes().get(node).map(allowed::test).orElse(true);
     }
@@ -314,7 +332,7 @@ public final class VolumeAffinity {
         return nodes;
     }
 
-    /** Keeps the preferred nodes, if there are any. */
+    /** Reduces the set to the preferred nodes. Leaves it unchanged if it contains none. */
     private static void narrow(SortedSet<NodeId> nodes, Predicate<NodeId> preferred) {
         if (nodes.stream().anyMatch(preferred)) {
             nodes.removeIf(preferred.negate());

@@ -11,7 +11,7 @@ public enum VolumeCondition {
     /** It was deleted, and another volume was created under its name. */
     REPLACED;
 
-    /** Why no task may start with the volume, and the commands that help; empty if one may. */
+    /** Why no task may start with the volume, and the commands that fix it; empty if the volume is intact. */
     public Optional<String> blockingReason(String volume, String node) {
         var prefix = "volume " + volume;
         return switch (this) {

@@ -48,7 +48,10 @@ final class VolumeIndex {
                 .isPresent();
     }
 
-    /** Whether an engine has a volume of this name that is not on its disk, whatever the specs say about it. */
+    /**
+     * Whether any engine reports a volume of this name as shared storage rather than local disk, regardless of what the
+     * specs declare.
+     */
     boolean isShared(String volume) {
         if (shared == null) {
             shared = new TreeSet<>();

@@ -41,8 +41,8 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     }
 
     /**
-     * Whether the spec is that of a job, a pre-deploy command or {@code stackctl run}. Their slots have no data of
-     * their own.
+     * Whether the spec is that of a job, a pre-deploy command or {@code stackctl run}. The slots of such a service own
+     * no volume data.
      */
     public static boolean isOneOff(ServiceSpec spec) {
         return spec.mode().job() || RunOnce.source(spec).isPresent();
@@ -80,7 +80,7 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
         return List.copyOf(mounts.values());
     }
 
-    /** Whether this mount of the spec is of the named, node-local volume in any slot. */
+    /** Whether the mount refers to the node-local volume {@code name} in any of the service's slots. */
     public static boolean refersTo(ServiceSpec spec, MountSpec.Volume mount, String name) {
         return mount.onNodeDisk()
                 && IntStream.rangeClosed(1, distinctSlots(spec))
@@ -106,8 +106,8 @@ public record VolumeMount(String name, boolean readOnly, boolean pins) {
     }
 
     /**
-     * Empty if the name depends on the node or on an ID: placing a later task on the volume's node would not reliably
-     * give it the same volume.
+     * Expands the placeholders in a volume name. Returns empty if the name depends on the node or on an ID: placing a
+     * later task on the volume's node would not reliably give it the same volume.
      */
     private static Optional<String> stableName(String name, ServiceSpec spec, Slot slot) {
         if (!name.contains("{{")) {

@@ -17,7 +17,7 @@ public final class VolumeNames {
         return plain.isPresent() ? List.of(plain.get()) : names(spec, List.of(mount), VolumeMount::of);
     }
 
-    /** The slot's volumes that must not be replaced unnoticed: all but the disposable ones. */
+    /** The slot's volumes, except the disposable ones. These must not be silently replaced by a new volume. */
     public static List<String> nonDisposable(ServiceSpec spec, Slot slot) {
         var kept = AnonymousVolumes.mounts(spec).stream()
                 .filter(mount -> mount instanceof MountSpec.Volume volume && !volume.disposable())

@@ -23,9 +23,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The state changes of the {@code volume} commands. A transfer is begun, renewed while data is copied, and then
- * committed or abandoned. Until the commit, the recorded location is the old one, so whatever fails, tasks restart
- * with the complete copy.
+ * The state changes of the {@code volume} commands. A transfer (a move or an import) is begun, has its deadline
+ * extended while data is copied, and is then committed or abandoned. Until the commit, the recorded location is the old
+ * one, so whatever fails, tasks restart with the complete copy.
  */
 public final class VolumeOperations {
     /** The changes of an operation, or why it is refused. */
@@ -41,7 +41,10 @@ public final class VolumeOperations {
 
     private VolumeOperations() {}
 
-    /** The volume and all that must move with it, because one task or one group of services on the node mounts them. Sorted by name. */
+    /**
+     * The volume and all other volumes that must move with it, because the same task or the same group of co-located
+     * services mounts them on the node. Sorted by name.
+     */
     public static List<LocalVolume> group(ClusterState state, String name, NodeId from) {
         var users = VolumeUsers.of(state);
         var index = new VolumeIndex(state);
@@ -54,7 +57,8 @@ public final class VolumeOperations {
                 continue;
             }
             var claims = volume.get().claimsOn(from);
-            // The claims of removed services count too: a new deploy needs their volumes together.
+            // Add the volumes that hold data of the same replicas. Replicas of removed services count too, because a
+            // new deploy needs their volumes on one node.
             state.volumes()
                     .values()
                     .filter(other -> claims.stream()
@@ -70,7 +74,8 @@ public final class VolumeOperations {
                     .flatMap(user -> groups.of(state, user.spec()).stream())
                     .flatMap(located -> located.group().members().stream())
                     .filter(ServiceGroup.Member::dependent)
-                    // A host path or a device cannot move, so its service keeps its volumes too.
+                    // A host path or a device cannot move, so the volumes of a service that uses one stay on the node
+                    // too.
                     .filter(member -> !GroupLocation.usesHostResources(member.spec())
                             && DataDirectory.of(member.spec()).isEmpty())
                     .flatMap(member -> VolumeMount.of(member.spec()).stream())
@@ -99,7 +104,7 @@ public final class VolumeOperations {
         return begin(state, group, new Transfer(id, Optional.of(from), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
     }
 
-    /** Begins to write the volume on the node, which then holds a current copy. */
+    /** Begins to import data into the volume on the node. After the commit, the node holds a current copy. */
     public static Outcome beginImport(ClusterState state, String name, NodeId to, String id, Instant now) {
         var volume = state.volumes().get(name).orElseGet(() -> LocalVolume.named(name));
         if (!volume.nodes().isEmpty() && !volume.isOn(to) && !hasCopyPerNode(state, volume)) {
@@ -113,7 +118,10 @@ public final class VolumeOperations {
                 state, List.of(volume), new Transfer(id, Optional.empty(), to, now.plus(Limits.VOLUME_TRANSFER_LEASE)));
     }
 
-    /** True for a global service's volume, and for a volume that may become one because no replica has used it. */
+    /**
+     * Whether the volume may have an independent copy on each node: a global service mounts it, or no service has used
+     * it yet.
+     */
     private static boolean hasCopyPerNode(ClusterState state, LocalVolume volume) {
         var users = VolumeUsers.of(state);
         return users.isGlobal(volume.name())
@@ -143,8 +151,8 @@ public final class VolumeOperations {
                 return refused("job " + state.spec(oneOff.get().spec()).name() + " is using volume " + volume.name()
                         + "; wait until it has finished, or stop it");
             }
-            // An old copy keeps its mark, so that a retry does not mistake it for an incomplete copy that may be
-            // discarded.
+            // An existing copy on the target keeps its recorded state, so that a retry does not mistake it for an
+            // incomplete copy that may be discarded.
             var withTargetCopy =
                     volume.copies().containsKey(transfer.to()) ? volume : volume.with(transfer.to(), Copy.INCOMPLETE);
             changes.add(new Change.PutVolume(withTargetCopy.with(Optional.of(transfer))));
@@ -164,7 +172,7 @@ public final class VolumeOperations {
 
     /**
      * The tasks that have yet to stop before the transfer may copy. Tasks on a node that is down cannot report that
-     * they stopped, so they count only while they are wanted.
+     * they stopped, so they count only until they have been told to stop.
      */
     public static List<Task> stopping(ClusterState state, String transfer) {
         return of(state, transfer).stream()
@@ -195,7 +203,8 @@ public final class VolumeOperations {
         var transfer = volume.transfer().orElseThrow();
         var after = volume.with(Optional.empty()).with(transfer.to(), Copy.CURRENT);
         if (transfer.from().isEmpty()) {
-            // A global service's copy must not attract the replicas that use the volume elsewhere.
+            // Do not record a copy that was imported for a global service if replicas use the volume on other nodes:
+            // they could otherwise be placed with that copy.
             boolean extraCopy = !volume.claims().isEmpty() && !volume.isOn(transfer.to());
             return extraCopy ? after.without(transfer.to()) : after;
         }
@@ -232,8 +241,9 @@ public final class VolumeOperations {
     }
 
     /**
-     * Releases the volume's location on the node. Its tasks then start with an empty volume, or with another copy. Tasks
-     * that already wait on the node keep that location: only the node has to accept that the data is gone.
+     * Stops treating the node as a location of the volume. The volume's tasks then start with an empty volume, or with
+     * another copy. If tasks already wait on that node for a missing volume, the location stays recorded: only the node
+     * itself must be told that the data is gone.
      */
     public static Outcome forget(ClusterState state, String name, NodeId node) {
         if (nodesWaitingFor(state, name).contains(node)) {
@@ -273,14 +283,14 @@ public final class VolumeOperations {
                         + (services.size() == 1 ? "service" : "services") + " first");
     }
 
-    /** Drops the node's copy from the record, and the record with its last copy. */
+    /** Removes the node's copy from the volume's record, and deletes the record if that was the last copy. */
     public static Outcome remove(ClusterState state, String name, NodeId node) {
         return remove(state, name, node, false);
     }
 
     /**
-     * {@code untracked}: other nodes may have copies that the cluster has not recorded, so its owner must stay on
-     * record.
+     * {@code untracked}: other nodes may have copies that the cluster has not recorded, so the record is kept if it
+     * names the stack that owns the volume.
      */
     public static Outcome remove(ClusterState state, String name, NodeId node, boolean untracked) {
         var reason = inUse(state, name, node);

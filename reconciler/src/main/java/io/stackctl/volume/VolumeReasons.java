@@ -11,7 +11,10 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** Explains why a volume holds a task back. Each text names the volume, its node, and the commands that help. */
+/**
+ * Builds the messages that explain why a task waits for a volume. Each names the volume, its node, and the commands
+ * that fix the problem.
+ */
 public final class VolumeReasons {
     private static final int MAX_LISTED_NODES = 5;
 
@@ -58,7 +61,10 @@ public final class VolumeReasons {
                 .isEmpty();
     }
 
-    /** Describes the node on which a new volume must take over a writable copy. */
+    /**
+     * The message for a node that cannot run the service, but has the writable copy of uploaded files that a new volume
+     * must take over.
+     */
     public static String writableCopyReason(String rejection) {
         return "holds what tasks wrote to a bound directory, but cannot run the service: " + rejection
                 + "; upgrade or activate the node, keep the bind as it is with `x-bind: upload`, or save the files with"
@@ -69,19 +75,23 @@ public final class VolumeReasons {
         return "run `stackctl node update --availability active " + node + "`, or ";
     }
 
+    /** The remedy that suggests moving the volume. */
     public static String move(String volume) {
         return "move the data with `stackctl volume move " + volume + " NODE`";
     }
 
+    /** The remedy for a volume whose node was removed from the cluster. */
     public static String removed(String volume) {
         return "if its host has rejoined, run `stackctl volume move " + volume + " NODE --use-existing`, or else "
                 + lost(volume);
     }
 
+    /** The remedy that suggests giving up the volume's data. */
     public static String lost(String volume) {
         return "abandon the data with `stackctl volume forget " + volume + "`";
     }
 
+    /** The message for a task whose volumes are on different nodes. */
     public static String split(ClusterState state, List<LocalVolume> volumes) {
         return volumes.stream()
                         .map(volume -> "volume " + volume.name() + " is on " + names(state, volume.nodes()))

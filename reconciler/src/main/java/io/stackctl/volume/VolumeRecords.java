@@ -17,11 +17,13 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** Records where a task's volumes are once the task has a node. */
+/**
+ * Records where a task's volumes are once the task has a node. A claim records which node has the data of one replica.
+ */
 final class VolumeRecords {
     private VolumeRecords() {}
 
-    /** The mounts that tie the slot to a node. None until every manager can store locations. */
+    /** The mounts that tie the slot to a node. Empty until all managers are new enough to store volume locations. */
     static List<VolumeMount> pinningMounts(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
         if (!state.settings().locatesVolumes() || isDerivedFromGlobalService(state, index, spec)) {
             return List.of();
@@ -67,7 +69,10 @@ final class VolumeRecords {
         return claim -> claim.slot() <= replicas || filled.contains(new Slot.Replica(claim.slot()));
     }
 
-    /** The volumes whose record changes when the slot's task is on the node. Jobs record a copy, but no claim. */
+    /**
+     * The volumes whose record changes when the slot's task is on the node. A job records that the node has a copy, but
+     * no claim on it.
+     */
     static List<LocalVolume> afterPlacement(
             ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot, NodeId node) {
         var changed = new ArrayList<LocalVolume>();
@@ -95,8 +100,8 @@ final class VolumeRecords {
     }
 
     /**
-     * A volume that no task writes was populated outside the cluster, usually on every node, and does not restrict
-     * placement.
+     * Whether the volume has a recorded location or a service that writes it. Any other volume was populated outside
+     * the cluster, usually on every node, and does not restrict placement.
      */
     private static boolean holdsData(LocalVolume volume, VolumeIndex index) {
         return !volume.nodes().isEmpty()
@@ -106,8 +111,9 @@ final class VolumeRecords {
     }
 
     /**
-     * A new replica takes over the copy of a slot that a scale-down removed. Claims of removed services are dropped
-     * when the volume reaches its limit of claims.
+     * Drops claims that are no longer needed. If a scale-down removed a slot whose data is on this node, its claim is
+     * dropped, because the new replica takes over that copy. Claims of removed services are dropped when the volume
+     * reaches its limit of claims.
      */
     private static LocalVolume withoutUnusedClaims(
             ClusterState state, VolumeIndex index, LocalVolume volume, ServiceSpec spec, NodeId node) {

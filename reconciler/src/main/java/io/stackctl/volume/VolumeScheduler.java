@@ -24,8 +24,9 @@ import java.util.function.Predicate;
 
 /**
  * Places tasks that mount node-local volumes or must share a node with other services. It places one at a time, because
- * each placement narrows the choice for the next. A task's own data takes precedence over its group.
- * An instance is valid for one tick or one plan: it indexes the services of the state that it was created for.
+ * each placement narrows the choice for the next. The location of a task's own data takes precedence over that of its
+ * group of co-located services. An instance is valid for one tick or one plan: it indexes the services of the state
+ * that it was created for.
  */
 public final class VolumeScheduler {
     /**
@@ -39,7 +40,7 @@ public final class VolumeScheduler {
 
     /** The result for one task. */
     public sealed interface Decision {
-        /** {@code records}: must be committed together with the placement. */
+        /** {@code records} are the volume location changes, which must be committed together with the placement. */
         record Placed(NodeId node, List<Change> records) implements Decision {}
 
         record Waiting(String reason) implements Decision {}
@@ -83,7 +84,7 @@ public final class VolumeScheduler {
         return groups.whyNoCommonNode(state, spec, true);
     }
 
-    /** A task of an earlier spec belongs to the group that its service is in now. */
+    /** The service's current spec, which determines the group even for a task of an earlier spec. */
     private static ServiceSpec currentSpec(ClusterState state, SpecKey key) {
         return state.spec(state.services().get(key.service()).map(Service::spec).orElse(key));
     }
@@ -154,7 +155,10 @@ public final class VolumeScheduler {
         };
     }
 
-    /** A task that is meant to start with an empty volume avoids the nodes that have outdated data under its name. */
+    /**
+     * Whether the node has an outdated copy of one of the slot's volumes. A task that should start with an empty volume
+     * avoids such nodes.
+     */
     private boolean hasOldCopy(ClusterState state, ServiceSpec spec, Slot slot, NodeId node) {
         return VolumeRecords.pinningMounts(state, index, spec, slot).stream()
                 .flatMap(mount -> state.volumes().get(mount.name()).stream())
@@ -185,7 +189,10 @@ public final class VolumeScheduler {
         };
     }
 
-    /** A transfer or a restore stops only the tasks that could be placed on its source or target. */
+    /**
+     * Why the task must wait for a volume transfer or restore; empty if it need not. Only tasks that could be placed on
+     * the source or target node wait.
+     */
     private static Optional<String> transferReason(
             ClusterState state, ServiceSpec spec, Slot slot, VolumeAffinity.Nodes allowed) {
         for (var mount : VolumeMount.of(spec, slot)) {

@@ -74,14 +74,14 @@ public final class VolumeUsers {
     }
 
     /**
-     * The users that must run where the volume is, excluding pre-deploy and {@code stackctl run} tasks, which only
+     * The services that must run where the volume is, excluding pre-deploy and {@code stackctl run} tasks, which only
      * follow their service.
      */
     Stream<User> pinnedUsers(String volume) {
         return of(volume).stream().filter(user -> user.mount().pins() && !user.derived());
     }
 
-    /** The given volumes, and all that are connected to them through services that mount several. */
+    /** The given volumes, and all volumes that a service mounts together with one of them, transitively. */
     SortedSet<String> connected(Collection<String> volumes) {
         var found = new TreeSet<>(volumes);
         var queue = new ArrayDeque<>(found);

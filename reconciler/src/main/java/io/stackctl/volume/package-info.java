@@ -1,6 +1,7 @@
 /**
- * Keeps tasks with the data of their node-local volumes: where a task may run ({@link io.stackctl.volume.VolumeAffinity}),
- * what its placement records ({@link io.stackctl.volume.VolumeRecords}), and how an operator changes a location
- * ({@link io.stackctl.volume.VolumeOperations}). ADR 21 explains the rules.
+ * Keeps tasks on the nodes that have the data of their node-local volumes. It decides where a task may run ({@link
+ * io.stackctl.volume.VolumeAffinity}), which volume locations its placement records ({@link
+ * io.stackctl.volume.VolumeRecords}), and how an operator changes a location ({@link
+ * io.stackctl.volume.VolumeOperations}). ADR 21 explains the rules.
  */
 package io.stackctl.volume;

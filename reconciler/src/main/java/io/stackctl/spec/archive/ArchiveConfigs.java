@@ -10,29 +10,38 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How a config is marked as an archive. The marks are fields of Docker's API, so they survive {@code docker service update}, and a node
- * of an earlier version rejects the task instead of mounting the archive as a file.
+ * Marks a config as an archive of a project's uploaded files. The markers (templating driver, label and file mode) are
+ * ordinary fields of Docker's API, so they survive {@code docker service update}, and a node that runs an earlier
+ * version rejects the task instead of mounting the archive as a file.
  */
 public final class ArchiveConfigs {
     /** The templating driver of an archive. */
     public static final String DRIVER = "stackctl-archive";
 
-    /** The log format of the first version that unpacks archives. */
+    /** The minimum log format version that a node needs to unpack archives. */
     public static final int FORMAT = 7;
 
     /** The config label with the bind mount's source path, relative to the project directory. */
     public static final String SOURCE_LABEL = "io.stackctl.source";
 
-    /** The mode of a reference that is mounted read-only. The files' own modes are in the archive. */
+    /**
+     * The {@link FileReference} mode of an archive that is mounted read-only. The files' own modes are in the archive.
+     */
     public static final int READ_ONLY = 0444;
 
-    /** The mode of a reference whose tasks may write to their copy. */
+    /** The {@link FileReference} mode of an archive of which each task gets a writable copy. */
     public static final int WRITABLE = 0644;
 
-    /** The mode of a reference that is not mounted: its files are written to the volume that is mounted at its target. */
+    /**
+     * The {@link FileReference} mode of an archive that is not mounted: its files are written to the volume that is
+     * mounted at its target.
+     */
     public static final int SYNCED = 0664;
 
-    /** The log format of the first version that writes archives to volumes, and mounts their subpaths on every engine. */
+    /**
+     * The minimum log format version that a node needs to write archives to volumes, and to mount subpaths of those
+     * volumes with any engine version.
+     */
     public static final int SYNC_FORMAT = 8;
 
     /** The name of the stored images that hold the contents of large archives. They need {@link #SYNC_FORMAT}. */
@@ -91,7 +100,10 @@ public final class ArchiveConfigs {
                         && config.target().equals(target));
     }
 
-    /** Whether {@code mounting} has a project's volume where {@code copying} has a writable copy. */
+    /**
+     * Whether {@code mounting} mounts a {@linkplain #isProjectVolume project volume} at a path where {@code copying}
+     * has a writable copy of an archive.
+     */
     public static boolean mountsVolumeOverWritableCopy(ContainerSpec mounting, ContainerSpec copying) {
         return projectVolumes(mounting).stream().anyMatch(volume -> hasWritableCopy(copying, volume.target()));
     }
@@ -109,7 +121,10 @@ public final class ArchiveConfigs {
                 .toList();
     }
 
-    /** Whether the container needs {@link #SYNC_FORMAT}. Its references need not be pinned yet. */
+    /**
+     * Whether the container needs {@link #SYNC_FORMAT}. This also works before the versions of its configs are
+     * resolved.
+     */
     public static boolean needsSyncFormat(ContainerSpec container) {
         return projectVolumes(container).stream()
                 .anyMatch(volume -> volume.subpath().isPresent()

@@ -1,6 +1,8 @@
 package io.stackctl.spec.archive;
 
-/** One item of an archive. There is no entry for devices, pipes or sockets, and none has an owner or a time. */
+/**
+ * One item of an archive. There is no entry for devices, pipes or sockets, and no entry has an owner or a timestamp.
+ */
 public sealed interface ArchiveEntry {
     /** The path of the bind-mounted file or directory itself. */
     String ROOT = ".";

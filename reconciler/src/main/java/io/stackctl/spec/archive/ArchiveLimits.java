@@ -2,15 +2,18 @@ package io.stackctl.spec.archive;
 
 /** Limits of a project's uploaded files. */
 public final class ArchiveLimits {
-    /** All archives of a stack, compressed. A deploy is one transaction of at most 8 MiB, which also holds the specs. */
+    /**
+     * The maximum total size of a stack's compressed archives. A deploy is one transaction of at most 8 MiB, which also
+     * holds the specs.
+     */
     public static final int STACK_BYTES = 7 << 20;
 
-    /** The uncompressed size of the files of an archive that embeds their contents. */
+    /** The maximum uncompressed size of an archive that embeds its file contents. */
     public static final int UNPACKED_BYTES = 64 << 20;
 
     /**
-     * The size of the files of an archive whose contents are in the image store. Each running task keeps a copy in
-     * memory.
+     * The maximum uncompressed size of an archive whose file contents are in the image store. Each running task keeps a
+     * copy in memory.
      */
     public static final int STORED_BYTES = 256 << 20;
 

@@ -24,7 +24,7 @@ public record Manifest(List<ArchiveEntry> entries) {
         entries = List.copyOf(entries);
     }
 
-    /** The regular files, in the order of their contents. */
+    /** The regular files, in the order in which their contents are stored. */
     public List<ArchiveEntry.Regular> files() {
         return entries.stream()
                 .filter(ArchiveEntry.Regular.class::isInstance)

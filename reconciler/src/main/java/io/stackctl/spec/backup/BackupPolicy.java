@@ -17,8 +17,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * When and how a volume or a service's dump is backed up. It is stored in a service label, so that changing it replaces
- * no task, in the form {@code schedule=@hourly; keep-hourly=24; max-pause=10s; command=pg_dump app}.
+ * When and how to back up a volume, or the output of a service's dump command. The policy is stored in a service label,
+ * so that changing it replaces no task. The label has the form {@code schedule=@hourly; keep-hourly=24; max-pause=10s;
+ * command=pg_dump app}.
  *
  * @param schedule a cron expression
  * @param repository empty for every writable repository
@@ -34,10 +35,13 @@ public record BackupPolicy(
         Duration maxPause,
         boolean liveFallback,
         String command) {
-    /** The service label with the policy of its dump. */
+    /** The service label that holds the backup policy for the service's dump command. */
     public static final String DUMP_LABEL = "io.stackctl.backup";
 
-    /** The prefix of the service label with a volume's policy. The volume's name follows, as the mount has it. */
+    /**
+     * The prefix of the service label with a volume's policy. It is followed by the volume's name as written in the
+     * mount.
+     */
     public static final String VOLUME_LABEL = "io.stackctl.backup-volume.";
 
     /** The value of a volume's label that excludes it from all backups. */
@@ -94,7 +98,10 @@ public record BackupPolicy(
         keep = Collections.unmodifiableSortedMap(counts);
     }
 
-    /** The message does not quote the name, which may be a misplaced URL with a password. */
+    /**
+     * Throws if the name is invalid. The error does not quote the name, which may be a URL with a password that was
+     * entered by mistake.
+     */
     public static void checkRepositoryName(String name) {
         if (!REPOSITORY.matcher(name).matches()) {
             throw new IllegalArgumentException(

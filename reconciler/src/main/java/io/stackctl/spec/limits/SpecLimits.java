@@ -21,7 +21,7 @@ public final class SpecLimits {
     /** Every node holds sockets for each port in ingress mode, and its daemon exits when it runs out of file descriptors. */
     public static final int CLUSTER_INGRESS_PORTS = 8_000;
 
-    /** The sum over all services. */
+    /** The maximum total number of replicas across all services. */
     public static final int CLUSTER_REPLICAS = 150_000;
 
     public static final int CLUSTER_SERVICES = 20_000;

@@ -13,12 +13,18 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** The services of its stack with which a service must share a node. A service label lists them, so a change replaces no task. */
+/**
+ * The peers of a service: the other services of its stack that must run on the same node. A service label lists them,
+ * so a change replaces no task.
+ */
 public final class Colocation {
     /** The service label. Its value is a comma-separated list of names within the stack. */
     public static final String LABEL = "io.stackctl.colocate";
 
-    /** Paths that describe the node on which they are read, or are the same on all nodes. */
+    /**
+     * Host paths that do not tie a service to a node, because they describe whichever node reads them, or are the same
+     * on all nodes.
+     */
     private static final List<String> ON_EVERY_NODE = List.of(
             "/etc/localtime",
             "/etc/timezone",
@@ -38,7 +44,7 @@ public final class Colocation {
                 || !SharedNamespaces.of(spec).isEmpty();
     }
 
-    /** The listed services and the owners of joined namespaces, by their names in the cluster. */
+    /** The full names of the services that the label lists, and of those whose Linux namespaces this service joins. */
     public static SortedSet<String> peers(ServiceSpec spec) {
         var peers = SharedNamespaces.owners(spec);
         Namespace.of(spec)

@@ -25,7 +25,7 @@ public final class ProjectLifecycle {
 
     private ProjectLifecycle() {}
 
-    /** Returns the stack with all of its services marked. */
+    /** Returns the stack with {@link #LABEL} on all of its services. */
     public static StackSpec withLifecycleLabel(StackSpec stack) {
         var awaited = new TreeSet<String>();
         stack.services().stream()
@@ -47,7 +47,10 @@ public final class ProjectLifecycle {
         return spec.withLabels(labels);
     }
 
-    /** Whether the service is marked. A scheduled service only follows its schedule. */
+    /**
+     * Whether the service follows Compose's lifecycle rules. False for a service with a cron schedule, even if it has
+     * the label.
+     */
     public static boolean applies(ServiceSpec spec) {
         var mark = spec.labels().get(LABEL);
         return (SERVICE.equals(mark) || ONE_SHOT.equals(mark))
@@ -81,7 +84,10 @@ public final class ProjectLifecycle {
                         && restart.maxAttempts() == 0);
     }
 
-    /** Returns a task's spec with the service's current mark and restart policy, both of which change in place. */
+    /**
+     * Returns a task's spec with the service's current lifecycle label and restart policy, both of which change without
+     * replacing tasks.
+     */
     public static ServiceSpec withCurrentLifecycle(ServiceSpec task, ServiceSpec service) {
         if (!applies(task) && !applies(service)) {
             return task;

@@ -14,11 +14,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The kernel namespaces that a service's containers take from the container of another service of its stack, the owner.
- * Container labels declare them, so a change replaces the tasks, and a one-off task inherits them.
+ * The Linux namespaces (network, PID, IPC) that a service's containers join instead of having their own. They belong to
+ * the container of another service in the same stack, called the owner. Container labels declare them, so a change
+ * replaces the tasks, and a one-off task inherits them.
  */
 public final class SharedNamespaces {
-    /** The log format that a daemon must read to join namespaces and to place services together. */
+    /** The minimum log format version that a daemon must support to join namespaces and to co-locate services. */
     public static final int FORMAT = 8;
 
     private static final String PREFIX = "io.stackctl.join.";
@@ -42,7 +43,10 @@ public final class SharedNamespaces {
 
     private SharedNamespaces() {}
 
-    /** The owner of each joined namespace, by its name in the cluster. A service with networks of its own keeps them. */
+    /**
+     * Maps each joined namespace to the full name of the service that owns it. The network namespace is joined only if
+     * the service is attached to no network but {@code none}.
+     */
     public static SortedMap<Kind, String> of(ServiceSpec spec) {
         var labels = spec.container().labels();
         if (labels.subMap(PREFIX, PREFIX + Character.MAX_VALUE).isEmpty()) {
@@ -58,12 +62,15 @@ public final class SharedNamespaces {
         return Immutable.sorted((Map<Kind, String>) owners);
     }
 
-    /** The distinct owners, by their names in the cluster. */
+    /** The full names of the services whose namespaces this service joins. */
     public static SortedSet<String> owners(ServiceSpec spec) {
         return new TreeSet<>(of(spec).values());
     }
 
-    /** Whether {@code spec} joins a namespace of {@code owner}. The name alone could be that of another stack's service. */
+    /**
+     * Whether {@code spec} joins a namespace of {@code owner}. The stacks are compared too, because a service of
+     * another stack could have the same full name.
+     */
     public static boolean joins(ServiceSpec spec, ServiceSpec owner) {
         return of(spec).containsValue(owner.name()) && Namespace.of(spec).equals(Namespace.of(owner));
     }

@@ -12,7 +12,7 @@ public final class ArchiveChecksum {
     private final CRC32C crc = new CRC32C();
     private long bytes;
 
-    /** Adds the beginning of the buffer, and returns a copy of it for a message. */
+    /** Adds the first {@code length} bytes of the buffer to the checksum, and returns a copy of them for sending. */
     public ByteString add(byte[] buffer, int length) {
         crc.update(buffer, 0, length);
         bytes += length;

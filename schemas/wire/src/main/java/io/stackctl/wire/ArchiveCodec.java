@@ -45,7 +45,7 @@ public final class ArchiveCodec {
         return archive.toByteArray();
     }
 
-    /** Unpacks an archive that contains its files. */
+    /** Unpacks an archive that embeds its file contents, as opposed to a {@link StoredArchive}. */
     public static Manifest unpack(byte[] archive, Visitor visitor) throws InvalidArchive, IOException {
         return unpack(archive, StoredArchive.Layers.NONE, visitor);
     }

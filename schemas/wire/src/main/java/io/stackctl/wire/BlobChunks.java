@@ -10,7 +10,7 @@ import java.util.zip.Inflater;
 public final class BlobChunks {
     public static final int BYTES = 256 << 10;
 
-    /** How many chunks are sent uncompressed after one that did not shrink. */
+    /** How many chunks are sent uncompressed after a chunk that did not compress well. */
     private static final int CHUNKS_TO_SKIP = 15;
 
     private final boolean compress;

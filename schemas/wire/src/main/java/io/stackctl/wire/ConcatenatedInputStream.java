@@ -10,7 +10,7 @@ final class ConcatenatedInputStream extends InputStream {
     private InputStream current = InputStream.nullInputStream();
     private int next;
 
-    /** Opens the stream at a position. */
+    /** Opens the stream with the given index. */
     interface Opener {
         InputStream open(int index) throws IOException;
     }

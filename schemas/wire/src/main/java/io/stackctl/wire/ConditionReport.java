@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The results of an agent's checks. A kind that is in neither component is healthy.
+ * The results of an agent's checks for node conditions. A kind of condition that is in neither {@code problems} nor
+ * {@code undecided} has passed its check.
  *
  * @param problems the message for each kind whose check fails
  * @param undecided the kinds that have no result since the daemon started; the leader keeps what it has stored for them

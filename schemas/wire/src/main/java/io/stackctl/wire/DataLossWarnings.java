@@ -7,13 +7,18 @@ import io.stackctl.wire.proto.PlanMessage;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Repeats a plan's data losses as warnings, for a client that is too old to read the data loss field. */
+/**
+ * Copies a deploy plan's data loss entries into its warnings, for a client that is too old to read the data loss field.
+ */
 public final class DataLossWarnings {
     private static final int FORMAT = 8;
 
     private DataLossWarnings() {}
 
-    /** {@code format} is the client's. A client of format 1 may reject a plan that has warnings. */
+    /**
+     * {@code format} is the highest log format version that the client supports. For format 1, a plan gets no warnings,
+     * because such a client may reject them.
+     */
     public static Message addTo(Message response, int format) {
         if (format < FORMAT && response instanceof DeployReply reply) {
             return reply.toBuilder()
@@ -34,7 +39,8 @@ public final class DataLossWarnings {
             try {
                 warnings.add("data loss: " + PlanCodec.read(loss).message());
             } catch (DecodeException _) {
-                // A newer leader sent a kind that this manager only forwards.
+                // A newer leader sent a kind of data loss that this forwarding manager does not know, so use the raw
+                // fields.
                 warnings.add("data loss: " + loss.getService() + ": " + loss.getCause());
             }
         }

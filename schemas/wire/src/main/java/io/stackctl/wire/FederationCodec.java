@@ -8,7 +8,9 @@ import io.stackctl.wire.proto.TrustMessage;
 import io.stackctl.wire.proto.TrustProviderMessage;
 import io.stackctl.wire.proto.TrustRuleMessage;
 
-/** Converts trust rules and used tokens to and from messages. */
+/**
+ * Converts OIDC trust rules, and the records of tokens already exchanged for client certificates, to and from messages.
+ */
 public final class FederationCodec {
     private FederationCodec() {}
 

@@ -24,7 +24,7 @@ public final class FieldFormats {
 
     private FieldFormats() {}
 
-    /** Returns the newest format in which this build knows a field. */
+    /** Returns the highest log format version that added a field known to this build. */
     public static int newest() {
         return newest(TransactionMessage.getDescriptor());
     }

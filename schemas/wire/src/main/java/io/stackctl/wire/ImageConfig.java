@@ -20,7 +20,7 @@ import tools.jackson.databind.json.JsonMapper;
 public record ImageConfig(String digest, Platform platform, List<String> layers) {
     public static final int MAX_BYTES = 4 << 20;
 
-    /** Engines with the overlay2 driver stop at about 125. */
+    /** Well above the limit of about 125 layers that engines with the overlay2 driver support. */
     public static final int MAX_LAYERS = 256;
 
     public static final int MAX_PLATFORMS = 8;

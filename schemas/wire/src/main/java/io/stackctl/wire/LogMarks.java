@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tracks how far each task's log has been read, so that a reconnecting reader gets each line exactly once. A resumed
- * log starts at the mark's timestamp, and the lines with that timestamp that were already read are skipped. Not
- * thread-safe.
+ * Tracks how far each task's log has been read, so that a reconnecting reader gets each line exactly once. A task's
+ * read position, or mark, is a timestamp and the number of lines read with that timestamp. A resumed log starts at the
+ * mark's timestamp, and the lines with that timestamp that were already read are skipped. Not thread-safe.
  */
 public final class LogMarks {
     /** The tail value that selects the whole log. */

@@ -3,7 +3,8 @@ package io.stackctl.wire;
 import io.grpc.Metadata;
 
 /**
- * The response header that gives the CLI the managers' addresses, in case the manager that it knows is down next time.
+ * The response header that gives the CLI the managers' addresses, so that a later command can try another manager if
+ * the one that it used is down.
  */
 public final class ManagersHeader {
     /** A comma-separated list of HOST:PORT. */

@@ -12,8 +12,8 @@ import io.stackctl.wire.proto.NodeAccessMessage;
 /** Converts a container's access to its host, such as devices and namespaces, to and from messages. */
 final class NodeAccessCodec {
     /**
-     * The message for no access. Callers compare messages instead of records, because Java links a record's equals
-     * method on first use, which is slow.
+     * The message for no access. Callers compare messages instead of records, because the first call of a record's
+     * {@code equals} is slow: the JVM generates the method at run time.
      */
     static final NodeAccessMessage NONE = toMessage(NodeAccess.NONE);
 

@@ -60,7 +60,7 @@ public final class PlanCodec {
         return message.build();
     }
 
-    /** Reads a plan, which has no state changes. */
+    /** Reads a plan. The result has no state changes, because the message omits them. */
     static StackPlan read(PlanMessage message) throws DecodeException {
         return new StackPlan(
                 message.getStack(),

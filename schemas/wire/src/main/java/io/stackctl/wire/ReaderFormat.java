@@ -14,8 +14,8 @@ public final class ReaderFormat {
     private static final int FIRST_FORMAT = 1;
 
     /**
-     * The newest format that this build knows. It duplicates {@link FieldFormats#newest}, because computing that takes
-     * longer than many commands run.
+     * The newest format that this build knows. It duplicates {@link FieldFormats#newest}, because computing that value
+     * would take longer than many CLI commands do in total.
      */
     public static final int NEWEST = 8;
 

@@ -20,7 +20,7 @@ import io.stackctl.wire.proto.TaskMessage;
 /**
  * Decodes a manager's responses to the CLI. The manager has already removed the fields that the CLI does not know
  * ({@link ReaderFormat}), so the check for unknown fields is skipped: loading the protobuf descriptors that it needs
- * takes longer than most commands run.
+ * would take longer than most CLI commands do in total.
  */
 public final class ResponseCodec {
     private ResponseCodec() {}

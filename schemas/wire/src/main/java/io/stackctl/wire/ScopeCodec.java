@@ -6,7 +6,10 @@ import io.stackctl.spec.ServiceSpec;
 import io.stackctl.wire.proto.GrantMessage;
 import java.util.Optional;
 
-/** Converts the scope of a spec. It is not part of the spec's message, so that a client can neither set nor read it. */
+/**
+ * Converts a spec's {@link DeployScope}, the permissions of the client that submitted it, to and from a message. That
+ * message is separate from the spec's, so that a client can neither set nor read the permissions.
+ */
 final class ScopeCodec {
     private ScopeCodec() {}
 
