@@ -31,7 +31,7 @@ public final class BackupExtension {
      * or {@code volumes}.
      */
     public static Optional<String> label(ComposeFile file, String section, String name) {
-        var owner = owner(file, section, name);
+        var owner = definitionOf(file, section, name);
         if (!owner.has(KEY)) {
             return Optional.empty();
         }
@@ -40,7 +40,7 @@ public final class BackupExtension {
                 .orElse(BackupPolicy.OFF));
     }
 
-    private static ValueReader owner(ComposeFile file, String section, String name) {
+    private static ValueReader definitionOf(ComposeFile file, String section, String name) {
         return ValueReader.of(file.tree()).section(section).section(name);
     }
 
@@ -73,10 +73,10 @@ public final class BackupExtension {
         var mounted = new HashSet<String>();
         for (var service : file.services().values()) {
             service.mounts().forEach(mount -> mount.source().ifPresent(source -> mounted.add(source.value())));
-            extension.checkDump(service, owner(file, "services", service.name()));
+            extension.checkDump(service, definitionOf(file, "services", service.name()));
         }
         file.volumes()
-                .forEach((key, volume) -> extension.checkVolume(volume, owner(file, "volumes", key), mounted.contains(key)));
+                .forEach((key, volume) -> extension.checkVolume(volume, definitionOf(file, "volumes", key), mounted.contains(key)));
     }
 
     private void checkDump(Service service, ValueReader owner) {

@@ -7,7 +7,7 @@ import java.util.List;
 /** Reports bind mounts that work with {@code docker compose} but whose source path may not exist on the nodes. */
 final class BindWarnings {
     /** System directories of the host. Mounting them is assumed to be deliberate, so it causes no warning. */
-    private static final List<String> SYSTEM = List.of(
+    private static final List<String> SYSTEM_DIRECTORIES = List.of(
             "/boot",
             "/dev",
             "/etc",
@@ -50,6 +50,6 @@ final class BindWarnings {
     }
 
     private static boolean isSystem(String path) {
-        return path.equals("/") || SYSTEM.stream().anyMatch(root -> (path + "/").startsWith(root + "/"));
+        return path.equals("/") || SYSTEM_DIRECTORIES.stream().anyMatch(root -> (path + "/").startsWith(root + "/"));
     }
 }

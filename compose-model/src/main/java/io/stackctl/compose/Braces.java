@@ -53,7 +53,7 @@ final class Braces {
     }
 
     /** Returns a view for the substring that starts at {@code index}. */
-    Braces within(int index, String part) {
+    Braces forSubstring(int index, String part) {
         return new Braces(openings, closings, offset + index, part.lastIndexOf('}'));
     }
 

@@ -56,7 +56,7 @@ final class BuildNormalizer {
     }
 
     private static Optional<Yaml> context(Yaml value, Context context) {
-        return Normalizers.scalarText(value).map(path -> Yaml.Scalar.text(location(path, context), value.span()));
+        return Normalizers.scalarText(value).map(path -> Yaml.Scalar.text(resolveContext(path, context), value.span()));
     }
 
     private static Optional<Yaml> contexts(Yaml value, Context context) {
@@ -67,11 +67,11 @@ final class BuildNormalizer {
                     return text.startsWith(Build.SERVICE_CONTEXT)
                             ? entry.value()
                             : Yaml.Scalar.text(
-                                    location(text, context), entry.value().span());
+                                    resolveContext(text, context), entry.value().span());
                 }));
     }
 
-    private static String location(String text, Context context) {
+    private static String resolveContext(String text, Context context) {
         return Build.isRemote(text) ? text : context.absoluteWithHome(text);
     }
 

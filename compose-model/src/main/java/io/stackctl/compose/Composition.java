@@ -41,7 +41,7 @@ final class Composition {
      * @param path an absolute path, or {@code -}
      * @param validated the tree after interpolation, without the values that the schema rejected
      */
-    record Part(
+    record NormalizedFile(
             String path,
             ComposeReader.VersionedFile file,
             Yaml.Mapping validated,
@@ -63,33 +63,33 @@ final class Composition {
         return compose(names, directory, environment, List.of()).map(file -> ObjectDefaults.fill(file, directory));
     }
 
-    /** @param including the paths of the files that led here through {@code include}, outermost first */
+    /** @param includingFiles the paths of the files that led here through {@code include}, outermost first */
     Optional<Yaml.Mapping> compose(
-            List<String> names, String directory, Environment environment, List<String> including) {
+            List<String> names, String directory, Environment environment, List<String> includingFiles) {
         Optional<Yaml.Mapping> merged = Optional.empty();
         Optional<ComposeReader.VersionedFile> first = Optional.empty();
         Interpolator interpolator = new Interpolator(environment, reading, diagnostics);
         for (String name : names) {
             String path = name.equals(Files.STANDARD_INPUT) ? name : PathNames.resolve(files.workingDirectory(), name);
-            Optional<Part> part = read(name, path, directory, environment, interpolator);
-            if (part.isEmpty()) {
+            Optional<NormalizedFile> normalizedFile = read(name, path, directory, environment, interpolator);
+            if (normalizedFile.isEmpty()) {
                 continue;
             }
-            List<String> includeChain = new ArrayList<>(including);
+            List<String> includeChain = new ArrayList<>(includingFiles);
             includeChain.add(path);
-            Yaml.Mapping extended = new ExtendsResolver(this, merger, environment, diagnostics).resolve(part.get());
+            Yaml.Mapping extended = new ExtendsResolver(this, merger, environment, diagnostics).resolve(normalizedFile.get());
             Yaml.Mapping resolved =
-                    new IncludeResolver(this, environment, files, diagnostics).add(extended, part.get(), includeChain);
-            MergeTags tags = tags(part.get());
+                    new IncludeResolver(this, environment, files, diagnostics).add(extended, normalizedFile.get(), includeChain);
+            MergeTags tags = tags(normalizedFile.get());
             merged = Optional.of(merged.map(earlier -> merger.merge(tags.pruneBase(earlier), resolved))
                     .orElse(resolved));
-            ComposeReader.VersionedFile file = part.get().file();
+            ComposeReader.VersionedFile file = normalizedFile.get().file();
             first.ifPresent(earlier -> VersionCheck.compare(earlier, file, diagnostics));
             first = first.or(() -> Optional.of(file));
         }
         return merged.map(file -> reading.builds() ? BuildNormalizer.withDefaults(file, directory) : file)
                 // Read an included project's env_file and label_file now, so that its own variables apply.
-                .map(file -> reading == Reading.PROJECT && !including.isEmpty()
+                .map(file -> reading == Reading.PROJECT && !includingFiles.isEmpty()
                         ? ProjectTranslator.readFiles(file, context(directory, environment))
                         : file);
     }
@@ -100,7 +100,7 @@ final class Composition {
     }
 
     /** Reads one file without resolving {@code extends} or {@code include}. */
-    Optional<Part> read(
+    Optional<NormalizedFile> read(
             String name, String path, String directory, Environment environment, Interpolator interpolator) {
         if (filesRead >= Limits.MAX_FILES) {
             diagnostics.add(Diagnostic.nowhere(
@@ -135,7 +135,7 @@ final class Composition {
         Yaml.Mapping validated = new SchemaCheck(reading, diagnostics)
                 .check(interpolated, file.get().version());
         Context context = new Context(file.get().version(), reading, directory, environment, files, diagnostics);
-        return Optional.of(new Part(path, file.get(), validated, FileNormalizer.normalize(validated, context), context));
+        return Optional.of(new NormalizedFile(path, file.get(), validated, FileNormalizer.normalize(validated, context), context));
     }
 
     Interpolator interpolator(Environment environment) {
@@ -146,8 +146,8 @@ final class Composition {
      * Returns the file's {@code !reset} and {@code !override} tags, or none under the rules of {@code docker stack},
      * which ignores them.
      */
-    MergeTags tags(Part part) {
-        return part.context().reading() != Reading.PEER ? part.file().tags() : MergeTags.NONE;
+    MergeTags tags(NormalizedFile normalizedFile) {
+        return normalizedFile.context().reading() != Reading.PEER ? normalizedFile.file().tags() : MergeTags.NONE;
     }
 
     void reportCycle(Span span, String message) {

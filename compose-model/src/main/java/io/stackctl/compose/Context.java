@@ -19,7 +19,7 @@ record Context(
         Environment environment,
         Files files,
         Diagnostics.Collector diagnostics) {
-    Optional<Yaml> refuse(Span span, Code code, String message, String label) {
+    Optional<Yaml> reject(Span span, Code code, String message, String label) {
         diagnostics.add(Diagnostic.at(span, code, message).withLabel(label));
         return Optional.empty();
     }

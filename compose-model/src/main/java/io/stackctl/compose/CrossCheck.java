@@ -75,17 +75,17 @@ final class CrossCheck {
         String text = pool.subnet().value();
         Optional<Ipv6Subnet> subnet = Ipv6Subnet.parse(text);
         if (subnet.isEmpty()) {
-            refuse(
+            reportInvalidSubnet(
                     pool.subnet(),
                     "`" + text + "` is not a valid IPv6 subnet",
                     "use CIDR notation, such as `fd00:1:2:3::/64`");
         } else if (!network.ipv6()) {
-            refuse(
+            reportInvalidSubnet(
                     pool.subnet(),
                     "network `" + network.key() + "` does not have IPv6 enabled",
                     "add `enable_ipv6: true` to the network");
         } else if (subnet.get().prefix() > Ipv6Subnet.LONGEST) {
-            refuse(
+            reportInvalidSubnet(
                     pool.subnet(),
                     "subnet `" + text + "` is too small",
                     "each IPv6 address embeds the container's IPv4 address; use a prefix length of "
@@ -98,7 +98,7 @@ final class CrossCheck {
                                 .withLabel("IPv6 addresses are derived from the IPv4 addresses")));
     }
 
-    private void refuse(Located<String> value, String message, String remedy) {
+    private void reportInvalidSubnet(Located<String> value, String message, String remedy) {
         diagnostics.add(
                 Diagnostic.at(value.span(), Code.INVALID_SUBNET, message).withLabel(remedy));
     }

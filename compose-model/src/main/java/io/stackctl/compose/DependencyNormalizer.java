@@ -68,7 +68,7 @@ final class DependencyNormalizer {
     /** Merges two lists into a list, and any other combination into a mapping. */
     static Yaml merge(Yaml base, Yaml override) {
         boolean lists = base instanceof Yaml.Sequence && override instanceof Yaml.Sequence;
-        return lists ? Merger.deepMerge(base, override) : Merger.deepMerge(mapping(base), mapping(override));
+        return lists ? Merger.deepMerge(base, override) : Merger.deepMerge(toLongSyntax(base), toLongSyntax(override));
     }
 
     /**
@@ -77,7 +77,7 @@ final class DependencyNormalizer {
      */
     static Yaml.Mapping withStartedDependency(Yaml.Mapping service, String other, Span span) {
         Yaml.Mapping existing = service.get(KEY)
-                .map(declared -> (Yaml.Mapping) mapping(declared))
+                .map(declared -> (Yaml.Mapping) toLongSyntax(declared))
                 .orElseGet(() -> Trees.empty(span));
         return existing.get(other).isPresent()
                 ? service
@@ -85,7 +85,7 @@ final class DependencyNormalizer {
     }
 
     /** Returns the dependencies in the long syntax. */
-    static Yaml mapping(Yaml dependencies) {
+    static Yaml toLongSyntax(Yaml dependencies) {
         if (!(dependencies instanceof Yaml.Sequence names)) {
             return dependencies;
         }

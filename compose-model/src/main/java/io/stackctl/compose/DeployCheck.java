@@ -31,7 +31,7 @@ final class DeployCheck {
     private static final List<String> PROTOCOLS = List.of("tcp", "udp", "sctp");
     private static final List<String> PUBLISH_MODES = List.of("ingress", "host");
     private static final List<String> PROXY_PROTOCOLS = List.of("v2");
-    private static final int CPU_DIGITS = 9;
+    private static final int MAX_CPU_FRACTION_DIGITS = 9;
     private static final long MIN_MEMORY = 4L << 20;
 
     private final Service service;
@@ -166,7 +166,7 @@ final class DeployCheck {
     private void checkResources(Deploy.Resources resources) {
         resources.cpus().ifPresent(cpus -> {
             Optional<BigDecimal> number = Cpus.parse(cpus.value());
-            if (number.isEmpty() || number.get().stripTrailingZeros().scale() > CPU_DIGITS) {
+            if (number.isEmpty() || number.get().stripTrailingZeros().scale() > MAX_CPU_FRACTION_DIGITS) {
                 report(
                         cpus.span(),
                         Code.INVALID_RESOURCES,
@@ -225,7 +225,7 @@ final class DeployCheck {
                         "`endpoint_mode: dnsrr` cannot publish a port in ingress mode",
                         "add `mode: host`, or use vip");
             }
-            port.park().ifPresent(time -> checkPark(port, time));
+            port.park().ifPresent(time -> checkConnectionHoldTime(port, time));
             requireOneOf(PortNormalizer.PROXY_PROTOCOL, port.proxyProtocol(), PROXY_PROTOCOLS);
             port.proxyProtocol().ifPresent(setting -> requireIngressTcp(port, PortNormalizer.PUBLISH, setting.span()));
             long number = port.published().orElse(0L);
@@ -238,7 +238,7 @@ final class DeployCheck {
         }
     }
 
-    private void checkPark(Port port, Located<Duration> time) {
+    private void checkConnectionHoldTime(Port port, Located<Duration> time) {
         if (time.value().isNegative() || time.value().compareTo(PortSpec.LONGEST_PARK) > 0) {
             report(
                     time.span(),

@@ -35,7 +35,7 @@ final class DeviceRequestNormalizer {
             return Normalizers.list(DeviceRequestNormalizer::request).apply(value, context);
         }
         if (!Normalizers.textOrEmpty(value).equals(ALL)) {
-            return context.refuse(
+            return context.reject(
                     value.span(),
                     Code.INVALID_VALUE,
                     "`gpus` must be `all` or a list",
@@ -48,7 +48,7 @@ final class DeviceRequestNormalizer {
     static Optional<Yaml> reservation(Yaml value, Context context) {
         if (value instanceof Yaml.Mapping mapping
                 && ValueReader.of(mapping).items(CAPABILITIES).isEmpty()) {
-            return context.refuse(
+            return context.reject(
                     value.span(),
                     Code.INVALID_RESOURCES,
                     "a device reservation needs `capabilities`",
@@ -63,7 +63,7 @@ final class DeviceRequestNormalizer {
         if (request.map(ValueReader::of)
                 .filter(reader -> reader.has("count") && reader.has("device_ids"))
                 .isPresent()) {
-            return context.refuse(
+            return context.reject(
                     value.span(),
                     Code.CONFLICTING_KEYS,
                     "this device request has both `count` and `device_ids`",
@@ -79,7 +79,7 @@ final class DeviceRequestNormalizer {
         }
         return text.matches("[0-9]{1,9}")
                 ? Optional.of(Yaml.Scalar.number(Long.parseLong(text), value.span()))
-                : context.refuse(
+                : context.reject(
                         value.span(),
                         Code.INVALID_NUMBER,
                         "`count` must be a number of devices, or `all`",

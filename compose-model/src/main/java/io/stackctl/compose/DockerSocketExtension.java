@@ -22,7 +22,7 @@ final class DockerSocketExtension {
         return value instanceof Yaml.Scalar
                         && Normalizers.scalarText(value).filter(VALUES::contains).isPresent()
                 ? Optional.of(value)
-                : context.refuse(
+                : context.reject(
                         value.span(),
                         Code.INVALID_VALUE,
                         "`" + KEY + "` must be `cluster` or `engine`",

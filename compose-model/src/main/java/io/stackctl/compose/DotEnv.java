@@ -62,8 +62,8 @@ final class DotEnv {
     static Parsed parse(int ordinal, String name, byte[] bytes, Function<String, Optional<String>> outer) {
         return switch (EnvText.decode(bytes)) {
             case EnvText.Undecodable(var line, var reason) -> {
-                Problem note = new Problem(Code.INVALID_ENV_FILE, line, reason, "this is not a valid text file");
-                yield new Parsed(Source.of(ordinal, name, ""), List.of(), List.of(note));
+                Problem problem = new Problem(Code.INVALID_ENV_FILE, line, reason, "this is not a valid text file");
+                yield new Parsed(Source.of(ordinal, name, ""), List.of(), List.of(problem));
             }
             case EnvText.Decoded(var text) -> {
                 DotEnv file = new DotEnv(text, outer);
@@ -85,7 +85,7 @@ final class DotEnv {
             char c = text.charAt(position);
             if (c == '#') {
                 skipToLineEnd();
-            } else if (isBlank(c) || c == '\n') {
+            } else if (isSpace(c) || c == '\n') {
                 advance();
             } else {
                 return true;
@@ -96,17 +96,17 @@ final class DotEnv {
 
     private void statement() {
         int startLine = lineNumber;
-        if (text.startsWith("export", position) && position + 6 < text.length() && isBlank(text.charAt(position + 6))) {
+        if (text.startsWith("export", position) && position + 6 < text.length() && isSpace(text.charAt(position + 6))) {
             position += 6;
-            skipBlanks();
+            skipSpaces();
         }
         int start = position;
-        while (position < text.length() && (isNamePart(text.charAt(position)) || isBlank(text.charAt(position)))) {
+        while (position < text.length() && (isNamePart(text.charAt(position)) || isSpace(text.charAt(position)))) {
             position++;
         }
         String name = text.substring(start, position).strip();
         boolean bareName = position == text.length() || text.charAt(position) == '\n';
-        boolean validName = !name.isEmpty() && name.chars().noneMatch(c -> isBlank((char) c));
+        boolean validName = !name.isEmpty() && name.chars().noneMatch(c -> isSpace((char) c));
         if (!validName || !(bareName || text.charAt(position) == '=' || text.charAt(position) == ':')) {
             error(startLine, "this line does not start with a variable name", "write NAME=value, or quote the value");
             skipToLineEnd();
@@ -118,7 +118,7 @@ final class DotEnv {
             return;
         }
         redacted.append(text.charAt(position++));
-        skipBlanks();
+        skipSpaces();
         value(startLine).ifPresent(value -> add(name, value, startLine));
     }
 
@@ -135,7 +135,7 @@ final class DotEnv {
             String line = text.substring(start, position);
             int comment = line.indexOf(" #");
             int end = comment < 0 ? line.length() : comment;
-            while (end > 0 && isBlank(line.charAt(end - 1))) {
+            while (end > 0 && isSpace(line.charAt(end - 1))) {
                 end--;
             }
             return interpolate(line.substring(0, end), startLine);
@@ -145,7 +145,7 @@ final class DotEnv {
             error(startLine, "unterminated quoted value", "add the closing quote, or use the other kind of quotes");
             return Optional.empty();
         }
-        skipBlanks();
+        skipSpaces();
         if (position < text.length() && text.charAt(position) != '\n' && text.charAt(position) != '#') {
             error(startLine, "unexpected text after the closing quote", "put the whole value inside the quotes");
             skipToLineEnd();
@@ -206,7 +206,7 @@ final class DotEnv {
                 name -> outer.apply(name).or(() -> Optional.ofNullable(defined.get(name)));
         return switch (DotEnvVariables.interpolate(value, variables)) {
             case Template.Interpolated(var replaced, var unset, var _) -> {
-                unset.forEach(use -> note(
+                unset.forEach(use -> addProblem(
                         Code.UNSET_VARIABLE,
                         startLine,
                         "variable `" + use.name() + "` is not set; defaulting to an empty string",
@@ -232,10 +232,10 @@ final class DotEnv {
     }
 
     private void error(int line, String message, String label) {
-        note(Code.INVALID_ENV_FILE, line, message, label);
+        addProblem(Code.INVALID_ENV_FILE, line, message, label);
     }
 
-    private void note(Code code, int line, String message, String label) {
+    private void addProblem(Code code, int line, String message, String label) {
         if (problems.size() < MAX_PROBLEMS) {
             problems.add(new Problem(code, line, message, label));
         }
@@ -253,14 +253,14 @@ final class DotEnv {
         position = end < 0 ? text.length() : end;
     }
 
-    private void skipBlanks() {
-        while (position < text.length() && isBlank(text.charAt(position))) {
+    private void skipSpaces() {
+        while (position < text.length() && isSpace(text.charAt(position))) {
             position++;
         }
     }
 
     /** Returns whether the character is whitespace other than a line feed. */
-    private static boolean isBlank(char c) {
+    private static boolean isSpace(char c) {
         return c != '\n' && (Character.isWhitespace(c) || c == '\u0085' || c == '\u00A0');
     }
 

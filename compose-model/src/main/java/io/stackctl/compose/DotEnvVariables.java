@@ -88,7 +88,7 @@ final class DotEnvVariables {
             return new Interpolated(value.orElse(""), List.of(), List.of());
         }
         String operand = text.substring(operatorIndex + 1, end);
-        Result result = interpolate(operand, braces.within(operatorIndex + 1, operand), depth + 1);
+        Result result = interpolate(operand, braces.forSubstring(operatorIndex + 1, operand), depth + 1);
         return operator == '?' && result instanceof Interpolated(var message, var _, var _)
                 ? new Missing(name, message, nameEnd, end - nameEnd)
                 : result;

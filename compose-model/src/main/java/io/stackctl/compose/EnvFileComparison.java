@@ -27,7 +27,7 @@ final class EnvFileComparison {
 
     static boolean composeAccepts(byte[] content, Function<String, Optional<String>> variables) {
         return DotEnv.parse(0, "", content, variables).problems().stream()
-                .noneMatch(note -> note.code() == Code.INVALID_ENV_FILE);
+                .noneMatch(problem -> problem.code() == Code.INVALID_ENV_FILE);
     }
 
     /** {@code lines} is the file as docker stack reads it. */

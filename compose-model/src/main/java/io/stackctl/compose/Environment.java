@@ -8,7 +8,7 @@ import java.util.TreeMap;
 
 /** The variables available for interpolation. Values may be secret, so {@code toString} shows only names. */
 public record Environment(SortedMap<String, Variable> variables) {
-    private static final String PROCESS = "the environment";
+    private static final String PROCESS_ORIGIN = "the environment";
 
     public Environment {
         variables = Collections.unmodifiableSortedMap(new TreeMap<>(variables));
@@ -33,7 +33,7 @@ public record Environment(SortedMap<String, Variable> variables) {
     /** Creates an environment from the variables of the CLI process. */
     public static Environment of(Map<String, String> variables) {
         SortedMap<String, Variable> byName = new TreeMap<>();
-        variables.forEach((name, value) -> byName.put(name, new Variable(value, PROCESS)));
+        variables.forEach((name, value) -> byName.put(name, new Variable(value, PROCESS_ORIGIN)));
         return new Environment(byName);
     }
 
@@ -44,7 +44,7 @@ public record Environment(SortedMap<String, Variable> variables) {
     /** Returns the value only if it comes from the process environment rather than an env file. */
     Optional<String> getFromProcess(String name) {
         return variable(name)
-                .filter(variable -> variable.origin().equals(PROCESS))
+                .filter(variable -> variable.origin().equals(PROCESS_ORIGIN))
                 .map(Variable::value);
     }
 

@@ -15,7 +15,7 @@ import java.util.TreeMap;
  * to the first compose file. The process environment overrides all files, and a later file overrides an earlier one.
  */
 public final class EnvironmentFiles {
-    private static final String STANDARD_NAME = ".env";
+    private static final String DEFAULT_FILE_NAME = ".env";
 
     /** Diagnostics for env files sort before diagnostics for compose files. */
     private static final int FIRST_ORDINAL = -1_000;
@@ -63,8 +63,8 @@ public final class EnvironmentFiles {
                 .filter(name -> !name.equals(Files.STANDARD_INPUT))
                 .map(name -> PathNames.parent(PathNames.resolve(files.workingDirectory(), name)))
                 .orElse(files.workingDirectory());
-        if (files.read(PathNames.resolve(directory, STANDARD_NAME)) instanceof Files.Content.Found found) {
-            Source source = add(STANDARD_NAME, FIRST_ORDINAL, found);
+        if (files.read(PathNames.resolve(directory, DEFAULT_FILE_NAME)) instanceof Files.Content.Found found) {
+            Source source = add(DEFAULT_FILE_NAME, FIRST_ORDINAL, found);
             if (!variables.isEmpty()) {
                 diagnostics.add(Diagnostic.at(
                                 source.start(),
@@ -89,9 +89,9 @@ public final class EnvironmentFiles {
     private Source add(String name, int ordinal, Files.Content.Found content) {
         DotEnv.Parsed parsed = DotEnv.parse(ordinal, name, content.bytes(), this::get);
         parsed.problems()
-                .forEach(note ->
-                        diagnostics.add(Diagnostic.at(line(parsed.source(), note.line()), note.code(), note.message())
-                                .withLabel(note.label())));
+                .forEach(problem ->
+                        diagnostics.add(Diagnostic.at(line(parsed.source(), problem.line()), problem.code(), problem.message())
+                                .withLabel(problem.label())));
         parsed.lines()
                 .forEach(line -> variables.put(
                         line.name(), new Environment.Variable(line.value(), name + ":" + line.lineNumber())));

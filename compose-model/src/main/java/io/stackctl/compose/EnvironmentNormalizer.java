@@ -143,7 +143,7 @@ final class EnvironmentNormalizer {
             case Files.Content.Failed _ when !required -> List.of();
             case Files.Content.Found found when dotEnvSyntax -> parseDotEnv(found, path, origin, variables, context);
             case Files.Content.Failed(var reason) -> {
-                context.refuse(
+                context.reject(
                         origin.span(), Code.UNREADABLE_FILE, "cannot read " + kind + " file `" + path + "`", reason);
                 yield List.of();
             }
@@ -153,7 +153,7 @@ final class EnvironmentNormalizer {
                         boolean validInLongForm = longForm.isEmpty()
                                 && context.reading() != Reading.PEER
                                 && EnvFileComparison.composeAccepts(found.bytes(), variables);
-                        context.refuse(
+                        context.reject(
                                 origin.span(),
                                 Code.INVALID_ENV_FILE,
                                 path + ":" + line + ": " + reason,
@@ -181,9 +181,9 @@ final class EnvironmentNormalizer {
             Context context) {
         DotEnv.Parsed parsed = DotEnv.parse(0, path, found.bytes(), variables);
         parsed.problems()
-                .forEach(note -> context.diagnostics()
-                        .add(Diagnostic.at(origin.span(), note.code(), path + ":" + note.line() + ": " + note.message())
-                                .withLabel(note.label())));
+                .forEach(problem -> context.diagnostics()
+                        .add(Diagnostic.at(origin.span(), problem.code(), path + ":" + problem.line() + ": " + problem.message())
+                                .withLabel(problem.label())));
         return parsed.lines().stream()
                 .map(line -> new Yaml.Entry(
                         new Yaml.Key(line.name(), origin.span()), Yaml.Scalar.text(line.value(), origin.span())))

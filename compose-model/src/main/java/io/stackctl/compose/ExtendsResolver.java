@@ -22,7 +22,7 @@ final class ExtendsResolver {
     private final Merger merger;
     private final Environment environment;
     private final Diagnostics.Collector diagnostics;
-    private final Map<String, Optional<Composition.Part>> parts = new HashMap<>();
+    private final Map<String, Optional<Composition.NormalizedFile>> filesByPath = new HashMap<>();
 
     ExtendsResolver(
             Composition composition, Merger merger, Environment environment, Diagnostics.Collector diagnostics) {
@@ -33,44 +33,44 @@ final class ExtendsResolver {
     }
 
     /** Returns the normalized file with every {@code extends} resolved. */
-    Yaml.Mapping resolve(Composition.Part part) {
-        parts.put(part.path(), Optional.of(part));
-        Optional<Yaml.Mapping> declared = part.normalized().get("services").flatMap(ValueReader::asMapping);
+    Yaml.Mapping resolve(Composition.NormalizedFile normalizedFile) {
+        filesByPath.put(normalizedFile.path(), Optional.of(normalizedFile));
+        Optional<Yaml.Mapping> declared = normalizedFile.normalized().get("services").flatMap(ValueReader::asMapping);
         if (declared.isEmpty()) {
-            return part.normalized();
+            return normalizedFile.normalized();
         }
         SequencedMap<String, Yaml.Entry> services =
                 new LinkedHashMap<>(declared.get().entries());
-        for (Yaml.Entry service : services(part.validated())) {
+        for (Yaml.Entry service : services(normalizedFile.validated())) {
             String name = service.key().name();
             if (ValueReader.asMapping(service.value())
                     .flatMap(found -> found.entry("extends"))
                     .isPresent()) {
-                resolveService(part, name, new ArrayList<>())
+                resolveService(normalizedFile, name, new ArrayList<>())
                         .ifPresent(resolved -> services.put(name, new Yaml.Entry(service.key(), resolved)));
             }
         }
-        return part.normalized()
+        return normalizedFile.normalized()
                 .with("services", new Yaml.Mapping(services, declared.get().span()));
     }
 
     /** @param chain the chain of services being resolved, each as {@code path service} */
-    private Optional<Yaml.Mapping> resolveService(Composition.Part part, String name, List<String> chain) {
+    private Optional<Yaml.Mapping> resolveService(Composition.NormalizedFile normalizedFile, String name, List<String> chain) {
         YamlPath path = YamlPath.of("services", name);
-        Optional<Yaml.Mapping> definition = path.find(part.normalized()).flatMap(ValueReader::asMapping);
-        Optional<Yaml> declared = path.child("extends").find(part.validated());
+        Optional<Yaml.Mapping> definition = path.find(normalizedFile.normalized()).flatMap(ValueReader::asMapping);
+        Optional<Yaml> declared = path.child("extends").find(normalizedFile.validated());
         if (definition.isEmpty() || declared.isEmpty()) {
             return definition;
         }
-        Target target = target(part, declared.get());
+        Target target = target(normalizedFile, declared.get());
         String step = target.path() + " " + target.service();
-        chain.add(part.path() + " " + name);
+        chain.add(normalizedFile.path() + " " + name);
         if (chain.contains(step) || chain.size() > Limits.MAX_FILES) {
             composition.reportCycle(target.span(), "service `" + name + "` extends itself");
             return definition;
         }
-        Optional<Yaml.Mapping> base = loadPart(target).flatMap(found -> base(found, target, chain));
-        MergeTags tags = composition.tags(part);
+        Optional<Yaml.Mapping> base = loadFile(target).flatMap(found -> base(found, target, chain));
+        MergeTags tags = composition.tags(normalizedFile);
         return base.map(baseService -> merger.extend(applyMergeTags(tags, name, baseService), definition.get()))
                 .or(() -> definition);
     }
@@ -87,8 +87,8 @@ final class ExtendsResolver {
                 .orElse(base);
     }
 
-    private Optional<Yaml.Mapping> base(Composition.Part part, Target target, List<String> chain) {
-        Set<String> names = part.validated()
+    private Optional<Yaml.Mapping> base(Composition.NormalizedFile normalizedFile, Target target, List<String> chain) {
+        Set<String> names = normalizedFile.validated()
                 .get("services")
                 .flatMap(ValueReader::asMapping)
                 .map(services -> services.entries().keySet())
@@ -100,15 +100,15 @@ final class ExtendsResolver {
                             "cannot extend undefined service `" + target.service() + "`")
                     .withLabel(Suggestion.didYouMean(target.service(), names)
                             .orElse("define it in `"
-                                    + part.file().root().span().source().name() + "`")));
+                                    + normalizedFile.file().root().span().source().name() + "`")));
             return Optional.empty();
         }
-        return resolveService(part, target.service(), chain);
+        return resolveService(normalizedFile, target.service(), chain);
     }
 
-    private Optional<Composition.Part> loadPart(Target target) {
-        if (!parts.containsKey(target.path())) {
-            parts.put(
+    private Optional<Composition.NormalizedFile> loadFile(Target target) {
+        if (!filesByPath.containsKey(target.path())) {
+            filesByPath.put(
                     target.path(),
                     composition.read(
                             target.path(),
@@ -117,19 +117,19 @@ final class ExtendsResolver {
                             environment,
                             composition.interpolator(environment)));
         }
-        return parts.getOrDefault(target.path(), Optional.empty());
+        return filesByPath.getOrDefault(target.path(), Optional.empty());
     }
 
     /** The service that an {@code extends} refers to. */
     private record Target(String path, String service, Span span) {}
 
-    private static Target target(Composition.Part part, Yaml declared) {
+    private static Target target(Composition.NormalizedFile normalizedFile, Yaml declared) {
         if (!(declared instanceof Yaml.Mapping mapping)) {
-            return new Target(part.path(), Normalizers.textOrEmpty(declared), declared.span());
+            return new Target(normalizedFile.path(), Normalizers.textOrEmpty(declared), declared.span());
         }
         ValueReader extension = ValueReader.of(mapping);
         return new Target(
-                extension.text("file").map(part.context()::absolute).orElse(part.path()),
+                extension.text("file").map(normalizedFile.context()::absolute).orElse(normalizedFile.path()),
                 extension.text("service").orElse(""),
                 extension.valueSpan("service"));
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 
 /** Rejects keys of older formats that stacks do not support, and suggests a replacement for each. */
 final class ForbiddenKeys {
-    private static final String LIMITS = "set resource limits under `deploy.resources`";
+    private static final String LIMITS_REMEDY = "set resource limits under `deploy.resources`";
 
     static final Map<String, String> REMEDIES = Map.of(
             "volume_driver",
@@ -22,17 +22,17 @@ final class ForbiddenKeys {
             "pre_start",
             "deploy with `--project`, or use `x-pre-deploy`",
             "cpu_quota",
-            LIMITS,
+            LIMITS_REMEDY,
             "cpu_shares",
-            LIMITS,
+            LIMITS_REMEDY,
             "cpuset",
-            LIMITS,
+            LIMITS_REMEDY,
             "memswap_limit",
-            LIMITS);
+            LIMITS_REMEDY);
 
     /** Keys that {@code docker stack} rejects but stackctl accepts, each with the suggested replacement. */
     private static final Map<String, String> DOCKER_REMEDIES =
-            Map.of("extends", "define the service in full, or use a YAML anchor and `<<`", "mem_limit", LIMITS);
+            Map.of("extends", "define the service in full, or use a YAML anchor and `<<`", "mem_limit", LIMITS_REMEDY);
 
     private ForbiddenKeys() {}
 

@@ -27,7 +27,7 @@ final class HookNormalizer {
         Optional<Yaml.Mapping> hook =
                 ValueReader.asMapping(value).map(mapping -> Normalizers.apply(mapping, IN_CONTAINER, context));
         if (hook.filter(found -> found.get("command").isEmpty()).isPresent()) {
-            return context.refuse(value.span(), Code.INVALID_COMMAND, "this hook has no command", "add `command:`");
+            return context.reject(value.span(), Code.INVALID_COMMAND, "this hook has no command", "add `command:`");
         }
         return hook.map(Yaml.class::cast);
     }
@@ -41,7 +41,7 @@ final class HookNormalizer {
         if (hook.filter(found ->
                         found.get("command").isEmpty() && found.get("image").isEmpty())
                 .isPresent()) {
-            return context.refuse(
+            return context.reject(
                     value.span(),
                     Code.INVALID_COMMAND,
                     "this hook has no command",

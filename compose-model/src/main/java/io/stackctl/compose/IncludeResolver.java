@@ -32,10 +32,10 @@ final class IncludeResolver {
      * @param normalized the normalized file
      * @param includeChain the paths of the including files, ending with this file
      */
-    Yaml.Mapping add(Yaml.Mapping normalized, Composition.Part part, List<String> includeChain) {
+    Yaml.Mapping add(Yaml.Mapping normalized, Composition.NormalizedFile normalizedFile, List<String> includeChain) {
         Yaml.Mapping combined = normalized;
-        for (Yaml entry : ValueReader.of(part.validated()).items("include")) {
-            Optional<Yaml.Mapping> included = included(entry, part.context(), includeChain);
+        for (Yaml entry : ValueReader.of(normalizedFile.validated()).items("include")) {
+            Optional<Yaml.Mapping> included = included(entry, normalizedFile.context(), includeChain);
             if (included.isPresent()) {
                 combined = combine(combined, included.get());
             }
@@ -46,7 +46,7 @@ final class IncludeResolver {
     private Optional<Yaml.Mapping> included(Yaml entry, Context context, List<String> includeChain) {
         Optional<ValueReader> longForm = ValueReader.asMapping(entry).map(ValueReader::of);
         List<String> paths =
-                longForm.map(form -> texts(form, "path")).orElseGet(() -> List.of(Normalizers.textOrEmpty(entry))).stream()
+                longForm.map(reader -> texts(reader, "path")).orElseGet(() -> List.of(Normalizers.textOrEmpty(entry))).stream()
                         .map(context::absolute)
                         .toList();
         if (paths.stream().anyMatch(includeChain::contains) || includeChain.size() > Limits.MAX_FILES) {
@@ -56,19 +56,19 @@ final class IncludeResolver {
         if (paths.isEmpty()) {
             return Optional.empty();
         }
-        String directory = longForm.flatMap(form -> form.text("project_directory"))
+        String directory = longForm.flatMap(reader -> reader.text("project_directory"))
                 .map(context::absolute)
                 .orElseGet(() -> PathNames.parent(paths.getFirst()));
-        List<String> envFiles = longForm.map(form -> texts(form, "env_file")).orElse(List.of()).stream()
+        List<String> envFiles = longForm.map(reader -> texts(reader, "env_file")).orElse(List.of()).stream()
                 .map(context::absolute)
                 .toList();
         return composition.compose(paths, directory, environment(directory, envFiles), includeChain);
     }
 
     /** Reads a string or a list of strings. */
-    private static List<String> texts(ValueReader form, String key) {
-        List<String> list = form.texts(key);
-        return list.isEmpty() ? form.text(key).stream().toList() : list;
+    private static List<String> texts(ValueReader reader, String key) {
+        List<String> list = reader.texts(key);
+        return list.isEmpty() ? reader.text(key).stream().toList() : list;
     }
 
     private Environment environment(String directory, List<String> envFiles) {
@@ -84,20 +84,20 @@ final class IncludeResolver {
         Yaml.Mapping combined = file;
         for (Yaml.Entry section : included.entries().values()) {
             String name = section.key().name();
-            if (SECTIONS.contains(name) && section.value() instanceof Yaml.Mapping theirs) {
-                Yaml.Mapping ours = combined.get(name)
+            if (SECTIONS.contains(name) && section.value() instanceof Yaml.Mapping includedSection) {
+                Yaml.Mapping ownSection = combined.get(name)
                         .flatMap(ValueReader::asMapping)
-                        .orElseGet(() -> Yaml.Mapping.of(List.of(), theirs.span()));
-                combined = combined.with(name, combine(name, ours, theirs));
+                        .orElseGet(() -> Yaml.Mapping.of(List.of(), includedSection.span()));
+                combined = combined.with(name, combine(name, ownSection, includedSection));
             }
         }
         return combined;
     }
 
-    private Yaml.Mapping combine(String section, Yaml.Mapping ours, Yaml.Mapping theirs) {
-        List<Yaml.Entry> all = new ArrayList<>(ours.entries().values());
-        for (Yaml.Entry entry : theirs.entries().values()) {
-            Optional<Yaml.Entry> existing = ours.entry(entry.key().name());
+    private Yaml.Mapping combine(String section, Yaml.Mapping ownSection, Yaml.Mapping includedSection) {
+        List<Yaml.Entry> all = new ArrayList<>(ownSection.entries().values());
+        for (Yaml.Entry entry : includedSection.entries().values()) {
+            Optional<Yaml.Entry> existing = ownSection.entry(entry.key().name());
             if (existing.isEmpty()) {
                 all.add(entry);
             } else if (!JsonView.of(existing.get().value()).equals(JsonView.of(entry.value()))) {
@@ -109,6 +109,6 @@ final class IncludeResolver {
                         .withRelated(entry.key().span(), "the included definition is here"));
             }
         }
-        return Yaml.Mapping.of(all, ours.span());
+        return Yaml.Mapping.of(all, ownSection.span());
     }
 }

@@ -58,19 +58,19 @@ final class Interpolator {
         ValueLocator locator = new ValueLocator(scalar, text);
         return switch (Template.interpolate(text, environment::get, reading)) {
             case Template.Malformed(int offset) -> {
-                diagnostics.add(malformed(text, locator.part(offset, 1)));
+                diagnostics.add(malformed(text, locator.spanOf(offset, 1)));
                 yield scalar;
             }
             case Template.Missing missing -> {
                 Template.allMissing(missing, text, environment::get, reading)
                         .forEach(variable ->
-                                diagnostics.add(missing(variable, locator.part(variable.at(), variable.length()))));
+                                diagnostics.add(missing(variable, locator.spanOf(variable.at(), variable.length()))));
                 yield scalar;
             }
             case Template.Interpolated(var replaced, var uses, var dropped) -> {
                 dropped.stream()
                         .limit(Limits.MAX_WARNINGS_PER_VALUE)
-                        .forEach(offset -> warnDroppedDollar(locator.part(offset, 1)));
+                        .forEach(offset -> warnDroppedDollar(locator.spanOf(offset, 1)));
                 int suspiciousCount = 0;
                 for (Template.Use use : uses) {
                     suspiciousCount += use.suspiciousForm() == Template.SuspiciousForm.NONE ? 0 : 1;
@@ -126,7 +126,7 @@ final class Interpolator {
         }
         if (use.isUnsetWithoutDefault() && warned.add(use.name())) {
             diagnostics.add(Diagnostic.at(
-                            locator.part(use.at(), use.length()),
+                            locator.spanOf(use.at(), use.length()),
                             Code.UNSET_VARIABLE,
                             "variable `" + use.name() + "` is not set; defaulting to an empty string")
                     .withLabel("write `${" + use.name() + ":-default}` to provide a default"));
@@ -138,20 +138,20 @@ final class Interpolator {
             case NONE -> {}
             case BARE_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
-                                locator.part(use.at(), use.length()),
+                                locator.spanOf(use.at(), use.length()),
                                 Code.UNBRACED_OPERATOR,
                                 "an operator without braces consumes everything up to the next `}` or the end of the value")
                         .withLabel("write `${" + use.name() + "}` to end the variable here"));
             case MISREAD_OPERATOR ->
                 diagnostics.add(Diagnostic.at(
-                                locator.part(use.at(), use.length()),
+                                locator.spanOf(use.at(), use.length()),
                                 Code.MISREAD_OPERATOR,
                                 "the variable name is parsed as `" + use.name()
                                         + "`, because `-` takes precedence over the operator before it")
                         .withLabel("remove the `-` from the text"));
             case NESTED ->
                 diagnostics.add(Diagnostic.at(
-                                locator.part(use.at(), use.length()),
+                                locator.spanOf(use.at(), use.length()),
                                 Code.NESTED_VARIABLE,
                                 "nested variables after the operator are interpolated")
                         .withLabel("docker stack treats them as literal text"));
@@ -174,7 +174,7 @@ final class Interpolator {
          * Returns the span of the substring if the value appears verbatim in the file, or else the span of the whole
          * value.
          */
-        Span part(int offset, int length) {
+        Span spanOf(int offset, int length) {
             boolean quote = quoted.orElseGet(this::looksQuoted);
             return verbatim
                     ? scalar.span()

@@ -18,7 +18,7 @@ import java.util.Set;
  */
 final class KeyEffects {
     private static final String SAME_NETWORK = "services on the same network can reach each other on any port";
-    private static final String LIMITS = "set `deploy.resources.limits.cpus`";
+    private static final String CPU_LIMIT_REMEDY = "set `deploy.resources.limits.cpus`";
     private static final String LOCAL_ONLY = "it applies only to local development with docker compose";
 
     /** Maps each ignored key to the reason or a replacement. */
@@ -27,11 +27,11 @@ final class KeyEffects {
             entry("attach", LOCAL_ONLY),
             entry("blkio_config", "block I/O limits are not supported"),
             entry("build", "deploy with `--project` or `--build` to build the image and send it to the nodes"),
-            entry("cpu_count", LIMITS),
-            entry("cpu_percent", LIMITS),
-            entry("cpu_period", LIMITS),
-            entry("cpu_rt_period", LIMITS),
-            entry("cpu_rt_runtime", LIMITS),
+            entry("cpu_count", CPU_LIMIT_REMEDY),
+            entry("cpu_percent", CPU_LIMIT_REMEDY),
+            entry("cpu_period", CPU_LIMIT_REMEDY),
+            entry("cpu_rt_period", CPU_LIMIT_REMEDY),
+            entry("cpu_rt_runtime", CPU_LIMIT_REMEDY),
             entry("credential_spec", "it applies only to Windows nodes"),
             entry("develop", LOCAL_ONLY),
             entry("external_links", SAME_NETWORK),

@@ -69,7 +69,7 @@ final class LimitAliases {
     private static Optional<Yaml> pids(Yaml value, Context context) {
         String text = Normalizers.textOrEmpty(value);
         if (!text.matches("-?[0-9]{1,18}")) {
-            return context.refuse(
+            return context.reject(
                     value.span(),
                     Code.INVALID_NUMBER,
                     "`pids_limit` must be an integer",

@@ -17,8 +17,8 @@ import java.util.Set;
  * values do not override earlier values.
  */
 final class Merger {
-    private static final Set<String> OBJECTS = Set.of("networks", "volumes", "secrets", "configs");
-    private static final Set<String> REPLACED = Set.of("command", "entrypoint", "x-pre-deploy");
+    private static final Set<String> OBJECT_SECTIONS = Set.of("networks", "volumes", "secrets", "configs");
+    private static final Set<String> REPLACED_KEYS = Set.of("command", "entrypoint", "x-pre-deploy");
     private static final Set<String> SHALLOW_MERGED = Set.of("ulimits");
 
     private final Reading reading;
@@ -34,10 +34,10 @@ final class Merger {
         for (Yaml.Entry entry : override.entries().values()) {
             String key = entry.key().name();
             if (key.equals("services")) {
-                merged = merged.with(key, services(base.get(key).orElseThrow(), entry.value()));
-            } else if (OBJECTS.contains(key)) {
+                merged = merged.with(key, mergeServices(base.get(key).orElseThrow(), entry.value()));
+            } else if (OBJECT_SECTIONS.contains(key)) {
                 Yaml value = base.get(key)
-                        .map(baseValue -> objects(key, baseValue, entry.value()))
+                        .map(baseValue -> mergeObjects(key, baseValue, entry.value()))
                         .orElse(entry.value());
                 merged = merged.with(key, value);
             } else if (key.equals("name")) {
@@ -52,7 +52,7 @@ final class Merger {
      * Merges a top-level section such as {@code networks}. Under the rules of {@code docker stack} ({@link
      * Reading#PEER}), a later definition replaces the earlier one instead.
      */
-    private Yaml objects(String section, Yaml base, Yaml override) {
+    private Yaml mergeObjects(String section, Yaml base, Yaml override) {
         if (reading == Reading.PEER) {
             return shallowMerge(base, override);
         }
@@ -64,11 +64,11 @@ final class Merger {
                         merger.merge(section, key, (Yaml.Mapping) baseValue, (Yaml.Mapping) overrideValue));
     }
 
-    private Yaml services(Yaml base, Yaml override) {
+    private Yaml mergeServices(Yaml base, Yaml override) {
         return mergeByKey(
                 (Yaml.Mapping) base,
                 (Yaml.Mapping) override,
-                (_, baseValue, overrideValue) -> service((Yaml.Mapping) baseValue, (Yaml.Mapping) overrideValue));
+                (_, baseValue, overrideValue) -> mergeService((Yaml.Mapping) baseValue, (Yaml.Mapping) overrideValue));
     }
 
     /** Merges the values of a key that both mappings contain. */
@@ -97,13 +97,13 @@ final class Merger {
      * that list entries are deduplicated rather than merged by key.
      */
     Yaml.Mapping extend(Yaml.Mapping base, Yaml.Mapping override) {
-        Yaml.Mapping merged = mergeByKey(base, override, this::attribute);
+        Yaml.Mapping merged = mergeByKey(base, override, this::mergeAttribute);
         if (reading == Reading.PROJECT) {
             merged = withScalarsOf(merged, override, Limits.MAX_SCHEMA_DEPTH);
         }
         for (Yaml.Entry entry : merged.entries().values()) {
             String key = entry.key().name();
-            if (entry.value() instanceof Yaml.Sequence list && base.get(key).isPresent() && !REPLACED.contains(key)) {
+            if (entry.value() instanceof Yaml.Sequence list && base.get(key).isPresent() && !REPLACED_KEYS.contains(key)) {
                 merged = merged.with(key, KeyedList.deduplicate(key, list));
             }
         }
@@ -129,12 +129,12 @@ final class Merger {
         });
     }
 
-    private Yaml service(Yaml.Mapping base, Yaml.Mapping override) {
+    private Yaml mergeService(Yaml.Mapping base, Yaml.Mapping override) {
         if (reading == Reading.PROJECT) {
             // docker compose merges files by the same rules as `extends`.
             return extend(base, override);
         }
-        Yaml.Mapping merged = mergeByKey(base, override, this::attribute);
+        Yaml.Mapping merged = mergeByKey(base, override, this::mergeAttribute);
         for (KeyedList keyed : KeyedList.values()) {
             Optional<Yaml> list = merged.get(keyed.attribute());
             if (list.isPresent() && base.get(keyed.attribute()).isPresent()) {
@@ -144,16 +144,16 @@ final class Merger {
         return merged;
     }
 
-    private Yaml attribute(String key, Yaml base, Yaml override) {
-        if (REPLACED.contains(key) || (key.equals(BackupExtension.KEY) && reading != Reading.PEER)) {
+    private Yaml mergeAttribute(String key, Yaml base, Yaml override) {
+        if (REPLACED_KEYS.contains(key) || (key.equals(BackupExtension.KEY) && reading != Reading.PEER)) {
             return override;
         }
         if (SHALLOW_MERGED.contains(key)) {
             return shallowMerge(base, override);
         }
         return switch (key) {
-            case "logging" -> logging((Yaml.Mapping) base, (Yaml.Mapping) override);
-            case "networks" -> attachments((Yaml.Mapping) base, (Yaml.Mapping) override);
+            case "logging" -> mergeLogging((Yaml.Mapping) base, (Yaml.Mapping) override);
+            case "networks" -> mergeNetworkAttachments((Yaml.Mapping) base, (Yaml.Mapping) override);
             case "depends_on" -> DependencyNormalizer.merge(base, override);
             default -> deepMerge(base, override);
         };
@@ -183,7 +183,7 @@ final class Merger {
     }
 
     /** Merges options if the driver is the same; a different driver replaces them. */
-    private static Yaml logging(Yaml.Mapping base, Yaml.Mapping override) {
+    private static Yaml mergeLogging(Yaml.Mapping base, Yaml.Mapping override) {
         Optional<String> baseDriver = ValueReader.of(base).text("driver");
         Optional<String> overrideDriver = ValueReader.of(override).text("driver");
         boolean sameDriver = baseDriver.isEmpty() || overrideDriver.isEmpty() || baseDriver.equals(overrideDriver);
@@ -194,7 +194,7 @@ final class Merger {
      * Merges a service's {@code networks}. Later aliases replace earlier ones in a stack; in a project they are
      * combined, as in docker compose.
      */
-    private Yaml attachments(Yaml.Mapping base, Yaml.Mapping override) {
+    private Yaml mergeNetworkAttachments(Yaml.Mapping base, Yaml.Mapping override) {
         return mergeByKey(base, override, (_, baseValue, overrideValue) -> {
             if (baseValue instanceof Yaml.Mapping earlier && overrideValue instanceof Yaml.Mapping) {
                 return reading == Reading.PROJECT

@@ -47,14 +47,14 @@ final class MountNormalizer {
                 .flatMap(reader -> reader.located("source"))
                 .ifPresent(source ->
                         BindWarnings.check(source.value(), value instanceof Yaml.Scalar, source.span(), context));
-        return mount.flatMap(ValueReader::asMapping).flatMap(mapping -> absolute(mapping, context));
+        return mount.flatMap(ValueReader::asMapping).flatMap(mapping -> withAbsoluteSource(mapping, context));
     }
 
     private static Optional<Yaml> shortForm(Yaml.Scalar scalar, Context context) {
         Span span = scalar.span();
         return switch (VolumeSyntax.parse(scalar.value().print())) {
             case VolumeSyntax.Invalid(var reason) ->
-                context.refuse(span, Code.INVALID_VOLUME, "invalid volume: " + reason, hint(scalar));
+                context.reject(span, Code.INVALID_VOLUME, "invalid volume: " + reason, hint(scalar));
             case VolumeSyntax.Parsed parsed -> {
                 parsed.ignored()
                         .forEach(option -> context.warn(
@@ -86,7 +86,7 @@ final class MountNormalizer {
     private static Optional<Yaml> owner(Yaml value, Context context) {
         return Normalizers.textOrEmpty(value).matches("[0-9]{1,9}(:[0-9]{1,9})?")
                 ? Normalizers.text(value, context)
-                : context.refuse(
+                : context.reject(
                         value.span(),
                         Code.INVALID_VALUE,
                         "`x-owner` must be a numeric user ID, with an optional group ID",
@@ -122,14 +122,14 @@ final class MountNormalizer {
         return Yaml.Mapping.of(entries, span);
     }
 
-    private static Optional<Yaml> absolute(Yaml.Mapping mount, Context context) {
+    private static Optional<Yaml> withAbsoluteSource(Yaml.Mapping mount, Context context) {
         ValueReader reader = ValueReader.of(mount);
         if (!reader.text("type").orElse("").equals("bind")) {
             return Optional.of(mount);
         }
         Optional<String> source = reader.text("source");
         if (source.isEmpty()) {
-            return context.refuse(
+            return context.reject(
                     mount.span(),
                     Code.INVALID_VOLUME,
                     "a bind mount needs a source",

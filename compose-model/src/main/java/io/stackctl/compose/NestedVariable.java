@@ -56,7 +56,7 @@ record NestedVariable(String name, String operator, String operand, int at, int 
             return new Interpolated(operator.endsWith("+") ? "" : value.orElse(""), List.of(use(value)), List.of());
         }
         return switch (Template.interpolate(
-                operand, variables, reading, braces.within(operandAt, operand), depth + 1)) {
+                operand, variables, reading, braces.forSubstring(operandAt, operand), depth + 1)) {
             case Malformed(int inner) -> new Malformed(operandAt + inner);
             case Missing(var missing, var message, int inner, int length) ->
                 new Missing(missing, message, operandAt + inner, length);
@@ -66,7 +66,7 @@ record NestedVariable(String name, String operator, String operand, int at, int 
                 uses.add(use(value));
                 inner.forEach(use -> uses.add(new Use(
                         use.name(),
-                        use.set(),
+                        use.isSet(),
                         use.hasDefault(),
                         use.suspiciousForm(),
                         operandAt + use.at(),

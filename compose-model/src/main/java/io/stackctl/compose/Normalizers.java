@@ -42,7 +42,7 @@ final class Normalizers {
         return integer(value, context)
                 .filter(number -> {
                     if (number.signum() < 0) {
-                        context.refuse(
+                        context.reject(
                                 value.span(), Code.INVALID_NUMBER, "the value must not be negative", "use 0 or more");
                     }
                     return number.signum() >= 0;
@@ -64,7 +64,7 @@ final class Normalizers {
 
     /** A number; omitted if 0. */
     static Optional<Yaml> ratio(Yaml value, Context context) {
-        return isDate(value, context)
+        return rejectIfDate(value, context)
                 ? Optional.empty()
                 : Optional.of(value).filter(candidate -> !textOrEmpty(candidate).equals("0"));
     }
@@ -87,7 +87,7 @@ final class Normalizers {
         String text = textOrEmpty(value);
         OptionalLong bytes = context.reading() == Reading.PEER ? Sizes.parseLikeDocker(text) : Sizes.parse(text);
         if (bytes.isEmpty()) {
-            return context.refuse(
+            return context.reject(
                     value.span(), Code.INVALID_SIZE, "invalid size", "for example, `64M`, `1.5G` or `4096`");
         }
         return bytes.getAsLong() == 0
@@ -141,7 +141,7 @@ final class Normalizers {
         }
         Optional<List<String>> words = ShellWords.split(textOrEmpty(scalar));
         if (words.isEmpty()) {
-            return context.refuse(
+            return context.reject(
                     value.span(),
                     Code.INVALID_COMMAND,
                     "this command has an unclosed quote or a trailing `\\`",
@@ -236,7 +236,7 @@ final class Normalizers {
     }
 
     static Optional<BigInteger> integer(Yaml value, Context context) {
-        if (!(value instanceof Yaml.Scalar scalar) || isDate(value, context)) {
+        if (!(value instanceof Yaml.Scalar scalar) || rejectIfDate(value, context)) {
             return Optional.empty();
         }
         Optional<BigInteger> number = switch (scalar.value()) {
@@ -247,7 +247,7 @@ final class Normalizers {
                 Optional.<BigInteger>empty();
         };
         if (number.isPresent() && number.get().abs().compareTo(MAX_INTEGER) > 0) {
-            context.refuse(
+            context.reject(
                     value.span(),
                     Code.INVALID_NUMBER,
                     "this number is too large",
@@ -261,10 +261,10 @@ final class Normalizers {
      * Reports an error and returns true if the value is a date. The schema does not catch this, because like Docker's
      * it accepts a date as a number.
      */
-    private static boolean isDate(Yaml value, Context context) {
+    private static boolean rejectIfDate(Yaml value, Context context) {
         boolean date = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Timestamp;
         if (date) {
-            context.refuse(value.span(), Code.WRONG_TYPE, "the value must be a number, not a date", "write a number");
+            context.reject(value.span(), Code.WRONG_TYPE, "the value must be a number, not a date", "write a number");
         }
         return date;
     }

@@ -31,7 +31,7 @@ final class ObjectMerger {
 
     /** @param section the section name, such as {@code volumes} */
     Yaml.Mapping merge(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
-        Yaml.Mapping merged = definition(section, key, base, override);
+        Yaml.Mapping merged = mergeDefinition(section, key, base, override);
         // A backup policy is replaced as a whole, even by `false`, and is kept when the volume becomes external.
         return override.get(BackupExtension.KEY)
                 .or(() -> base.get(BackupExtension.KEY))
@@ -40,7 +40,7 @@ final class ObjectMerger {
                 .orElse(merged);
     }
 
-    private Yaml.Mapping definition(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
+    private Yaml.Mapping mergeDefinition(String section, String key, Yaml.Mapping base, Yaml.Mapping override) {
         if (isExternal(override)) {
             return base.entry("name")
                     .filter(_ -> !has(override, "name"))
@@ -49,7 +49,7 @@ final class ObjectMerger {
         }
         boolean hasContent = section.equals("secrets") || section.equals("configs");
         if (!isExternal(base)) {
-            return hasContent ? withOneSource(base, override) : withOneDriver(base, override);
+            return hasContent ? mergeSecretOrConfig(base, override) : mergeNetworkOrVolume(base, override);
         }
         if (has(override, "external") || (hasContent && hasSource(override))) {
             return override;
@@ -85,7 +85,7 @@ final class ObjectMerger {
                 .withRelated(cause.key().span(), reason));
     }
 
-    private static Yaml.Mapping withOneSource(Yaml.Mapping base, Yaml.Mapping override) {
+    private static Yaml.Mapping mergeSecretOrConfig(Yaml.Mapping base, Yaml.Mapping override) {
         Yaml.Mapping prunedBase = hasSource(override)
                 ? without(
                         base,
@@ -99,7 +99,7 @@ final class ObjectMerger {
      * Merges a network or volume, and drops the earlier driver options if the driver changes. Address pools are
      * replaced rather than appended, so a new subnet supersedes the old one.
      */
-    private static Yaml.Mapping withOneDriver(Yaml.Mapping base, Yaml.Mapping override) {
+    private static Yaml.Mapping mergeNetworkOrVolume(Yaml.Mapping base, Yaml.Mapping override) {
         Optional<String> driver = ValueReader.of(override).text("driver");
         boolean driverChanged =
                 driver.isPresent() && !driver.equals(ValueReader.of(base).text("driver"));

@@ -109,7 +109,7 @@ final class ObjectNormalizer {
         }
         Optional<Yaml.Entry> file = object.entry("file");
         if (object.entries().containsKey("driver")) {
-            file.ifPresent(entry -> context.refuse(
+            file.ifPresent(entry -> context.reject(
                     entry.key().span(),
                     Code.CONFLICTING_KEYS,
                     kind + " `" + key + "` has both `driver` and `file`",
@@ -132,7 +132,7 @@ final class ObjectNormalizer {
                 .flatMap(source -> object.entry(source).stream())
                 .toList();
         if (sources.size() > 1) {
-            context.refuse(
+            context.reject(
                     sources.getLast().key().span(),
                     Code.CONFLICTING_KEYS,
                     kind + " `" + key + "` has both `"
@@ -173,7 +173,7 @@ final class ObjectNormalizer {
 
     /** {@code external: {name: n}} becomes {@code external: true, name: n}. */
     private static Yaml.Mapping normalizeExternal(
-            String kind, String key, Yaml.Mapping object, ComposeVersion nameSince, Context context) {
+            String kind, String key, Yaml.Mapping object, ComposeVersion firstVersionWithName, Context context) {
         Yaml external = object.get("external").orElseThrow();
         ValueReader.asMapping(external).ifPresent(mapping -> Normalizers.apply(mapping, EXTERNAL, context));
         Yaml.Mapping flagged = object.with("external", Yaml.Scalar.bool(true, external.span()));
@@ -182,12 +182,12 @@ final class ObjectNormalizer {
                 .filter(entry -> !Normalizers.textOrEmpty(entry.value()).isEmpty());
         if (inner.isPresent()) {
             if (object.entries().containsKey("name")) {
-                context.refuse(
+                context.reject(
                         inner.get().key().span(),
                         Code.CONFLICTING_KEYS,
                         kind + " `" + key + "` has both `name` and `external.name`",
                         "keep `name`");
-            } else if (!context.version().isBefore(nameSince)) {
+            } else if (!context.version().isBefore(firstVersionWithName)) {
                 context.warn(
                         inner.get().key().span(),
                         Code.DEPRECATED_KEY,

@@ -39,7 +39,7 @@ final class PortNormalizer {
             Normalizers.nonEmptyMapping(Map.of(PROXY_PROTOCOL, Normalizers::text))));
 
     /** The key of the address to listen on. */
-    static final String ADDRESS = "host_ip";
+    static final String HOST_IP = "host_ip";
 
     private PortNormalizer() {}
 
@@ -59,7 +59,7 @@ final class PortNormalizer {
 
     private static List<Yaml> shortForm(Yaml.Scalar scalar, Context context) {
         if (scalar.value() instanceof ScalarValue.Real) {
-            context.refuse(
+            context.reject(
                     scalar.span(),
                     Code.INVALID_PORT,
                     "a port must be an integer",
@@ -85,7 +85,7 @@ final class PortNormalizer {
                     .map(first -> Yaml.Scalar.number(Integer.parseInt(first), value.span()));
         }
         if (!text.matches("[0-9]{1,5}")) {
-            return context.refuse(
+            return context.reject(
                     value.span(),
                     Code.INVALID_PORT,
                     "`" + text + "` is not a valid port",
@@ -108,7 +108,7 @@ final class PortNormalizer {
         entries.add(entry("protocol", Yaml.Scalar.text(port.protocol(), origin.span())));
         port.address().filter(address -> !address.equals("0.0.0.0")).ifPresent(address -> {
             if (context.reading() != Reading.PEER) {
-                entries.add(entry(ADDRESS, Yaml.Scalar.text(address, origin.span())));
+                entries.add(entry(HOST_IP, Yaml.Scalar.text(address, origin.span())));
             } else {
                 context.warn(
                         origin.span(),

@@ -33,10 +33,10 @@ final class ProjectAliases {
     }
 
     static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
-        ProjectAliases names = new ProjectAliases(Trees.child(file, "services"), context);
-        names.services.entries().values().forEach(service -> names.collect(service.key()));
-        Yaml.Mapping result = Trees.mapServices(file, (name, service) -> names.rewrite(name.name(), service));
-        return result.with("services", names.renameServices(Trees.child(result, "services")));
+        ProjectAliases translator = new ProjectAliases(Trees.child(file, "services"), context);
+        translator.services.entries().values().forEach(service -> translator.collect(service.key()));
+        Yaml.Mapping result = Trees.mapServices(file, (name, service) -> translator.rewrite(name.name(), service));
+        return result.with("services", translator.renameServices(Trees.child(result, "services")));
     }
 
     private void collect(Yaml.Key key) {
@@ -44,7 +44,7 @@ final class ProjectAliases {
         ValueReader service = ValueReader.of(Trees.child(services, name));
         for (String network : networks(name)) {
             service.located("container_name").ifPresent(alias -> add(name, network, alias));
-            if (!clusterName(name).equals(name)) {
+            if (!nameInCluster(name).equals(name)) {
                 add(name, network, new Located<>(name, key.span()));
             }
         }
@@ -56,7 +56,7 @@ final class ProjectAliases {
         String target = parts[0];
         String alias = parts[parts.length - 1];
         if (services.get(target).isEmpty()) {
-            context.refuse(
+            context.reject(
                     link.span(),
                     Code.UNDEFINED_REFERENCE,
                     "service `" + from + "` links to `" + target + "`, which the file does not define",
@@ -75,7 +75,7 @@ final class ProjectAliases {
             if (owner.equals(target)) {
                 add(target, network, new Located<>(alias, link.span()));
             } else {
-                context.refuse(
+                context.reject(
                         link.span(),
                         Code.CONFLICTING_KEYS,
                         "`" + alias + "` is already an alias of service `" + owner + "` on network `" + network + "`",
@@ -85,7 +85,7 @@ final class ProjectAliases {
     }
 
     private void add(String service, String network, Located<String> alias) {
-        if (!alias.value().equals(clusterName(service))) {
+        if (!alias.value().equals(nameInCluster(service))) {
             aliases.computeIfAbsent(service, _ -> new LinkedHashMap<>())
                     .computeIfAbsent(network, _ -> new ArrayList<>())
                     .add(alias);
@@ -132,14 +132,14 @@ final class ProjectAliases {
 
     /** Replaces the dots in service names and in {@code depends_on}, because the cluster does not accept them. */
     private Yaml.Mapping renameServices(Yaml.Mapping all) {
-        if (all.entries().keySet().stream().allMatch(name -> clusterName(name).equals(name))) {
+        if (all.entries().keySet().stream().allMatch(name -> nameInCluster(name).equals(name))) {
             return all;
         }
         return withClusterNames(Trees.mapValues(all, entry -> {
             Yaml.Mapping service = (Yaml.Mapping) entry.value();
             return service.get("depends_on")
                     .map(dependencies -> service.with(
-                            "depends_on", withClusterNames((Yaml.Mapping) DependencyNormalizer.mapping(dependencies))))
+                            "depends_on", withClusterNames((Yaml.Mapping) DependencyNormalizer.toLongSyntax(dependencies))))
                     .orElse(service);
         }));
     }
@@ -149,7 +149,7 @@ final class ProjectAliases {
                 byService.entries().values().stream()
                         .map(entry -> new Yaml.Entry(
                                 new Yaml.Key(
-                                        clusterName(entry.key().name()),
+                                        nameInCluster(entry.key().name()),
                                         entry.key().span()),
                                 entry.value()))
                         .toList(),
@@ -160,12 +160,12 @@ final class ProjectAliases {
      * A service name cannot contain a dot. Dots become dashes, unless that would collide with another service's name;
      * then the name is left unchanged and is rejected later.
      */
-    private String clusterName(String name) {
+    private String nameInCluster(String name) {
         if (name.indexOf('.') < 0) {
             return name;
         }
-        String plain = name.replace('.', '-');
-        return nameCounts().getOrDefault(plain, 0) > 1 ? name : plain;
+        String withDashes = name.replace('.', '-');
+        return nameCounts().getOrDefault(withDashes, 0) > 1 ? name : withDashes;
     }
 
     /** The number of services that have each name once dots are replaced. */

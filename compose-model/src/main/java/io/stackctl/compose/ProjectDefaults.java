@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
  */
 final class ProjectDefaults {
     /** The kernel's default CPU period in microseconds. */
-    private static final String CPU_PERIOD = "100000";
+    private static final String DEFAULT_CPU_PERIOD = "100000";
 
-    private static final int CPU_DIGITS = 3;
+    private static final int CPU_FRACTION_DIGITS = 3;
 
     private ProjectDefaults() {}
 
@@ -116,12 +116,12 @@ final class ProjectDefaults {
         Yaml.Mapping rest = service.without("cpu_quota").without("cpu_period");
         String quota = reader.text("cpu_quota").orElse("0");
         String period =
-                reader.text("cpu_period").filter(text -> !text.equals("0")).orElse(CPU_PERIOD);
+                reader.text("cpu_period").filter(text -> !text.equals("0")).orElse(DEFAULT_CPU_PERIOD);
         if (quota.equals("0") || quota.equals("-1")) {
             return rest;
         }
         if (!quota.matches("[1-9][0-9]{0,11}") || !period.matches("[1-9][0-9]{0,11}")) {
-            context.refuse(
+            context.reject(
                     reader.valueSpan("cpu_quota"),
                     Code.INVALID_NUMBER,
                     "`cpu_quota` and `cpu_period` must be numbers of microseconds",
@@ -129,14 +129,14 @@ final class ProjectDefaults {
             return rest;
         }
         if (reader.section("deploy").section("resources").section("limits").has("cpus")) {
-            context.refuse(
+            context.reject(
                     reader.keySpan("cpu_quota"),
                     Code.CONFLICTING_KEYS,
                     "`cpu_quota` conflicts with `cpus`",
                     "keep one of them");
             return rest;
         }
-        BigDecimal cpus = new BigDecimal(quota).divide(new BigDecimal(period), CPU_DIGITS, RoundingMode.UP);
+        BigDecimal cpus = new BigDecimal(quota).divide(new BigDecimal(period), CPU_FRACTION_DIGITS, RoundingMode.UP);
         return Trees.put(
                 rest,
                 List.of("deploy", "resources", "limits", "cpus"),

@@ -17,10 +17,10 @@ import java.util.Set;
  */
 final class ProjectKeyEffects {
     /** Keys that are not reported, because a project supports them or they do not affect a running service. */
-    private static final Set<String> SILENT =
+    private static final Set<String> UNREPORTED_KEYS =
             Set.of("attach", "build", "develop", "expose", "gpus", "post_start", "pre_stop", "pull_refresh_after");
 
-    private static final Map<String, String> REFUSED = Map.of(
+    private static final Map<String, String> UNSUPPORTED_KEYS = Map.of(
             "models", "run the model server as a service with an `image`",
             "provider", "replace the provider with a service that has an `image`",
             "use_api_socket", "mount /var/run/docker.sock as a volume");
@@ -50,13 +50,13 @@ final class ProjectKeyEffects {
         String key = entry.key().name();
         Span span = entry.key().span();
         String value = Normalizers.textOrEmpty(entry.value());
-        if (REFUSED.containsKey(key)) {
+        if (UNSUPPORTED_KEYS.containsKey(key)) {
             if (!value.equals("false")) {
                 report(
                         span,
                         Code.FORBIDDEN_KEY,
                         "`" + key + "` is not supported in a cluster",
-                        REFUSED.getOrDefault(key, ""));
+                        UNSUPPORTED_KEYS.getOrDefault(key, ""));
             }
         } else if (IGNORED.containsKey(key)) {
             report(span, Code.IGNORED_KEY, "`" + key + "` has no effect in a cluster", IGNORED.getOrDefault(key, ""));
@@ -75,7 +75,7 @@ final class ProjectKeyEffects {
                     .allMatch(device -> DeviceRequestNormalizer.isCdi(device)
                             || Devices.parse(device).isPresent());
         } else {
-            return SILENT.contains(key) || (KeyEffects.HONORED.containsKey(key) && AccessBinder.supports(service, key));
+            return UNREPORTED_KEYS.contains(key) || (KeyEffects.HONORED.containsKey(key) && AccessBinder.supports(service, key));
         }
         return true;
     }

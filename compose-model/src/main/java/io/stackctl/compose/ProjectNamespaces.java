@@ -20,11 +20,11 @@ final class ProjectNamespaces {
     /** The engine rejects these keys for a container that has no network namespace of its own. */
     private static final List<String> NETWORK_KEYS = List.of("networks", "ports", "hostname", "dns", "extra_hosts");
 
-    private record Join(String service, Kind kind, String owner, Span span) {}
+    private record NamespaceJoin(String service, Kind kind, String owner, Span span) {}
 
     private final Yaml.Mapping services;
     private final Context context;
-    private final List<Join> joins = new ArrayList<>();
+    private final List<NamespaceJoin> joins = new ArrayList<>();
 
     private ProjectNamespaces(Yaml.Mapping services, Context context) {
         this.services = services;
@@ -54,7 +54,7 @@ final class ProjectNamespaces {
             result = kind == Kind.NETWORK ? withoutNetwork(result, span) : result.without(kind.key());
             Optional<String> owner = owner(name, kind, mode.get());
             if (owner.isPresent()) {
-                joins.add(new Join(name, kind, owner.get(), span));
+                joins.add(new NamespaceJoin(name, kind, owner.get(), span));
                 // In the cluster, dots in a service name are replaced with dashes.
                 Yaml label = Yaml.Scalar.text(owner.get().replace('.', '-'), span);
                 result = DependencyNormalizer.withStartedDependency(
@@ -75,19 +75,19 @@ final class ProjectNamespaces {
                         .findFirst()
                 : services.get(target).map(_ -> target);
         if (owner.isEmpty() && byContainer) {
-            context.refuse(
+            context.reject(
                     mode.span(),
                     Code.FORBIDDEN_KEY,
                     "a task cannot join the namespace of a container outside the project",
                     "add that container to the project, and write `service:NAME`");
         } else if (owner.isEmpty()) {
-            context.refuse(
+            context.reject(
                     mode.span(),
                     Code.UNDEFINED_REFERENCE,
                     "`" + kind.key() + "` names service `" + target + "`, which the file does not define",
                     "correct the name, or activate the profile of that service");
         } else if (owner.get().equals(name)) {
-            context.refuse(
+            context.reject(
                     mode.span(),
                     Code.CIRCULAR_REFERENCE,
                     "service `" + name + "` cannot join its own namespace",
@@ -100,7 +100,7 @@ final class ProjectNamespaces {
         Yaml.Mapping result = service;
         for (String key : NETWORK_KEYS) {
             if (service.get(key).filter(ProjectNamespaces::hasContent).isPresent()) {
-                context.refuse(
+                context.reject(
                         ValueReader.of(service).keySpan(key),
                         Code.CONFLICTING_KEYS,
                         "`" + key + "` conflicts with a `network_mode` that names another container",
@@ -124,7 +124,7 @@ final class ProjectNamespaces {
      * it.
      */
     private Yaml.Mapping rewriteOwner(String name, Yaml.Mapping service) {
-        Optional<Join> join = joins.stream()
+        Optional<NamespaceJoin> join = joins.stream()
                 .filter(other -> other.kind() == Kind.IPC && other.owner().equals(name))
                 .findFirst();
         boolean joinsAnother = joins.stream()
@@ -135,7 +135,7 @@ final class ProjectNamespaces {
         }
         String mode = ValueReader.of(service).text("ipc").orElse("");
         if (mode.equals("private") || mode.equals("none")) {
-            context.refuse(
+            context.reject(
                     join.get().span(),
                     Code.CONFLICTING_KEYS,
                     "service `" + name + "` has `ipc: " + mode + "`, so its IPC namespace cannot be joined",

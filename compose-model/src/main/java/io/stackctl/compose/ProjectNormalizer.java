@@ -86,13 +86,13 @@ final class ProjectNormalizer {
         String problem = "cannot read the seccomp profile `" + parts[1] + "`";
         return switch (context.files().read(context.absoluteWithHome(parts[1]))) {
             case Files.Content.Failed(var reason) ->
-                context.refuse(value.span(), Code.UNREADABLE_FILE, problem, reason);
+                context.reject(value.span(), Code.UNREADABLE_FILE, problem, reason);
             case Files.Content.Found found -> {
                 try {
                     yield Optional.of(
                             Yaml.Scalar.text("seccomp=" + JsonMapper.shared().readTree(found.bytes()), value.span()));
                 } catch (JacksonException _) {
-                    yield context.refuse(value.span(), Code.UNREADABLE_FILE, problem, "it is not valid JSON");
+                    yield context.reject(value.span(), Code.UNREADABLE_FILE, problem, "it is not valid JSON");
                 }
             }
         };

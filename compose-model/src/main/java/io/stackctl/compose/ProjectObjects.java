@@ -46,7 +46,7 @@ final class ProjectObjects {
         if (List.of(options.text("o").orElse("").split(",", -1)).contains("bind")) {
             options.located("device")
                     .filter(device -> !PathNames.isAbsolute(device.value()))
-                    .ifPresent(device -> context.refuse(
+                    .ifPresent(device -> context.reject(
                             device.span(),
                             Code.INVALID_VOLUME,
                             "the nodes do not have the directory `" + device.value() + "`",

@@ -45,14 +45,14 @@ final class ScheduleExtension {
                                 "use " + String.join(", ", KEYS)));
                 yield mapping.get(CRON).isPresent()
                         ? Optional.of(mapping)
-                        : context.refuse(
+                        : context.reject(
                                 mapping.span(),
                                 Code.INVALID_VALUE,
                                 "`" + KEY + "` requires the key `cron`",
                                 "for example, `0 3 * * *`");
             }
             case Yaml.Sequence list ->
-                context.refuse(
+                context.reject(
                         list.span(),
                         Code.INVALID_VALUE,
                         "`" + KEY + "` must be a cron expression or a mapping",

@@ -28,7 +28,7 @@ final class SchemaMessages {
     private final ComposeVersion version;
     private final Yaml.Mapping file;
     /** Cached by identity, because a file may have very many errors and comparing keys for equality is expensive. */
-    private final IdentityHashMap<SchemaLocation, Keys> keys = new IdentityHashMap<>();
+    private final IdentityHashMap<SchemaLocation, AllowedKeys> keys = new IdentityHashMap<>();
 
     private final IdentityHashMap<JsonNode, String> descriptions = new IdentityHashMap<>();
 
@@ -44,7 +44,7 @@ final class SchemaMessages {
      * @param help a help line that lists the keys
      * @param suggestions the cached suggestion for each unknown key
      */
-    private record Keys(List<String> all, String help, Map<String, Optional<String>> suggestions) {}
+    private record AllowedKeys(List<String> all, String help, Map<String, Optional<String>> suggestions) {}
 
     Diagnostic diagnostic(Error error, YamlPath path) {
         Yaml node = path.find(file).orElse(file);
@@ -88,7 +88,7 @@ final class SchemaMessages {
                     .withLabel("this file has version " + version)
                     .withHelp("set `version: \"" + since.get() + "\"`, or omit `version`");
         }
-        Keys known = keys.computeIfAbsent(error.getSchemaLocation(), this::keys);
+        AllowedKeys known = keys.computeIfAbsent(error.getSchemaLocation(), this::keys);
         String owner = path.length() == 0 ? "a compose file" : "`" + name(path) + "`";
         Diagnostic unknown = Diagnostic.at(span, Code.UNKNOWN_KEY, "`" + key + "` is not a key of " + owner)
                 .withLabel(suggestion(key, known));
@@ -111,10 +111,10 @@ final class SchemaMessages {
         return switch (scalar.value()) {
             case ScalarValue.Bool _, ScalarValue.Int _, ScalarValue.Real _, ScalarValue.Timestamp _ -> {
                 if (schema.format(error.getSchemaLocation()).equals("duration")) {
-                    yield Optional.of("write it with a unit: `" + source(scalar) + "s`");
+                    yield Optional.of("write it with a unit: `" + sourceText(scalar) + "s`");
                 }
                 yield types.contains(" a string ")
-                        ? Optional.of("quote it: \"" + source(scalar) + "\"")
+                        ? Optional.of("quote it: \"" + sourceText(scalar) + "\"")
                         : Optional.empty();
             }
             case ScalarValue.Text(var text) ->
@@ -130,7 +130,7 @@ final class SchemaMessages {
         return text.equals("true") || text.equals("false");
     }
 
-    private static String source(Yaml.Scalar scalar) {
+    private static String sourceText(Yaml.Scalar scalar) {
         Span span = scalar.span();
         String line = span.source().line(span.line());
         if (span.line() != span.endLine()) {
@@ -174,10 +174,10 @@ final class SchemaMessages {
 
     /** Describes schema types, as in {@code a string or a list}, or enum values, as in {@code `a` or `b`}. */
     private String describe(JsonNode schemaNode) {
-        return descriptions.computeIfAbsent(schemaNode, SchemaMessages::read);
+        return descriptions.computeIfAbsent(schemaNode, SchemaMessages::describeUncached);
     }
 
-    private static String read(JsonNode schemaNode) {
+    private static String describeUncached(JsonNode schemaNode) {
         List<JsonNode> nodes = schemaNode.isArray() ? List.copyOf(schemaNode.values()) : List.of(schemaNode);
         return nodes.stream()
                 .map(node -> describeType(node.asString()))
@@ -204,16 +204,16 @@ final class SchemaMessages {
     }
 
     /** Caches suggestions, because a typo often repeats, and stops computing new ones at a limit. */
-    private static Optional<String> suggestion(String key, Keys known) {
+    private static Optional<String> suggestion(String key, AllowedKeys known) {
         return known.suggestions().size() >= Limits.SUGGESTIONS
                         && !known.suggestions().containsKey(key)
                 ? Optional.empty()
                 : known.suggestions().computeIfAbsent(key, _ -> Suggestion.didYouMean(key, known.all()));
     }
 
-    private Keys keys(SchemaLocation location) {
+    private AllowedKeys keys(SchemaLocation location) {
         List<String> all = schema.keys(location);
-        return new Keys(all, "allowed here: " + shortened(all), new HashMap<>());
+        return new AllowedKeys(all, "allowed here: " + shortened(all), new HashMap<>());
     }
 
     private static String shortened(List<String> keys) {

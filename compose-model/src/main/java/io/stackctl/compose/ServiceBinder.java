@@ -145,7 +145,7 @@ final class ServiceBinder {
                 port.number("published"),
                 port.located("protocol"),
                 port.located("mode"),
-                port.text(PortNormalizer.ADDRESS),
+                port.text(PortNormalizer.HOST_IP),
                 port.duration(PortNormalizer.PARK),
                 port.section(PortNormalizer.PUBLISH).located(PortNormalizer.PROXY_PROTOCOL));
     }

@@ -30,7 +30,7 @@ final class ServiceNormalizer {
             "retries", Normalizers::count,
             "start_interval", Normalizers::duration,
             "start_period", Normalizers::duration,
-            "test", ServiceNormalizer::test,
+            "test", ServiceNormalizer::healthcheckTest,
             "timeout", Normalizers::duration));
 
     private static final ValueNormalizer CREDENTIAL_SPEC =
@@ -170,7 +170,7 @@ final class ServiceNormalizer {
             return Optional.of(entry);
         }
         Optional<Yaml> arguments = entry.value() instanceof Yaml.Mapping mapping
-                ? context.refuse(
+                ? context.reject(
                         mapping.span(),
                         Code.INVALID_COMMAND,
                         "`x-pre-deploy` must be a command",
@@ -206,7 +206,7 @@ final class ServiceNormalizer {
         if (value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Text(var text)) {
             return text.matches("[0-7]{1,5}")
                     ? Optional.of(Yaml.Scalar.number(Integer.parseInt(text, OCTAL), value.span()))
-                    : context.refuse(value.span(), Code.INVALID_NUMBER, "invalid file mode", "for example, `0440`");
+                    : context.reject(value.span(), Code.INVALID_NUMBER, "invalid file mode", "for example, `0440`");
         }
         return Normalizers.count(value, context);
     }
@@ -232,16 +232,16 @@ final class ServiceNormalizer {
         var text = Normalizers.textOrEmpty(value);
         boolean quoted = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Text;
         if (quoted && !text.matches("-?[0-9]{1,18}")) {
-            return context.refuse(value.span(), Code.INVALID_NUMBER, key + " is not a number", "use an integer");
+            return context.reject(value.span(), Code.INVALID_NUMBER, key + " is not a number", "use an integer");
         }
         return Normalizers.number(quoted ? Yaml.Scalar.number(Long.parseLong(text), value.span()) : value, context)
                 .flatMap(number -> option.problem(Long.parseLong(Normalizers.textOrEmpty(number)))
-                        .map(problem -> context.refuse(
+                        .map(problem -> context.reject(
                                 value.span(), Code.INVALID_NUMBER, key + " is out of range", "it " + problem))
                         .orElse(Optional.of(number)));
     }
 
-    private static Optional<Yaml> test(Yaml value, Context context) {
+    private static Optional<Yaml> healthcheckTest(Yaml value, Context context) {
         if (!(value instanceof Yaml.Scalar scalar)) {
             return Normalizers.texts(value, context);
         }
@@ -308,7 +308,7 @@ final class ServiceNormalizer {
     private static Optional<Yaml> ulimit(Yaml value, Context context) {
         boolean real = value instanceof Yaml.Scalar scalar && scalar.value() instanceof ScalarValue.Real;
         return real && context.reading() == Reading.PEER
-                ? context.refuse(value.span(), Code.WRONG_TYPE, "a ulimit must be an integer", "use digits only")
+                ? context.reject(value.span(), Code.WRONG_TYPE, "a ulimit must be an integer", "use digits only")
                 : Normalizers.number(value, context);
     }
 }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 public final class Sizes {
     private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d+(\\.\\d*)?|\\.\\d+)([eE][+-]?\\d+)?");
     private static final String UNITS = "kmgtp";
-    private static final int STEP_BITS = 10;
+    private static final int BITS_PER_UNIT = 10;
 
     private Sizes() {}
 
@@ -46,7 +46,7 @@ public final class Sizes {
         if (unit < 0 || !(rest.isEmpty() || rest.equals("b") || rest.equals("ib"))) {
             return OptionalLong.empty();
         }
-        return OptionalLong.of(1L << (STEP_BITS * (unit + 1)));
+        return OptionalLong.of(1L << (BITS_PER_UNIT * (unit + 1)));
     }
 
     private static int lastOf(String text, String characters) {

@@ -29,10 +29,10 @@ final class Template {
      *
      * @param uses the references that need a warning: those with a {@link SuspiciousForm}, and the first reference to
      *     each unset variable
-     * @param dropped the indexes of stray dollar signs that precede a variable. They are dropped rather than rejected,
+     * @param droppedDollars the indexes of stray dollar signs that precede a variable. They are dropped rather than rejected,
      *     because Docker drops them silently, and files that Docker deploys must deploy here too.
      */
-    record Interpolated(String text, List<Use> uses, List<Integer> dropped) implements Result {}
+    record Interpolated(String text, List<Use> uses, List<Integer> droppedDollars) implements Result {}
 
     /** A dollar sign, at this index, that starts neither a variable nor an escape. */
     record Malformed(int at) implements Result {}
@@ -43,14 +43,14 @@ final class Template {
     /**
      * A reference to a variable.
      *
-     * @param set whether the variable had a value
+     * @param isSet whether the variable had a value
      * @param hasDefault whether the reference provides a default
      * @param suspiciousForm the syntax quirk to warn about
      */
-    record Use(String name, boolean set, boolean hasDefault, SuspiciousForm suspiciousForm, int at, int length) {
+    record Use(String name, boolean isSet, boolean hasDefault, SuspiciousForm suspiciousForm, int at, int length) {
         /** Returns whether the variable is unset and has no default. */
         boolean isUnsetWithoutDefault() {
-            return !set && !hasDefault;
+            return !isSet && !hasDefault;
         }
     }
 

@@ -8,13 +8,13 @@ import java.util.function.Function;
 
 /** Removes the list entries of a service that Compose treats as duplicates. The last one wins. */
 final class UniqueEntries {
-    private static final Map<String, Function<ValueReader, Object>> KEYED = Map.of(
+    private static final Map<String, Function<ValueReader, Object>> IDENTITY_FUNCTIONS = Map.of(
             "volumes", mount -> PathNames.clean(mount.text("target").orElse("")),
             "secrets", use -> PathNames.resolve("/run/secrets", target(use)),
             "configs", use -> PathNames.resolve("/", target(use)),
             "ports", UniqueEntries::port);
 
-    private static final List<String> PLAIN = List.of(
+    private static final List<String> STRING_LIST_KEYS = List.of(
             "cap_add",
             "cap_drop",
             "depends_on",
@@ -32,12 +32,12 @@ final class UniqueEntries {
     static Yaml.Mapping apply(Yaml.Mapping service) {
         Yaml.Mapping result = service;
         for (String key : service.entries().keySet()) {
-            Function<ValueReader, Object> identity = KEYED.get(key);
+            Function<ValueReader, Object> identity = IDENTITY_FUNCTIONS.get(key);
             if (identity != null) {
                 result = unique(result, key, item -> identity.apply(ValueReader.of((Yaml.Mapping) item)));
             } else if (key.equals("devices")) {
                 result = unique(result, key, UniqueEntries::device);
-            } else if (PLAIN.contains(key)) {
+            } else if (STRING_LIST_KEYS.contains(key)) {
                 result = unique(result, key, Normalizers::textOrEmpty);
             }
         }
@@ -68,7 +68,7 @@ final class UniqueEntries {
      */
     private static Object port(ValueReader port) {
         return List.of(
-                port.text(PortNormalizer.ADDRESS).filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
+                port.text(PortNormalizer.HOST_IP).filter(address -> !address.equals("0.0.0.0") && !address.equals("::")),
                 port.text("published"),
                 port.text("target"),
                 port.text("protocol").orElse("tcp"));

@@ -42,9 +42,9 @@ final class VersionedSchema {
     /** A {@code since} value for the keys and types that only {@link Reading#PROJECT} accepts. */
     private static final String PROJECT = "project";
 
-    private record Key(ComposeVersion version, Reading reading) {}
+    private record SchemaVariant(ComposeVersion version, Reading reading) {}
 
-    private static final Map<Key, VersionedSchema> CACHE = new ConcurrentHashMap<>();
+    private static final Map<SchemaVariant, VersionedSchema> CACHE = new ConcurrentHashMap<>();
 
     /** Holds the bundled schema, which is never modified. */
     private static final class Bundled {
@@ -68,17 +68,17 @@ final class VersionedSchema {
      * Returns the schema for a version. Schemas are built lazily and cached, one for each version and {@link Reading}.
      */
     static VersionedSchema of(ComposeVersion version, Reading reading) {
-        return CACHE.computeIfAbsent(new Key(version, reading), VersionedSchema::create);
+        return CACHE.computeIfAbsent(new SchemaVariant(version, reading), VersionedSchema::create);
     }
 
-    private static VersionedSchema create(Key version) {
+    private static VersionedSchema create(SchemaVariant variant) {
         Dialect dialect = dialect();
         SchemaRegistry registry = SchemaRegistry.withDefaultDialect(
                 dialect, builder -> builder.dialectRegistry(new BasicDialectRegistry(dialect)));
         JsonNode fullSchema = Bundled.SCHEMA;
         ObjectNode pruned = (ObjectNode) fullSchema.deepCopy();
         pruned.remove("$schema");
-        prune(pruned, version);
+        prune(pruned, variant);
         return new VersionedSchema(fullSchema, registry.getSchema(SchemaLocation.of(LOCATION), pruned));
     }
 
@@ -128,39 +128,39 @@ final class VersionedSchema {
         }
     }
 
-    private static void prune(JsonNode node, Key version) {
+    private static void prune(JsonNode node, SchemaVariant variant) {
         if (node instanceof ObjectNode object) {
-            pruneTypes(object, version);
-            relaxRules(object, version);
+            pruneTypes(object, variant);
+            relaxRules(object, variant);
             object.remove("$comment");
             Iterator<Map.Entry<String, JsonNode>> entries = object.properties().iterator();
             List<String> newer = new ArrayList<>();
             while (entries.hasNext()) {
                 Map.Entry<String, JsonNode> entry = entries.next();
-                if (entry.getValue().isObject() && isNewer(entry.getValue().path("since"), version)) {
+                if (entry.getValue().isObject() && isNewer(entry.getValue().path("since"), variant)) {
                     newer.add(entry.getKey());
                 }
             }
             newer.forEach(object::remove);
             object.remove("since");
         }
-        node.forEach(child -> prune(child, version));
+        node.forEach(child -> prune(child, variant));
     }
 
     /** Relaxes rules where Docker's schema for the version is less strict. */
-    private static void relaxRules(ObjectNode object, Key version) {
+    private static void relaxRules(ObjectNode object, SchemaVariant variant) {
         JsonNode uniqueBefore = object.remove("uniqueBefore");
-        if (uniqueBefore != null && !isNewer(uniqueBefore, version)) {
+        if (uniqueBefore != null && !isNewer(uniqueBefore, variant)) {
             object.remove("uniqueItems");
         }
-        if (version.reading() == Reading.PROJECT) {
+        if (variant.reading() == Reading.PROJECT) {
             // Compose drops duplicates before it validates, and allows extension fields in every object.
             object.remove("uniqueItems");
             if (object.has("properties") && object.has("additionalProperties")) {
                 object.withObjectProperty("patternProperties").putObject("^x-");
             }
         }
-        if (object.remove("openForPeer") != null && version.reading() == Reading.PEER) {
+        if (object.remove("openForPeer") != null && variant.reading() == Reading.PEER) {
             object.putObject("additionalProperties")
                     .putArray("type")
                     .add("object")
@@ -168,27 +168,27 @@ final class VersionedSchema {
         }
     }
 
-    private static void pruneTypes(ObjectNode object, Key version) {
+    private static void pruneTypes(ObjectNode object, SchemaVariant variant) {
         JsonNode since = object.remove("typeSince");
         if (since != null && object.get("type") instanceof ArrayNode types) {
             for (int i = types.size() - 1; i >= 0; i--) {
-                if (isNewer(since.path(types.get(i).asString()), version)) {
+                if (isNewer(since.path(types.get(i).asString()), variant)) {
                     types.remove(i);
                 }
             }
         }
     }
 
-    private static boolean isNewer(JsonNode since, Key version) {
+    private static boolean isNewer(JsonNode since, SchemaVariant variant) {
         if (!since.isString()) {
             return false;
         }
         if (since.asString().equals(PROJECT)) {
-            return version.reading() != Reading.PROJECT;
+            return variant.reading() != Reading.PROJECT;
         }
         return since.asString().equals(SPECIFICATION)
-                ? version.reading() == Reading.PEER
-                : version.version()
+                ? variant.reading() == Reading.PEER
+                : variant.version()
                         .isBefore(ComposeVersion.parse(since.asString()).orElseThrow());
     }
 

@@ -37,21 +37,21 @@ final class VolumesFrom {
     }
 
     static Yaml.Mapping apply(Yaml.Mapping file, Context context) {
-        VolumesFrom sharing = new VolumesFrom(Trees.child(file, "services"), context);
-        sharing.services
+        VolumesFrom resolver = new VolumesFrom(Trees.child(file, "services"), context);
+        resolver.services
                 .entries()
                 .keySet()
                 .forEach(name ->
-                        sharing.sources(name).forEach(source -> sharing.sourceServices.add(sourceService(source))));
-        if (sharing.sourceServices.isEmpty()) {
+                        resolver.sources(name).forEach(source -> resolver.sourceServices.add(sourceService(source))));
+        if (resolver.sourceServices.isEmpty()) {
             return file;
         }
-        Yaml.Mapping result = Trees.mapServices(file, (name, service) -> sharing.rewrite(name.name(), service));
+        Yaml.Mapping result = Trees.mapServices(file, (name, service) -> resolver.rewrite(name.name(), service));
         Yaml.Mapping volumes = Trees.child(file, "volumes");
-        sharing.newVolumes.addAll(0, volumes.entries().values());
-        return sharing.newVolumes.isEmpty()
+        resolver.newVolumes.addAll(0, volumes.entries().values());
+        return resolver.newVolumes.isEmpty()
                 ? result
-                : result.with("volumes", Yaml.Mapping.of(sharing.newVolumes, volumes.span()));
+                : result.with("volumes", Yaml.Mapping.of(resolver.newVolumes, volumes.span()));
     }
 
     private Yaml.Mapping rewrite(String name, Yaml.Mapping service) {
@@ -86,17 +86,17 @@ final class VolumesFrom {
     private List<Yaml> mountsFrom(Located<String> source) {
         String sourceService = sourceService(source);
         if (source.value().startsWith("container:")) {
-            return refuse(
+            return reject(
                     source, Code.FORBIDDEN_KEY, "a task cannot use the volumes of a container outside the project");
         }
         if (services.get(sourceService).isEmpty()) {
-            return refuse(
+            return reject(
                     source,
                     Code.UNDEFINED_REFERENCE,
                     "`volumes_from` names service `" + sourceService + "`, which the file does not define");
         }
         if (resolving.contains(sourceService) || resolving.size() > Limits.MAX_VOLUMES_FROM_DEPTH) {
-            return refuse(
+            return reject(
                     source,
                     Code.CIRCULAR_REFERENCE,
                     "`volumes_from` forms a cycle, or a chain of more than " + Limits.MAX_VOLUMES_FROM_DEPTH
@@ -107,13 +107,13 @@ final class VolumesFrom {
                 .filter(mount -> !ValueReader.of(mount).text("type").equals(Optional.of("tmpfs")))
                 .toList();
         if (shared.isEmpty()) {
-            return refuse(
+            return reject(
                     source,
                     Code.FORBIDDEN_KEY,
                     "service `" + sourceService + "` lists no volumes, and those of its image cannot be shared");
         }
         if (shared.size() > Limits.MAX_VOLUMES_FROM_MOUNTS) {
-            return refuse(
+            return reject(
                     source,
                     Code.LIMIT_EXCEEDED,
                     "`volumes_from` can share at most " + Limits.MAX_VOLUMES_FROM_MOUNTS + " mounts");
@@ -149,8 +149,8 @@ final class VolumesFrom {
                 ValueReader.of((Yaml.Mapping) mount).text("target").orElse(""));
     }
 
-    private List<Yaml> refuse(Located<String> source, Code code, String message) {
-        context.refuse(source.span(), code, message, REMEDY);
+    private List<Yaml> reject(Located<String> source, Code code, String message) {
+        context.reject(source.span(), code, message, REMEDY);
         return List.of();
     }
 }

@@ -37,10 +37,10 @@ final class BackupExport {
                     .map(service -> service.labels().getOrDefault(label, ""))
                     .distinct()
                     .toList();
-            extension(texts.getFirst()).filter(_ -> texts.size() == 1).ifPresent(value -> {
-                volumes.withObjectProperty(names.of("volumes", volume)).set(BackupExtension.KEY, value);
+            toExtensionValue(texts.getFirst()).filter(_ -> texts.size() == 1).ifPresent(value -> {
+                volumes.withObjectProperty(names.keyFor("volumes", volume)).set(BackupExtension.KEY, value);
                 mountingServices.forEach(service ->
-                        removeLabel((ObjectNode) services.get(names.of("services", service.name())), label));
+                        removeLabel((ObjectNode) services.get(names.keyFor("services", service.name())), label));
             });
         });
     }
@@ -54,7 +54,7 @@ final class BackupExport {
     }
 
     /** Returns the {@code x-backup} value that produces exactly this label value, or empty if there is none. */
-    private static Optional<JsonNode> extension(String label) {
+    private static Optional<JsonNode> toExtensionValue(String label) {
         if (label.equals(BackupPolicy.OFF)) {
             return Optional.of(JsonNodeFactory.instance.booleanNode(false));
         }

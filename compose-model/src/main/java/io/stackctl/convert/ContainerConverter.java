@@ -26,14 +26,14 @@ import java.util.Optional;
 
 /** Converts a service's container settings to a container spec. */
 final class ContainerConverter {
-    private final Scope scope;
+    private final StackScope scope;
     private final ComposeFile file;
     private final MountConverter mounts;
     private final SecretConverter secrets;
 
     private final Reading reading;
 
-    ContainerConverter(Scope scope, ComposeFile file, Reading reading, Diagnostics.Collector diagnostics) {
+    ContainerConverter(StackScope scope, ComposeFile file, Reading reading, Diagnostics.Collector diagnostics) {
         this.reading = reading;
         this.scope = scope;
         this.file = file;

@@ -90,7 +90,7 @@ final class ContainerExport {
     /** Returns the image as the original file wrote it, if that still refers to the same image. */
     static String image(ServiceSpec service) {
         var image = service.container().image();
-        return Optional.ofNullable(service.labels().get(Scope.IMAGE_LABEL))
+        return Optional.ofNullable(service.labels().get(StackScope.IMAGE_LABEL))
                 .filter(declared -> ImageReference.parse(declared)
                         .map(ImageReference::withTag)
                         .equals(Optional.of(image)))
@@ -123,7 +123,7 @@ final class ContainerExport {
         if (!spec.stopGrace().equals(Defaults.STOP_GRACE)) {
             body.put("stop_grace_period", GoDurations.print(spec.stopGrace()));
         }
-        JsonFields.pairs(body, "labels", new Scope(names.stack()).userLabels(spec.labels()));
+        JsonFields.pairs(body, "labels", new StackScope(names.stack()).userLabels(spec.labels()));
     }
 
     private static void variable(ObjectNode environment, String variable) {
@@ -198,7 +198,7 @@ final class ContainerExport {
             }
             case MountSpec.Volume volume -> {
                 entry.put("type", "volume");
-                volume.name().ifPresent(name -> entry.put("source", names.of("volumes", name)));
+                volume.name().ifPresent(name -> entry.put("source", names.keyFor("volumes", name)));
                 if (volume.noCopy() || volume.subpath().isPresent()) {
                     var options = entry.putObject("volume");
                     JsonFields.flag(options, "nocopy", volume.noCopy());
@@ -221,7 +221,7 @@ final class ContainerExport {
         for (var reference : references) {
             body.withArray("/" + key)
                     .addObject()
-                    .put("source", names.of(key, reference.name()))
+                    .put("source", names.keyFor(key, reference.name()))
                     .put("target", reference.target())
                     .put("uid", reference.uid())
                     .put("gid", reference.gid())

@@ -75,14 +75,14 @@ final class ContainerRequestBody {
         credentialSpec.file().ifPresent(file -> credentials.put("File", file));
         credentialSpec.registry().ifPresent(registry -> credentials.put("Registry", registry));
         credentialSpec.config().map(config -> configNames.apply(config.value())).ifPresent(name -> {
-            credentials.put("Config", ServiceRequest.CONFIG_ID + name);
+            credentials.put("Config", ServiceRequest.CONFIG_ID_PREFIX + name);
             // Also add a reference to the config, without a target file, keeping the list sorted by name.
             ArrayNode configs = body.withArrayProperty("Configs");
             long insertAt = configs.valueStream()
                     .filter(config -> config.path("ConfigName").asString("").compareTo(name) <= 0)
                     .count();
             configs.insertObject((int) insertAt)
-                    .put("ConfigID", ServiceRequest.CONFIG_ID + name)
+                    .put("ConfigID", ServiceRequest.CONFIG_ID_PREFIX + name)
                     .put("ConfigName", name);
         });
     }

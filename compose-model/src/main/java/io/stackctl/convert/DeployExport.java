@@ -16,7 +16,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** Exports a service's {@code deploy} section, omitting defaults. */
 final class DeployExport {
-    private static final int CPU_DIGITS = 9;
+    private static final int CPU_FRACTION_DIGITS = 9;
 
     private final ServiceSpec spec;
     private final ObjectNode body = JsonNodeFactory.instance.objectNode();
@@ -25,11 +25,11 @@ final class DeployExport {
         this.spec = spec;
     }
 
-    static ObjectNode of(ServiceSpec spec, Scope scope) {
+    static ObjectNode of(ServiceSpec spec, StackScope scope) {
         var export = new DeployExport(spec);
         export.mode();
         var labels = scope.userLabels(spec.labels());
-        labels.remove(Scope.IMAGE_LABEL, ContainerExport.image(spec));
+        labels.remove(StackScope.IMAGE_LABEL, ContainerExport.image(spec));
         JsonFields.pairs(export.body, "labels", labels);
         if (spec.endpointMode() != Defaults.ENDPOINT_MODE) {
             export.body.put("endpoint_mode", displayName(spec.endpointMode()));
@@ -109,7 +109,7 @@ final class DeployExport {
         if (nanoCpus != 0) {
             body.put(
                     "cpus",
-                    BigDecimal.valueOf(nanoCpus, CPU_DIGITS)
+                    BigDecimal.valueOf(nanoCpus, CPU_FRACTION_DIGITS)
                             .stripTrailingZeros()
                             .toPlainString());
         }

@@ -27,13 +27,13 @@ import tools.jackson.databind.node.ObjectNode;
  * file determines which fields appear and how they are spelled.
  */
 public final class EngineRequests {
-    private final Scope scope;
+    private final StackScope scope;
     private final ComposeFile file;
     private final ArrayNode requests = JsonNodeFactory.instance.arrayNode();
 
     private final Reading reading;
 
-    private EngineRequests(Scope scope, ComposeFile file, Reading reading) {
+    private EngineRequests(StackScope scope, ComposeFile file, Reading reading) {
         this.reading = reading;
         this.scope = scope;
         this.file = file;
@@ -54,7 +54,7 @@ public final class EngineRequests {
      */
     public static String print(StackConverter.Converted converted, ComposeFile file, Reading reading) {
         StackSpec stack = converted.stack().orElseThrow();
-        EngineRequests requests = new EngineRequests(new Scope(stack.name()), file, reading);
+        EngineRequests requests = new EngineRequests(new StackScope(stack.name()), file, reading);
         requests.add(stack, converted.secrets(), converted.configs());
         return JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValueAsString(requests.requests) + "\n";
     }

@@ -12,7 +12,7 @@ import java.util.List;
 final class GoSort<T> {
     private static final int MAX_INSERTION_LENGTH = 12;
     private static final int MIN_MEDIAN_LENGTH = 8;
-    private static final int MEDIAN_OF_MEDIANS = 50;
+    private static final int MIN_MEDIAN_OF_MEDIANS_LENGTH = 50;
     private static final int MAX_SWAPS = 12;
     private static final int BALANCE_DIVISOR = 8;
     private static final int MAX_SHIFTS = 5;
@@ -91,7 +91,7 @@ final class GoSort<T> {
         if (to - from < MIN_MEDIAN_LENGTH) {
             return middle;
         }
-        if (to - from >= MEDIAN_OF_MEDIANS) {
+        if (to - from >= MIN_MEDIAN_OF_MEDIANS_LENGTH) {
             low = median(low - 1, low, low + 1);
             middle = median(middle - 1, middle, middle + 1);
             high = median(high - 1, high, high + 1);
@@ -130,7 +130,7 @@ final class GoSort<T> {
             if (index == to) {
                 return true;
             }
-            if (to - from < MEDIAN_OF_MEDIANS) {
+            if (to - from < MIN_MEDIAN_OF_MEDIANS_LENGTH) {
                 return false;
             }
             swap(index, index - 1);

@@ -21,11 +21,11 @@ import java.util.TreeMap;
 final class MountConverter {
     private static final int OCTAL = 8;
 
-    private final Scope scope;
+    private final StackScope scope;
     private final ComposeFile file;
     private final Diagnostics.Collector diagnostics;
 
-    MountConverter(Scope scope, ComposeFile file, Diagnostics.Collector diagnostics) {
+    MountConverter(StackScope scope, ComposeFile file, Diagnostics.Collector diagnostics) {
         this.scope = scope;
         this.file = file;
         this.diagnostics = diagnostics;

@@ -28,12 +28,12 @@ final class NetworkConverter {
     /** The engine's predefined networks, which do not support aliases. */
     static final Set<String> PREDEFINED = Set.of("bridge", "default", "host", "none");
 
-    private final Scope scope;
+    private final StackScope scope;
     private final ComposeFile file;
     private final Reading reading;
     private final Set<String> used = new TreeSet<>();
 
-    NetworkConverter(Scope scope, ComposeFile file, Reading reading) {
+    NetworkConverter(StackScope scope, ComposeFile file, Reading reading) {
         this.reading = reading;
         this.scope = scope;
         this.file = file;

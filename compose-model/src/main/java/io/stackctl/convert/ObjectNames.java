@@ -15,10 +15,10 @@ final class ObjectNames {
     private static final Pattern FILE_OBJECT_NAME = Pattern.compile("[a-zA-Z0-9](?:[a-zA-Z0-9-_.]*[a-zA-Z0-9])?");
     private static final int MAX_FILE_OBJECT_NAME_LENGTH = 64;
 
-    private final Scope scope;
+    private final StackScope scope;
     private final Diagnostics.Collector diagnostics;
 
-    ObjectNames(Scope scope, Diagnostics.Collector diagnostics) {
+    ObjectNames(StackScope scope, Diagnostics.Collector diagnostics) {
         this.scope = scope;
         this.diagnostics = diagnostics;
     }
@@ -31,7 +31,7 @@ final class ObjectNames {
         if (!network.external()) {
             String name = scope.name(network.key(), network.name());
             if (checkLength("network", name, network.span(), DnsName.LONGEST) && !DnsName.validForNetwork(name)) {
-                refuse(
+                reportInvalidName(
                         "network",
                         name,
                         network.span(),
@@ -45,7 +45,7 @@ final class ObjectNames {
             String name = scope.name(object.key(), object.name());
             if (checkLength("secret or config", name, object.span(), MAX_FILE_OBJECT_NAME_LENGTH)
                     && !FILE_OBJECT_NAME.matcher(name).matches()) {
-                refuse(
+                reportInvalidName(
                         "secret or config",
                         name,
                         object.span(),
@@ -56,7 +56,7 @@ final class ObjectNames {
 
     private void check(String kind, String name, Span span) {
         if (checkLength(kind, name, span, DnsName.LONGEST) && !DnsName.valid(name)) {
-            refuse(kind, name, span, "use letters, digits, `-` and `_`; no `.`");
+            reportInvalidName(kind, name, span, "use letters, digits, `-` and `_`; no `.`");
         }
     }
 
@@ -71,7 +71,7 @@ final class ObjectNames {
         return name.length() <= maxLength;
     }
 
-    private void refuse(String kind, String name, Span span, String remedy) {
+    private void reportInvalidName(String kind, String name, Span span, String remedy) {
         diagnostics.add(Diagnostic.at(span, Code.INVALID_OBJECT_NAME, "`" + name + "` is not a valid " + kind + " name")
                 .withLabel(remedy));
     }

@@ -15,9 +15,9 @@ final class SecretConverter {
     private static final Comparator<FileReference> ORDER =
             Comparator.comparing(FileReference::name).thenComparing(FileReference::target);
 
-    private final Scope scope;
+    private final StackScope scope;
 
-    SecretConverter(Scope scope) {
+    SecretConverter(StackScope scope) {
         this.scope = scope;
     }
 

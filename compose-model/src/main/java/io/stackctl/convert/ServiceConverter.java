@@ -34,14 +34,14 @@ import java.util.TreeMap;
 
 /** Converts one service. */
 final class ServiceConverter {
-    private final Scope scope;
+    private final StackScope scope;
     private final ComposeFile file;
     private final NetworkConverter networks;
     private final ContainerConverter containers;
     private final Reading reading;
 
     ServiceConverter(
-            Scope scope,
+            StackScope scope,
             ComposeFile file,
             NetworkConverter networks,
             Reading reading,
@@ -99,7 +99,7 @@ final class ServiceConverter {
 
     private SortedMap<String, String> labels(Service service) {
         SortedMap<String, String> labels = scope.labels(service.deploy().labels());
-        service.image().ifPresent(image -> labels.putIfAbsent(Scope.IMAGE_LABEL, image.value()));
+        service.image().ifPresent(image -> labels.putIfAbsent(StackScope.IMAGE_LABEL, image.value()));
         if (reading != Reading.PEER) {
             addBackups(service, labels);
         }

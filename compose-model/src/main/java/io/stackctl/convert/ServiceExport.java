@@ -26,7 +26,7 @@ final class ServiceExport {
         this.spec = spec;
         this.names = names;
         this.warnings = warnings;
-        this.key = names.of("services", spec.name());
+        this.key = names.keyFor("services", spec.name());
     }
 
     static ObjectNode of(ServiceSpec spec, ShortNames names, List<String> warnings) {
@@ -37,7 +37,7 @@ final class ServiceExport {
         export.extensions();
         spec.dependencies().ifPresent(export::dependencies);
         export.pull();
-        var deploy = DeployExport.of(spec, new Scope(names.stack()));
+        var deploy = DeployExport.of(spec, new StackScope(names.stack()));
         if (!deploy.isEmpty()) {
             export.body.set("deploy", deploy);
         }
@@ -66,7 +66,7 @@ final class ServiceExport {
         }
         var section = body.putObject("networks");
         spec.networks()
-                .forEach(attachment -> section.set(names.of("networks", attachment.network()), network(attachment)));
+                .forEach(attachment -> section.set(names.keyFor("networks", attachment.network()), network(attachment)));
     }
 
     /** Omits the alias for the service's own key, which is added automatically. */

@@ -32,7 +32,7 @@ import tools.jackson.databind.node.ObjectNode;
  * not specify, and with values spelled as in that file.
  */
 final class ServiceRequest {
-    static final String CONFIG_ID = "config-id-";
+    static final String CONFIG_ID_PREFIX = "config-id-";
 
     /** IDs are assigned by a cluster, so placeholders derived from the names are used instead. */
     private static final KnownObjects PLACEHOLDERS = new KnownObjects() {
@@ -53,7 +53,7 @@ final class ServiceRequest {
 
         @Override
         public Optional<String> config(FileReference file) {
-            return Optional.of(CONFIG_ID + file.name());
+            return Optional.of(CONFIG_ID_PREFIX + file.name());
         }
     };
 

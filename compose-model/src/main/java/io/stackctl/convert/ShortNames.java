@@ -47,12 +47,12 @@ final class ShortNames {
      * suffix.
      */
     private void assignKeys(String section, Set<String> names) {
-        var owners = new HashMap<String, String>();
-        names.forEach(name -> owners.merge(shorten(name), name, (first, next) -> isImplied(next) ? next : first));
+        var namesByKey = new HashMap<String, String>();
+        names.forEach(name -> namesByKey.merge(shorten(name), name, (first, next) -> followsFromKey(next) ? next : first));
         var keys = new HashMap<String, String>();
         for (var name : names) {
             var key = shorten(name);
-            for (int number = 2; !owners.computeIfAbsent(key, _ -> name).equals(name); number++) {
+            for (int number = 2; !namesByKey.computeIfAbsent(key, _ -> name).equals(name); number++) {
                 key = shorten(name) + "_" + number;
             }
             keys.put(name, key);
@@ -65,19 +65,19 @@ final class ShortNames {
     }
 
     /** Returns the key for a name in a top-level section, such as {@code volumes}. */
-    String of(String section, String name) {
+    String keyFor(String section, String name) {
         return Objects.requireNonNull(
                 keysBySection.getOrDefault(section, Map.of()).get(name), name);
     }
 
     /** Writes {@code name} if the key alone would produce a different cluster name. */
     void putName(ObjectNode body, String name) {
-        if (!isImplied(name)) {
+        if (!followsFromKey(name)) {
             body.put("name", name);
         }
     }
 
-    private boolean isImplied(String name) {
+    private boolean followsFromKey(String name) {
         return (stack + "_" + shorten(name)).equals(name);
     }
 

@@ -21,7 +21,7 @@ import java.util.SortedMap;
 
 /** Converts a validated compose file to a complete stack spec that is independent of the file. */
 public final class StackConverter {
-    private final Scope scope;
+    private final StackScope scope;
     private final ComposeFile file;
     private final Files files;
     private final Reading reading;
@@ -29,7 +29,7 @@ public final class StackConverter {
 
     private StackConverter(String stack, ComposeFile file, Files files, Reading reading) {
         this.reading = reading;
-        this.scope = new Scope(stack);
+        this.scope = new StackScope(stack);
         this.file = file;
         this.files = files;
     }

@@ -43,14 +43,14 @@ public final class StackExport {
     }
 
     private final StackSpec stack;
-    private final Scope scope;
+    private final StackScope scope;
     private final ShortNames names;
     private final List<String> warnings = new ArrayList<>();
     private final ObjectNode root = JsonNodeFactory.instance.objectNode();
 
     private StackExport(StackSpec stack) {
         this.stack = stack;
-        this.scope = new Scope(stack.name());
+        this.scope = new StackScope(stack.name());
         this.names = new ShortNames(stack);
     }
 
@@ -69,7 +69,7 @@ public final class StackExport {
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
         for (var service : stack.services()) {
-            var name = names.of("services", service.name());
+            var name = names.keyFor("services", service.name());
             var body = ServiceExport.of(service, names, warnings);
             if (awaited.contains(name)
                     && !service.mode().job()
@@ -85,11 +85,11 @@ public final class StackExport {
         var secrets = new TreeMap<String, Optional<ContentVersion>>();
         stack.secrets().forEach(secret -> secrets.put(secret.name(), secret.version()));
         stack.externalSecrets().forEach(name -> secrets.put(name, Optional.empty()));
-        contents("secrets", secrets);
+        putSecretsOrConfigs("secrets", secrets);
         var configs = new TreeMap<String, Optional<ContentVersion>>();
         stack.configs().forEach(config -> configs.put(config.name(), config.version()));
         stack.externalConfigs().forEach(name -> configs.put(name, Optional.empty()));
-        contents("configs", configs);
+        putSecretsOrConfigs("configs", configs);
         var style = YAMLFactory.builder()
                 .disable(YAMLWriteFeature.WRITE_DOC_START_MARKER, YAMLWriteFeature.SPLIT_LINES)
                 .enable(YAMLWriteFeature.INDENT_ARRAYS_WITH_INDICATOR);
@@ -100,7 +100,7 @@ public final class StackExport {
 
     private void networks() {
         var entries = JsonNodeFactory.instance.objectNode();
-        stack.networks().forEach(network -> entries.set(names.of("networks", network.name()), network(network)));
+        stack.networks().forEach(network -> entries.set(names.keyFor("networks", network.name()), network(network)));
         stack.externalNetworks().forEach(name -> external(entries, "networks", name, Optional.empty()));
         // The engine's predefined networks belong to no stack but must still be declared.
         stack.services().stream()
@@ -144,15 +144,15 @@ public final class StackExport {
     }
 
     private void external(ObjectNode entries, String section, String name, Optional<ContentVersion> version) {
-        var body = entries.putObject(names.of(section, name));
+        var body = entries.putObject(names.keyFor(section, name));
         body.put("external", true);
         body.put("name", name);
         version.ifPresent(content -> body.put("x-version", content.value()));
     }
 
-    private void contents(String section, SortedMap<String, Optional<ContentVersion>> contents) {
+    private void putSecretsOrConfigs(String section, SortedMap<String, Optional<ContentVersion>> versions) {
         var entries = JsonNodeFactory.instance.objectNode();
-        contents.forEach((name, version) -> external(entries, section, name, version));
+        versions.forEach((name, version) -> external(entries, section, name, version));
         if (!entries.isEmpty()) {
             root.set(section, entries);
         }
@@ -167,7 +167,7 @@ public final class StackExport {
                     if (mount instanceof MountSpec.Volume volume
                             && volume.name().isPresent()) {
                         entries.set(
-                                names.of("volumes", volume.name().get()),
+                                names.keyFor("volumes", volume.name().get()),
                                 volume(volume, volume.name().get()));
                     }
                 });

@@ -67,7 +67,7 @@ public final class DiagnosticPrinter {
         String title =
                 diagnostic.code().severity().word() + "[" + diagnostic.code().slug() + "]";
         out.append(paint(diagnostic, title))
-                .append(palette.strong(": " + Snippet.clean(diagnostic.message())))
+                .append(palette.strong(": " + Snippet.replaceControlCharacters(diagnostic.message())))
                 .append('\n');
         int gutter = gutter(diagnostic);
         diagnostic.span().ifPresent(span -> snippet(out, diagnostic, span, diagnostic.label(), gutter));
@@ -75,7 +75,7 @@ public final class DiagnosticPrinter {
             diagnostic.label().ifPresent(label -> help(out, gutter, label));
         }
         for (Diagnostic.Related related : diagnostic.related()) {
-            out.append("note: ").append(Snippet.clean(related.note())).append('\n');
+            out.append("note: ").append(Snippet.replaceControlCharacters(related.note())).append('\n');
             snippet(out, diagnostic, related.span(), Optional.empty(), gutter);
         }
         if (!diagnostic.help().isEmpty() && diagnostic.span().isPresent()) {
@@ -88,10 +88,10 @@ public final class DiagnosticPrinter {
     /** Formats a diagnostic on one line, for tools: {@code file:line:column: error[code]: message}. */
     public String printLine(Diagnostic diagnostic) {
         String location =
-                diagnostic.span().map(span -> Snippet.clean(span + ": ")).orElse("");
+                diagnostic.span().map(span -> Snippet.replaceControlCharacters(span + ": ")).orElse("");
         String label = diagnostic.label().map(text -> " (" + text + ")").orElse("");
         return location + diagnostic.code().severity().word() + "["
-                + diagnostic.code().slug() + "]: " + Snippet.clean(diagnostic.message() + label);
+                + diagnostic.code().slug() + "]: " + Snippet.replaceControlCharacters(diagnostic.message() + label);
     }
 
     private void snippet(StringBuilder out, Diagnostic diagnostic, Span span, Optional<String> label, int gutter) {
@@ -99,7 +99,7 @@ public final class DiagnosticPrinter {
         String blank = " ".repeat(gutter - 1);
         out.append(blank)
                 .append(palette.gutter("--> "))
-                .append(Snippet.clean(span.toString()))
+                .append(Snippet.replaceControlCharacters(span.toString()))
                 .append('\n');
         out.append(bar(gutter)).append('\n');
         if (span.line() > 1 && !source.line(span.line() - 1).isBlank()) {
@@ -111,7 +111,7 @@ public final class DiagnosticPrinter {
         String underline = " ".repeat(snippet.offset(span.column()))
                 + paint(
                         diagnostic,
-                        marks + label.map(text -> " " + Snippet.clean(text)).orElse(""));
+                        marks + label.map(text -> " " + Snippet.replaceControlCharacters(text)).orElse(""));
         out.append(bar(gutter)).append(' ').append(underline).append('\n');
     }
 
@@ -129,7 +129,7 @@ public final class DiagnosticPrinter {
         out.append(bar)
                 .append(palette.gutter("= "))
                 .append("help: ")
-                .append(Snippet.clean(text))
+                .append(Snippet.replaceControlCharacters(text))
                 .append('\n');
     }
 

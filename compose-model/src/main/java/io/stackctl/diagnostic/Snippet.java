@@ -18,7 +18,7 @@ record Snippet(String text, int skipped) {
         int from = length <= MAX_WIDTH ? 0 : Math.max(0, Math.min(column - 1, length) - LEFT_CONTEXT);
         int to = Math.min(length, from + MAX_WIDTH);
         String part = line.substring(line.offsetByCodePoints(0, from), line.offsetByCodePoints(0, to));
-        return new Snippet(clean(part).stripTrailing(), from);
+        return new Snippet(replaceControlCharacters(part).stripTrailing(), from);
     }
 
     /** Returns the offset of a source column in the shown text. */
@@ -34,7 +34,7 @@ record Snippet(String text, int skipped) {
         return Math.max(1, Math.min(end, lineEnd) - start);
     }
 
-    static String clean(String text) {
+    static String replaceControlCharacters(String text) {
         StringBuilder out = new StringBuilder(text.length());
         text.codePoints().forEach(c -> {
             boolean control = Character.isISOControl(c) || Character.getType(c) == Character.FORMAT;

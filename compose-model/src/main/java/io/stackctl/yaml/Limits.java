@@ -15,10 +15,10 @@ final class Limits {
     static final int MAX_NODES = 1_000_000;
 
     /** The number of aliased nodes that is always allowed. */
-    static final long FREE_ALIASED_NODES = 100;
+    static final long ALWAYS_ALLOWED_ALIASED_NODES = 100;
 
     /** Documents with at most this many nodes are exempt from the limit on aliased nodes. */
-    static final long FREE_NODES = 1_000;
+    static final long MAX_NODES_WITHOUT_ALIAS_LIMIT = 1_000;
 
     private static final long SMALL_DOCUMENT = 400_000;
     private static final long LARGE_DOCUMENT = 4_000_000;
@@ -32,7 +32,7 @@ final class Limits {
      * document grows. This is go-yaml's rule, so the same files are rejected.
      */
     static boolean allowsAliases(long aliased, long nodes) {
-        return aliased <= FREE_ALIASED_NODES || nodes <= FREE_NODES || (double) aliased / nodes <= maxAliasRatio(nodes);
+        return aliased <= ALWAYS_ALLOWED_ALIASED_NODES || nodes <= MAX_NODES_WITHOUT_ALIAS_LIMIT || (double) aliased / nodes <= maxAliasRatio(nodes);
     }
 
     private static double maxAliasRatio(long nodes) {

@@ -32,7 +32,7 @@ final class OpenMapping implements OpenCollection {
         record Merge() implements PendingKey {}
 
         /** A rejected key, whose value is read and discarded. */
-        record Refused() implements PendingKey {}
+        record Rejected() implements PendingKey {}
     }
 
     @Override
@@ -60,7 +60,7 @@ final class OpenMapping implements OpenCollection {
         switch (pending.get()) {
             case PendingKey.Named(var key) -> entries.put(key.name(), new Yaml.Entry(key, node));
             case PendingKey.Merge() -> mergeSources.add(node);
-            case PendingKey.Refused() -> {} // reported when the key was read
+            case PendingKey.Rejected() -> {} // reported when the key was read
         }
         pending = Optional.empty();
     }
@@ -87,7 +87,7 @@ final class OpenMapping implements OpenCollection {
     private PendingKey mergeKey(Span span, List<YamlProblem> problems) {
         if (mergeKeySpan.isPresent()) {
             problems.add(duplicate(MERGE, span, mergeKeySpan.get()));
-            return new PendingKey.Refused();
+            return new PendingKey.Rejected();
         }
         mergeKeySpan = Optional.of(span);
         return new PendingKey.Merge();
@@ -100,12 +100,12 @@ final class OpenMapping implements OpenCollection {
                     "a key must be a string, not " + node.kind(),
                     node.span(),
                     Optional.empty()));
-            return new PendingKey.Refused();
+            return new PendingKey.Rejected();
         }
         Yaml.Entry earlier = entries.get(name);
         if (earlier != null) {
             problems.add(duplicate(name, node.span(), earlier.key().span()));
-            return new PendingKey.Refused();
+            return new PendingKey.Rejected();
         }
         return new PendingKey.Named(new Yaml.Key(name, node.span()));
     }

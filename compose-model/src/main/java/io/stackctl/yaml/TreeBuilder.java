@@ -27,7 +27,7 @@ final class TreeBuilder {
     private Optional<Yaml> root = Optional.empty();
     private int parsedNodes;
     private long nodes;
-    private long aliased;
+    private long aliasedNodes;
 
     /** @param problems where problems are added as they are found */
     TreeBuilder(Source source, List<YamlProblem> problems) {
@@ -138,11 +138,11 @@ final class TreeBuilder {
 
     private void countAliased(long size, Span alias) {
         nodes = saturatedSum(nodes, size + 1);
-        aliased = saturatedSum(aliased, size);
-        if (!Limits.allowsAliases(aliased, nodes)) {
+        aliasedNodes = saturatedSum(aliasedNodes, size);
+        if (!Limits.allowsAliases(aliasedNodes, nodes)) {
             throw new LimitExceeded(new YamlProblem(
                     YamlProblem.Kind.EXPANSION,
-                    "aliases expand to " + aliased + " values, too many for this file",
+                    "aliases expand to " + aliasedNodes + " values, too many for this file",
                     alias,
                     Optional.empty()));
         }

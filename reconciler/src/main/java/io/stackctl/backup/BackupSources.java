@@ -87,7 +87,7 @@ public final class BackupSources {
 
     /** Whether a service mounts the volume, and it is not excluded. A policy of one service overrides another's exclusion. */
     boolean includes(String name) {
-        return mounts.containsKey(name) && !labels(name).distinct().toList().equals(List.of(BackupPolicy.OFF));
+        return mounts.containsKey(name) && !backupLabels(name).distinct().toList().equals(List.of(BackupPolicy.OFF));
     }
 
     /** Returns all volume copies that hold service data, including those that are excluded from backups. */
@@ -159,7 +159,7 @@ public final class BackupSources {
      * Returns the volume's backup labels. If the owning stack mounts the volume, only its labels count, so that another
      * stack cannot disable the backups or shorten their retention.
      */
-    private Stream<String> labels(String name) {
+    private Stream<String> backupLabels(String name) {
         boolean owned = mounts(name).anyMatch(Mount::owns);
         return mounts(name).filter(mount -> mount.owns() || !owned).flatMap(mount -> mount.label().stream());
     }
@@ -175,7 +175,7 @@ public final class BackupSources {
             }
         }
         var policies = copies.stream()
-                .flatMap(copy -> labels(copy.name()))
+                .flatMap(copy -> backupLabels(copy.name()))
                 .filter(label -> !label.equals(BackupPolicy.OFF))
                 .distinct()
                 .map(label -> policy(label, false, obstacles))

@@ -35,7 +35,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                 .forEach(volume -> volume.nodes().forEach(node -> copies.add(new VolumeCopy(volume.name(), node))));
         var users = VolumeUsers.of(saved);
         var warnings = new ArrayList<String>();
-        for (var match : new SnapshotMatcher(saved).newest(snapshots, Optional::of)) {
+        for (var match : new SnapshotMatcher(saved).newestMatches(snapshots, Optional::of)) {
             var planned = match.planned();
             var copy = new VolumeCopy(planned.volume(), planned.restore().from());
             var snapshot = snapshots.stream()
@@ -45,11 +45,11 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
             var recordedCopies = VolumeCopy.volume(saved, copy.name()).copies();
             // The state may have been saved before the copy's first task started.
             boolean missingFromState = !users.of(copy.name()).isEmpty()
-                    && (match.replaces() || !users.isGlobal(copy.name()))
+                    && (match.replacesExistingCopy() || !users.isGlobal(copy.name()))
                     && (recordedCopies.isEmpty()
                             || (!recordedCopies.containsKey(copy.node())
                                     && snapshot.time().isAfter(saved.at())));
-            if (lost.test(copy.node()) && (missingFromState || (match.replaces() && copies.contains(copy)))) {
+            if (lost.test(copy.node()) && (missingFromState || (match.replacesExistingCopy() && copies.contains(copy)))) {
                 restores.put(copy, planned.restore());
                 if (snapshot.live()) {
                     warnings.add("the backup of volume " + copy.name()
@@ -80,7 +80,7 @@ public record RecoveryPlan(List<Change> changes, List<String> warnings) {
                     var hold = new Restore(
                             "", "", "", copy.node().value(), hostname, copy.node(), Optional.empty(), 0, "");
                     restores.put(copy, hold);
-                    warnings.add(VolumeReasons.restoring(copy.name(), hold));
+                    warnings.add(VolumeReasons.restoreInProgress(copy.name(), hold));
                 }
             }
         }

@@ -22,10 +22,10 @@ public final class RestoreOperations {
     private RestoreOperations() {}
 
     /**
-     * Starts the restores. {@code planned} is the cluster state from which they were planned, which may be hours old
+     * Starts the restores. {@code stateWhenPlanned} is the cluster state from which they were planned, which may be hours old
      * after a large download.
      */
-    public static Outcome begin(ClusterState state, ClusterState planned, List<PlannedRestore> restores) {
+    public static Outcome begin(ClusterState state, ClusterState stateWhenPlanned, List<PlannedRestore> restores) {
         var added = restores.stream()
                 .map(PlannedRestore::volume)
                 .filter(name -> !state.volumes().contains(name))
@@ -39,7 +39,7 @@ public final class RestoreOperations {
             var volume = VolumeCopy.volume(state, requested.volume());
             if (volume.transfer().isPresent()
                     || !volume.nodes()
-                            .equals(VolumeCopy.volume(planned, requested.volume())
+                            .equals(VolumeCopy.volume(stateWhenPlanned, requested.volume())
                                     .nodes())) {
                 return new Outcome.Refused(
                         "the location of volume " + requested.volume() + " is changing; run the command again");

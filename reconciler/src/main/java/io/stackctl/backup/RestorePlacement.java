@@ -31,26 +31,26 @@ import java.util.stream.Stream;
 public final class RestorePlacement {
     private final ClusterState state;
     private final VolumeUsers users;
-    private final SortedSet<VolumeCopy> taken = new TreeSet<>();
-    private final SortedMap<NodeId, Integer> counts = new TreeMap<>();
+    private final SortedSet<VolumeCopy> occupiedCopies = new TreeSet<>();
+    private final SortedMap<NodeId, Integer> copyCountByNode = new TreeMap<>();
 
     /**
-     * {@code placing} lists the restores that are about to be placed; any nodes assigned to them earlier are ignored.
+     * {@code restoresToPlace} lists the restores that are about to be placed; any nodes assigned to them earlier are ignored.
      */
-    RestorePlacement(ClusterState state, List<PlannedRestore> placing) {
+    RestorePlacement(ClusterState state, List<PlannedRestore> restoresToPlace) {
         this.state = state;
         this.users = VolumeUsers.of(state);
-        state.volumes().forEach(volume -> volume.nodes().forEach(node -> take(volume.name(), node)));
+        state.volumes().forEach(volume -> volume.nodes().forEach(node -> recordCopy(volume.name(), node)));
         PlannedRestore.all(state).stream()
-                .filter(other -> placing.stream()
+                .filter(other -> restoresToPlace.stream()
                         .noneMatch(planned ->
                                 planned.volume().equals(other.volume()) && planned.isOfSameCopy(other.restore())))
-                .forEach(other -> other.restore().to().ifPresent(node -> take(other.volume(), node)));
+                .forEach(other -> other.restore().to().ifPresent(node -> recordCopy(other.volume(), node)));
     }
 
-    private void take(String volume, NodeId node) {
-        if (taken.add(new VolumeCopy(volume, node))) {
-            counts.merge(node, 1, Integer::sum);
+    private void recordCopy(String volume, NodeId node) {
+        if (occupiedCopies.add(new VolumeCopy(volume, node))) {
+            copyCountByNode.merge(node, 1, Integer::sum);
         }
     }
 
@@ -118,7 +118,7 @@ public final class RestorePlacement {
             throw new RestoreRefusal("only " + ready.size() + " of " + needed + " nodes are ready; join the others");
         }
         var allowed = ready.stream()
-                .filter(node -> node.takesNewTasks() && excludingService(group, node).isEmpty())
+                .filter(node -> node.takesNewTasks() && serviceExcludingNode(group, node).isEmpty())
                 .toList();
         var related = services(group)
                 .flatMap(spec -> VolumeMount.of(spec).stream())
@@ -129,9 +129,9 @@ public final class RestorePlacement {
         return allowed.stream()
                 .filter(node -> conflictingVolume(group, node.id()).isEmpty())
                 .min(Comparator.comparing((Node node) ->
-                                related.stream().noneMatch(name -> taken.contains(new VolumeCopy(name, node.id()))))
+                                related.stream().noneMatch(name -> occupiedCopies.contains(new VolumeCopy(name, node.id()))))
                         .thenComparing(node -> !hasOriginalHostname(group, node))
-                        .thenComparing(node -> counts.getOrDefault(node.id(), 0)))
+                        .thenComparing(node -> copyCountByNode.getOrDefault(node.id(), 0)))
                 .map(Node::id)
                 .orElseThrow(() -> new RestoreRefusal(
                         allowed.isEmpty()
@@ -153,12 +153,12 @@ public final class RestorePlacement {
     Optional<String> conflictingVolume(List<PlannedRestore> group, NodeId node) {
         return group.stream()
                 .map(PlannedRestore::volume)
-                .filter(name -> taken.contains(new VolumeCopy(name, node)))
+                .filter(name -> occupiedCopies.contains(new VolumeCopy(name, node)))
                 .findFirst();
     }
 
     /** Returns a service that needs the group's data and whose placement constraints exclude the node. */
-    Optional<String> excludingService(List<PlannedRestore> group, Node node) {
+    Optional<String> serviceExcludingNode(List<PlannedRestore> group, Node node) {
         return services(group)
                 .filter(spec -> !Constraints.allowed(spec.placement()).test(node))
                 .map(ServiceSpec::name)
@@ -185,7 +185,7 @@ public final class RestorePlacement {
     }
 
     List<PlannedRestore> assign(List<PlannedRestore> group, NodeId node) {
-        group.forEach(planned -> take(planned.volume(), node));
+        group.forEach(planned -> recordCopy(planned.volume(), node));
         return group.stream()
                 .map(planned -> new PlannedRestore(
                         planned.volume(), planned.restore().withTarget(node).withError("")))

@@ -66,7 +66,7 @@ public final class RestorePlanner {
                     + "; see `stackctl backup ls`, and read a dump with `stackctl backup export`");
         }
         var rename = renaming(targetSnapshots.getLast());
-        var available = new SnapshotMatcher(state).newest(snapshots, rename);
+        var available = new SnapshotMatcher(state).newestMatches(snapshots, rename);
         var names = volumesToRestore(targetSnapshots, rename, available);
         var matches = available.stream()
                 .filter(match -> names.contains(match.planned().volume()) && hasDestination(match))
@@ -75,7 +75,7 @@ public final class RestorePlanner {
             throw new RestoreRefusal("nothing can be restored: " + String.join("; ", warnings));
         }
         var restores = place(matches);
-        warnAboutGaps(restores, options.asStack().orElse(options.target()));
+        warnAboutIncompleteRestores(restores, options.asStack().orElse(options.target()));
         return new Plan(restores, List.copyOf(warnings));
     }
 
@@ -127,7 +127,7 @@ public final class RestorePlanner {
         for (var match : available) {
             var planned = match.planned();
             if (names.contains(planned.volume())
-                    && match.replaces()
+                    && match.replacesExistingCopy()
                     && isLost(planned.restore().from())) {
                 VolumeOperations.group(
                                 state, planned.volume(), planned.restore().from())
@@ -161,8 +161,8 @@ public final class RestorePlanner {
                 users.isGlobal(name) && VolumeCopy.replica(restore.copy()).isEmpty();
         if ((options.exact() && options.node().isPresent())
                 || (perNode
-                        ? match.replaces() && !isLost(restore.from())
-                        : match.replaces()
+                        ? match.replacesExistingCopy() && !isLost(restore.from())
+                        : match.replacesExistingCopy()
                                 || VolumeCopy.volume(state, name).nodes().isEmpty())) {
             return true;
         }
@@ -175,17 +175,17 @@ public final class RestorePlanner {
     private List<PlannedRestore> place(List<Match> matches) throws RestoreRefusal {
         var unplaced = matches.stream().map(Match::planned).toList();
         var added = matches.stream()
-                .filter(match -> !match.replaces())
+                .filter(match -> !match.replacesExistingCopy())
                 .map(Match::planned)
                 .toList();
         var placement = new RestorePlacement(state, unplaced);
         var placed = new ArrayList<PlannedRestore>();
         for (var group : RestorePlacement.groups(state, unplaced)) {
             var from = group.getFirst().restore().from();
-            boolean exists = !added.containsAll(group) && !isLost(from);
-            var node = options.node().isPresent() ? options.node().get() : exists ? from : placement.choose(group);
-            if (!exists || !node.equals(from)) {
-                checkRelocation(placement, group, node, exists);
+            boolean sourceCopyExists = !added.containsAll(group) && !isLost(from);
+            var node = options.node().isPresent() ? options.node().get() : sourceCopyExists ? from : placement.choose(group);
+            if (!sourceCopyExists || !node.equals(from)) {
+                checkRelocation(placement, group, node, sourceCopyExists);
             }
             var targets = placement.assign(group, node);
             for (int index = 0; index < group.size(); index++) {
@@ -220,7 +220,7 @@ public final class RestorePlanner {
         return placed;
     }
 
-    private void checkRelocation(RestorePlacement placement, List<PlannedRestore> group, NodeId id, boolean exists)
+    private void checkRelocation(RestorePlacement placement, List<PlannedRestore> group, NodeId id, boolean sourceCopyExists)
             throws RestoreRefusal {
         var hostname = VolumeReasons.name(state, id);
         var node = state.nodes()
@@ -235,7 +235,7 @@ public final class RestorePlanner {
             throw new RestoreRefusal(obstacle.get());
         }
         placement
-                .excludingService(group, node)
+                .serviceExcludingNode(group, node)
                 .ifPresent(service -> warnings.add("the placement constraints of service " + service + " exclude node "
                         + hostname + "; its tasks wait until you change them"));
         for (var planned : group) {
@@ -244,7 +244,7 @@ public final class RestorePlanner {
                 if (group.stream().noneMatch(restored -> restored.volume().equals(other.name()))) {
                     var problem = "volume " + other.name() + " must be on the same node as " + planned.volume()
                             + ", but is not restored; ";
-                    if (exists) {
+                    if (sourceCopyExists) {
                         throw new RestoreRefusal(
                                 problem + "restore without --node, and then " + VolumeReasons.move(planned.volume()));
                     }
@@ -254,7 +254,7 @@ public final class RestorePlanner {
         }
     }
 
-    private void warnAboutGaps(List<PlannedRestore> restores, String stack) {
+    private void warnAboutIncompleteRestores(List<PlannedRestore> restores, String stack) {
         for (var source : sources) {
             var sourceRestores = restores.stream()
                     .filter(planned -> source.names().contains(planned.volume())

@@ -25,16 +25,16 @@ final class SnapshotMatcher {
     }
 
     /**
-     * A restore from the newest snapshot of one volume copy. {@code replaces} is whether the cluster still has that
+     * A restore from the newest snapshot of one volume copy. {@code replacesExistingCopy} is whether the cluster still has that
      * copy; if not, the restore's {@code from} is only the node on which the snapshot was taken.
      */
-    record Match(PlannedRestore planned, boolean replaces) {}
+    record Match(PlannedRestore planned, boolean replacesExistingCopy) {}
 
     /**
      * Returns one match per volume copy. {@code rename} maps a volume or service name in the backup to its current
      * name, or to empty to skip the volume.
      */
-    List<Match> newest(List<BackupSnapshot> snapshots, Function<String, Optional<String>> rename) {
+    List<Match> newestMatches(List<BackupSnapshot> snapshots, Function<String, Optional<String>> rename) {
         var matches = new TreeMap<String, Match>();
         for (var snapshot : snapshots.stream()
                 .filter(candidate ->

@@ -8,12 +8,12 @@ import java.util.Optional;
  *
  * @param id restic's ID of the repository
  * @param location the repository's location for display, without credentials
- * @param sealedAccess the location, the credentials and the passwords, encrypted with the cluster's key
+ * @param encryptedCredentials the location, the credentials and the passwords, encrypted with the cluster's key
  * @param defaultPolicy the backup policy of volumes that have none of their own, in the syntax of a service's backup
  *     label
  */
 public record BackupRepository(
-        String name, String id, String location, Bytes sealedAccess, Mode mode, Optional<String> defaultPolicy) {
+        String name, String id, String location, Bytes encryptedCredentials, Mode mode, Optional<String> defaultPolicy) {
     /** The first log format that stores backups. Every daemon that supports this format can also take backups. */
     public static final int FORMAT = 8;
 
@@ -30,10 +30,10 @@ public record BackupRepository(
     }
 
     public BackupRepository with(Mode other) {
-        return new BackupRepository(name, id, location, sealedAccess, other, defaultPolicy);
+        return new BackupRepository(name, id, location, encryptedCredentials, other, defaultPolicy);
     }
 
     public BackupRepository withDefaultPolicy(Optional<String> other) {
-        return new BackupRepository(name, id, location, sealedAccess, mode, other);
+        return new BackupRepository(name, id, location, encryptedCredentials, mode, other);
     }
 }

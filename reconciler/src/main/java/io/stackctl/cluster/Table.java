@@ -97,7 +97,7 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
         if (next == root) {
             return this;
         }
-        return new Table<>(next, index == null ? null : unindexed(index, key).with(key, value));
+        return new Table<>(next, index == null ? null : indexWithout(index, key).with(key, value));
     }
 
     /** Returns a table without the row, or this table if the key is absent. */
@@ -107,12 +107,12 @@ public final class Table<K extends Comparable<K>, V> implements Iterable<V> {
             return this;
         }
         if (index != null) {
-            return new Table<>(next, unindexed(index, key));
+            return new Table<>(next, indexWithout(index, key));
         }
         return next == null ? empty() : new Table<>(next, null);
     }
 
-    private TableIndex<K, V> unindexed(TableIndex<K, V> current, K key) {
+    private TableIndex<K, V> indexWithout(TableIndex<K, V> current, K key) {
         return get(key).map(old -> current.without(key, old)).orElse(current);
     }
 

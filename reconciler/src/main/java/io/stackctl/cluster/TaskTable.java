@@ -60,7 +60,7 @@ public record TaskTable(
         var old = tasks.get(task.id());
         var counts = old.isEmpty()
                 ? withAdjustedCounts(task, 1)
-                : countsAlike(old.get(), task) ? this : withAdjustedCounts(old.get(), -1).withAdjustedCounts(task, 1);
+                : affectSameCounts(old.get(), task) ? this : withAdjustedCounts(old.get(), -1).withAdjustedCounts(task, 1);
         return new TaskTable(byService.with(task.service(), tasks.with(task.id(), task)), counts);
     }
 
@@ -71,7 +71,7 @@ public record TaskTable(
                 get(key).map(old -> withAdjustedCounts(old, -1)).orElse(this));
     }
 
-    private static boolean countsAlike(Task one, Task other) {
+    private static boolean affectSameCounts(Task one, Task other) {
         return one.alive() == other.alive()
                 && one.wanted() == other.wanted()
                 && one.node().equals(other.node())

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
  * a notification.
  *
  * @param sealedUrl the URL, encrypted with the cluster's key
- * @param open the problems for which a notification has been queued, but no resolved notification yet
+ * @param openProblems the problems for which a notification has been queued, but no resolved notification yet
  * @param queue the notifications to deliver, oldest first
  */
 public record Webhook(
         String name,
         Type type,
         Bytes sealedUrl,
-        List<ClusterProblem> open,
+        List<ClusterProblem> openProblems,
         List<Notification> queue,
         Deliveries deliveries) {
     /** The first log format that stores webhooks. */
@@ -57,7 +57,7 @@ public record Webhook(
     }
 
     public Webhook {
-        open = List.copyOf(open);
+        openProblems = List.copyOf(openProblems);
         queue = List.copyOf(queue);
     }
 

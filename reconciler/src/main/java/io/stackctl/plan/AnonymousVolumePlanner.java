@@ -47,26 +47,26 @@ final class AnonymousVolumePlanner {
         }
         var paths = new ArrayList<>(AnonymousVolumes.imagePaths(running));
         if (generation <= AnonymousVolumes.FIRST_GENERATION) {
-            tasksWithEngineVolumes(draft, live)
+            tasksWithEngineNamedVolumes(draft, live)
                     .forEach(task -> paths.addAll(AnonymousVolumes.unmountedImagePaths(
                             draft.state().spec(task.spec()),
                             task.status().anonymousVolumes().keySet())));
         }
-        var kept = AnonymousVolumes.withGeneration(
+        var withPersistentVolumes = AnonymousVolumes.withGeneration(
                 wanted, generation > 0 ? generation : latestGeneration(recordedNames(draft, wanted)) + 1, paths);
-        var mounted = AnonymousVolumes.paths(kept);
+        var mounted = AnonymousVolumes.paths(withPersistentVolumes);
         if (draft.options().renewAnonymousVolumes() && !mounted.isEmpty()) {
-            return AnonymousVolumes.withGeneration(wanted, nextGeneration(draft, live, kept), List.of());
+            return AnonymousVolumes.withGeneration(wanted, nextGeneration(draft, live, withPersistentVolumes), List.of());
         }
         // Volumes that the engine named get stackctl's names only when their tasks are replaced, so force an update.
-        boolean adopts = generation == 0
-                && kept.keepsTasksOf(running)
-                && tasksWithEngineVolumes(draft, live).anyMatch(Task::staying)
+        boolean needsForcedUpdate = generation == 0
+                && withPersistentVolumes.keepsTasksOf(running)
+                && tasksWithEngineNamedVolumes(draft, live).anyMatch(Task::staying)
                 && !mounted.isEmpty();
-        return adopts ? kept.withForceUpdate(kept.forceUpdate() + 1) : kept;
+        return needsForcedUpdate ? withPersistentVolumes.withForceUpdate(withPersistentVolumes.forceUpdate() + 1) : withPersistentVolumes;
     }
 
-    private static Stream<Task> tasksWithEngineVolumes(PlanDraft draft, Service live) {
+    private static Stream<Task> tasksWithEngineNamedVolumes(PlanDraft draft, Service live) {
         return draft.state()
                 .tasks()
                 .of(live.id())

@@ -49,7 +49,7 @@ final class ContentPlanner {
 
     private SortedMap<String, ContentVersion> plan(List<Declaration> declarations) {
         declarations.forEach(this::plan);
-        for (var row : inRevision()) {
+        for (var row : objectsInCurrentRevision()) {
             if (declarations.stream().noneMatch(declared -> declared.name().equals(row.name()))) {
                 keepOrPrune(row);
             }
@@ -62,7 +62,7 @@ final class ContentPlanner {
         var rows = ContentRow.named(draft.state(), kind, declared.name());
         var foreign = rows.stream().filter(row -> !draft.owns(row.stack())).findFirst();
         if (foreign.isPresent()) {
-            draft.refuseName(subject, foreign.get().stack());
+            draft.refuseNameInUse(subject, foreign.get().stack());
             return;
         }
         if (declared.version().isEmpty()) {
@@ -71,7 +71,7 @@ final class ContentPlanner {
         }
         var version = declared.version().get();
         versions.put(declared.name(), version);
-        var current = inRevision().stream()
+        var current = objectsInCurrentRevision().stream()
                 .filter(row -> row.name().equals(declared.name()))
                 .findFirst();
         var sameVersion =
@@ -198,7 +198,7 @@ final class ContentPlanner {
     private void keepOrPrune(ContentRow row) {
         // Compose files do not declare the configs that store uploaded bind mounts (archives), so an archive is removed
         // with the last bind mount that uses it.
-        boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !usedByKeptService(row.name());
+        boolean unusedArchive = ArchiveConfigs.isArchive(row.version()) && !isUsedByOrphanedService(row.name());
         if ((draft.options().prune() || unusedArchive) && !isDeclaredExternal(row.name())) {
             // The object itself is deleted once no task or retained revision needs it.
             draft.steps.add(new PlanStep.Remove(row.subject(), 0, PlanStep.Remove.Reason.PRUNED));
@@ -209,7 +209,7 @@ final class ContentPlanner {
     }
 
     /** Whether a service that is no longer in the compose files references the name. */
-    private boolean usedByKeptService(String name) {
+    private boolean isUsedByOrphanedService(String name) {
         return draft.state()
                 .services()
                 .values()
@@ -240,7 +240,7 @@ final class ContentPlanner {
     }
 
     /** The objects that the stack's current revision references. */
-    private List<ContentRow> inRevision() {
+    private List<ContentRow> objectsInCurrentRevision() {
         var rows = new ArrayList<ContentRow>();
         draft.revision().ifPresent(revision -> {
             if (kind == ObjectKind.SECRET) {

@@ -70,7 +70,7 @@ public final class ContentPlans {
             return new Outcome.Refused(new Refusal.Unknown(new Subject(kind, nameOrId), Nearest.to(nameOrId, known)));
         }
         var row = found.get();
-        var users = ObjectUsage.of(state).ofContent(kind, row.name(), Optional.of(row.version()));
+        var users = ObjectUsage.of(state).ofSecretOrConfig(kind, row.name(), Optional.of(row.version()));
         if (!users.isEmpty()) {
             return new Outcome.Refused(new Refusal.InUse(row.subject(), users));
         }

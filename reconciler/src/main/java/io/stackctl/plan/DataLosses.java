@@ -48,7 +48,7 @@ final class DataLosses {
                                 .orElse(""));
         var previouslyClaimed =
                 draft.planned.stream().anyMatch(service -> service.before().isEmpty())
-                        ? claimedBy(draft.state(), draft.spec().name())
+                        ? volumesUsedByStack(draft.state(), draft.spec().name())
                         : List.<LocalVolume>of();
         var pruned = draft.steps.stream()
                 .filter(step ->
@@ -69,7 +69,7 @@ final class DataLosses {
             }
         }
         pruned.forEach(finder::checkRemoved);
-        finder.losses.addAll(CopyLosses.of(draft.state(), draft.planned));
+        finder.losses.addAll(WritableUploadLosses.of(draft.state(), draft.planned));
         return finder.result();
     }
 
@@ -84,7 +84,7 @@ final class DataLosses {
      * Returns the volumes that the stack's services have used. Volumes that another stack owns are excluded, because
      * full service names are ambiguous: service c of stack a_b and service b_c of stack a are both a_b_c.
      */
-    private static List<LocalVolume> claimedBy(ClusterState state, String stack) {
+    private static List<LocalVolume> volumesUsedByStack(ClusterState state, String stack) {
         var prefix = stack + "_";
         return state.volumes()
                 .values()
@@ -131,8 +131,8 @@ final class DataLosses {
     private void compare(Service live, ServiceSpec running, MountContent data, ServiceSpec wanted) {
         // Ignore a change of the replica count: scaling down retains the removed replicas' volumes for a later
         // scale-up.
-        boolean scales = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
-        var after = MountContent.of(scales ? wanted.withMode(running.mode()) : wanted);
+        boolean bothReplicated = running.mode() instanceof Mode.Replicated && wanted.mode() instanceof Mode.Replicated;
+        var after = MountContent.of(bothReplicated ? wanted.withMode(running.mode()) : wanted);
         if (after.stream().noneMatch(other -> data.sameAt(data.target(), other)) && !becomesDisposable(data, wanted)) {
             addDetached(live, data, after);
             return;
@@ -325,8 +325,8 @@ final class DataLosses {
         if (!isExportable(data) || nodes.size() != 1) {
             return data.target().isEmpty() ? "stackctl volume inspect " + data.volume() : rollbackCommand;
         }
-        boolean written = kind == DataLoss.Kind.HIDDEN || stillMounted(data.volume());
-        var export = "stackctl volume export " + (written ? "--live " : "");
+        boolean mayBeInUse = kind == DataLoss.Kind.HIDDEN || stillMounted(data.volume());
+        var export = "stackctl volume export " + (mayBeInUse ? "--live " : "");
         return successor
                 .filter(DataLosses::isExportable)
                 .map(next -> export + data.volume() + " | stackctl volume import --replace " + next.volume())

@@ -34,7 +34,7 @@ final class DiscardedVolumes {
                         .map(Place::slot)
                         .toList());
         int generation = AnonymousVolumes.generation(wanted);
-        var kept = AnonymousVolumes.paths(wanted);
+        var persistentPaths = AnonymousVolumes.paths(wanted);
         var cause = generation == 0
                 ? "an anonymous volume is not passed on to the next task"
                 : "the anonymous volume is not kept";
@@ -44,7 +44,7 @@ final class DiscardedVolumes {
                 cause,
                 (task, path) -> surplus.contains(task.slot())
                         || (!wanted.keepsTasksOf(state.spec(task.spec()))
-                                && !(generation == AnonymousVolumes.FIRST_GENERATION && kept.contains(path))));
+                                && !(generation == AnonymousVolumes.FIRST_GENERATION && persistentPaths.contains(path))));
     }
 
     static List<DataLoss> ofRemovedService(ClusterState state, Service live) {

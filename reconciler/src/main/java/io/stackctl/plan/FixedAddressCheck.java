@@ -111,7 +111,7 @@ final class FixedAddressCheck {
 
     private Optional<String> heldByService() {
         for (var other : Owners.services(after).toList()) {
-            var reason = claimOf(other);
+            var reason = conflictWithService(other);
             if (reason.isPresent() && isPruned(other)) {
                 // Remove the pruned service now to avoid a deadlock: pruning normally waits for the rollout, and the
                 // rollout would wait for this address.
@@ -124,7 +124,7 @@ final class FixedAddressCheck {
         return Optional.empty();
     }
 
-    private Optional<String> claimOf(Service other) {
+    private Optional<String> conflictWithService(Service other) {
         if (address.equals(other.addresses().get(network.id()))) {
             return Optional.of(inUse("the virtual IP of service " + other.name()));
         }

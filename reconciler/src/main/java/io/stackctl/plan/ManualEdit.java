@@ -86,7 +86,7 @@ final class ManualEdit {
             switch (transition()) {
                 case JOIN ->
                     changes.add(new Change.PutStack(
-                            Restoration.revised(found.stack(), joinedRevision(found, after, context))));
+                            Restoration.revised(found.stack(), revisionIncludingEdit(found, after, context))));
                 case CANCEL -> {
                     var afterRemoval = new Release(found.cluster().with(planned), found.stack(), found.revision());
                     changes.addAll(ReleaseCancellation.failed(
@@ -100,7 +100,7 @@ final class ManualEdit {
         return changes;
     }
 
-    private StackRevision joinedRevision(Release found, Service after, PlanContext context) {
+    private StackRevision revisionIncludingEdit(Release found, Service after, PlanContext context) {
         var unfinished = found.revision();
         var services = new TreeMap<>(unfinished.services());
         services.replaceAll((_, key) -> key.service().equals(live.id()) ? after.spec() : key);

@@ -59,7 +59,7 @@ final class NetworkPlanner {
             create(wanted);
             draft.steps.add(new PlanStep.Create(subject, 0));
         } else if (!draft.owns(live.get().stack())) {
-            draft.refuseName(subject, live.get().stack());
+            draft.refuseNameInUse(subject, live.get().stack());
         } else if (live.get().spec().equals(wanted)) {
             draft.networks.add(live.get().id());
             draft.steps.add(new PlanStep.Keep(Subject.of(live.get()), PlanStep.Keep.Reason.UNCHANGED));

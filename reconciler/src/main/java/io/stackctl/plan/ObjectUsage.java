@@ -50,7 +50,7 @@ final class ObjectUsage {
     /**
      * Returns the names of the services that use the secret or config. An empty {@code version} matches any version.
      */
-    List<String> ofContent(ObjectKind kind, String name, Optional<ContentVersion> version) {
+    List<String> ofSecretOrConfig(ObjectKind kind, String name, Optional<ContentVersion> version) {
         return names(
                 _ -> true,
                 spec -> ContentRow.references(spec, kind).stream()

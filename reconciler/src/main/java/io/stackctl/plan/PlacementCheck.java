@@ -21,7 +21,7 @@ final class PlacementCheck {
             if (planned.changesVersion() && needsCheck(draft.state(), planned)) {
                 check(draft, after, planned);
                 if (draft.refusals.isEmpty() && planned.before().isEmpty()) {
-                    checkDerived(draft, after, planned.after());
+                    checkDerivedJob(draft, after, planned.after());
                 }
             }
         }
@@ -32,7 +32,7 @@ final class PlacementCheck {
      * reserves the same resources as the service that it is derived from. The running tasks are not stopped for it, so
      * without this check it would wait until its deadline.
      */
-    static void checkDerived(PlanDraft draft, ClusterState after, Service derived) {
+    static void checkDerivedJob(PlanDraft draft, ClusterState after, Service derived) {
         var spec = after.spec(derived);
         var source = RunOnce.source(spec);
         if (source.isEmpty() || spec.resources().reservation().isNone()) {

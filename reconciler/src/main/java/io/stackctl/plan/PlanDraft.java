@@ -191,7 +191,7 @@ final class PlanDraft {
         return new SpecKey(new ServiceId(context.ids().next()), SpecVersion.FIRST);
     }
 
-    void refuseName(Subject subject, Optional<StackId> owner) {
+    void refuseNameInUse(Subject subject, Optional<StackId> owner) {
         refusals.add(new Refusal.NameTaken(subject, Owners.name(state, owner)));
     }
 }

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 final class PortConflicts {
     private final PlanDraft draft;
     private final TreeMap<Integer, List<PortClaim>> claims = new TreeMap<>();
-    private final TreeSet<ServiceId> displaced = new TreeSet<>();
+    private final TreeSet<ServiceId> removedServices = new TreeSet<>();
 
     private record PortClaim(Service holder, PortSpec port, boolean pruned) {}
 
@@ -47,7 +47,7 @@ final class PortConflicts {
         }
     }
 
-    static boolean clash(PortSpec port, PortSpec other) {
+    static boolean portsConflict(PortSpec port, PortSpec other) {
         return port.overlaps(other)
                 && !(port.mode() == PortSpec.PublishMode.HOST && other.mode() == PortSpec.PublishMode.HOST);
     }
@@ -67,9 +67,9 @@ final class PortConflicts {
             // placed next to the pruned service's tasks.
             others.stream()
                     .filter(other -> other.pruned() && port.overlaps(other.port()))
-                    .forEach(this::displace);
+                    .forEach(this::removePrunedService);
             others.stream()
-                    .filter(other -> !other.pruned() && clash(port, other.port()))
+                    .filter(other -> !other.pruned() && portsConflict(port, other.port()))
                     .findFirst()
                     .ifPresent(other -> draft.refusals.add(new Refusal.PortTaken(
                             service.name(),
@@ -81,8 +81,8 @@ final class PortConflicts {
         }
     }
 
-    private void displace(PortClaim other) {
-        if (displaced.add(other.holder().id())) {
+    private void removePrunedService(PortClaim other) {
+        if (removedServices.add(other.holder().id())) {
             draft.changes.add(new Change.PutService(
                     other.holder().onTheWayOut(draft.context().now())));
         }

@@ -61,7 +61,7 @@ public final class PreDeployDependencies {
                 .forEach((name, condition) -> key(name)
                         .filter(key -> (isNew(release, key) || needsStart(key))
                                 && !isBlockedByPort(key)
-                                && !reachable(key).contains(service))
+                                && !transitiveDependencies(key).contains(service))
                         .ifPresent(_ ->
                                 awaited.put(name, condition == Condition.STARTED ? Condition.HEALTHY : condition)));
         return awaited.isEmpty() ? Optional.empty() : Optional.of(new Dependencies(awaited));
@@ -69,7 +69,7 @@ public final class PreDeployDependencies {
 
     /** The dependencies of the service that cannot start early, because a service of the previous release still has their port. */
     Stream<SpecKey> portBlockedDependencies(SpecKey service) {
-        return reachable(service).stream().filter(key -> needsStart(key) && isBlockedByPort(key));
+        return transitiveDependencies(service).stream().filter(key -> needsStart(key) && isBlockedByPort(key));
     }
 
     /**
@@ -97,7 +97,7 @@ public final class PreDeployDependencies {
                 .filter(key -> directDependencies(key)
                         .noneMatch(other -> needsStart(other)
                                 && !isBlockedByPort(other)
-                                && !reachable(other).contains(key)))
+                                && !transitiveDependencies(other).contains(key)))
                 .toList();
     }
 
@@ -131,7 +131,7 @@ public final class PreDeployDependencies {
         return release.service(key.service())
                 .map(live -> live.stopped()
                         ? !WaitingRevision.stoppedSince(live, releaseStart)
-                        : hasEnded(live)
+                        : hasExitedTasks(live)
                                 || (isNew(release, key)
                                         && (live.version().compareTo(key.version()) < 0
                                                 || Release.failure(live)
@@ -145,7 +145,7 @@ public final class PreDeployDependencies {
      * Whether a project's long-running service has exited tasks, for example after a reboot. One-shot services, which
      * run to completion, are excluded, because restarting them would run their previous version again.
      */
-    private boolean hasEnded(Service live) {
+    private boolean hasExitedTasks(Service live) {
         var spec = state.spec(live);
         return (live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack)
                 && !spec.mode().job()
@@ -163,7 +163,7 @@ public final class PreDeployDependencies {
                         .anyMatch(taken -> ports.stream().anyMatch(taken::overlaps));
     }
 
-    private SortedSet<SpecKey> reachable(SpecKey from) {
+    private SortedSet<SpecKey> transitiveDependencies(SpecKey from) {
         var reached = new TreeSet<SpecKey>();
         var queue = new ArrayDeque<>(List.of(from));
         while (!queue.isEmpty()) {

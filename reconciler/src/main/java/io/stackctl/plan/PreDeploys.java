@@ -24,13 +24,13 @@ final class PreDeploys {
     private static final String SUFFIX = "-pre-deploy";
 
     private final PlanDraft draft;
-    private final List<PlannedService> withCommands;
+    private final List<PlannedService> servicesWithCommands;
 
     final List<String> warnings = new ArrayList<>();
 
     PreDeploys(PlanDraft draft) {
         this.draft = draft;
-        this.withCommands = draft.planned.stream()
+        this.servicesWithCommands = draft.planned.stream()
                 .filter(planned -> !planned.spec().preDeploy().isEmpty() && planned.changesVersion())
                 .filter(planned -> planned.before().isEmpty() || planned.replacesTasks())
                 .toList();
@@ -49,7 +49,7 @@ final class PreDeploys {
      * Returns the service update to perform after the pre-deploy commands, or empty if there are no commands to run.
      */
     Optional<StackRevision.Rest> deferredUpdate() {
-        return withCommands.isEmpty()
+        return servicesWithCommands.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new StackRevision.Rest(draft.options().canary()));
     }
@@ -62,10 +62,10 @@ final class PreDeploys {
                 .forEach(old -> changes.add(
                         new Change.PutService(old.onTheWayOut(draft.context().now()))));
         draft.changes.stream()
-                .filter(change -> withCommands.isEmpty() || !(change instanceof Change.PutService))
+                .filter(change -> servicesWithCommands.isEmpty() || !(change instanceof Change.PutService))
                 .forEach(changes::add);
         changes.add(new Change.PutStack(revised));
-        if (!withCommands.isEmpty()) {
+        if (!servicesWithCommands.isEmpty()) {
             changes.addAll(jobs(Release.of(draft.state().with(changes), revised).orElseThrow()));
         }
         return changes;
@@ -78,7 +78,7 @@ final class PreDeploys {
                 .forEach(claim -> taken.add(claim.spec().name()));
         var dependencies = new PreDeployDependencies(release);
         var changes = new ArrayList<Change>();
-        for (var planned : withCommands) {
+        for (var planned : servicesWithCommands) {
             var source = planned.spec();
             var command = RunOnce.arguments(source.container().command(), source.preDeploy());
             var spec = RunOnce.like(source, freeName(source.name(), taken), command, new Mode.ReplicatedJob(1, 1))
@@ -89,7 +89,7 @@ final class PreDeploys {
             changes.add(new Change.PutSpec(job.spec(), spec));
             changes.add(new Change.PutService(job));
             if (!draft.options().allowPending()) {
-                PlacementCheck.checkDerived(draft, release.cluster().with(changes), job);
+                PlacementCheck.checkDerivedJob(draft, release.cluster().with(changes), job);
             }
             dependencies
                     .portBlockedDependencies(planned.after().spec())

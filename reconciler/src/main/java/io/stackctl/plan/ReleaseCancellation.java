@@ -29,7 +29,7 @@ public final class ReleaseCancellation {
      * earlier revision.
      */
     static Optional<Planned> abort(RevisionPlanner planner, Release release) {
-        return base(release).map(base -> {
+        return revisionToRestore(release).map(base -> {
             release.jobs().forEach(job -> planner.remove(job, true));
             return restore(planner, release, release.stack(), base);
         });
@@ -52,7 +52,7 @@ public final class ReleaseCancellation {
                                 .values()
                                 .noneMatch(task -> task.desired() == Desired.COMPLETE))
                 .forEach(job -> changes.add(new Change.PutService(job.onTheWayOut(now))));
-        var base = base(release);
+        var base = revisionToRestore(release);
         if (base.isEmpty()) {
             changes.add(new Change.PutStack(stack));
             return changes;
@@ -71,7 +71,7 @@ public final class ReleaseCancellation {
         return changes;
     }
 
-    private static Optional<StackRevision> base(Release release) {
+    private static Optional<StackRevision> revisionToRestore(Release release) {
         return release.stack().revisions().reversed().stream()
                 .skip(1)
                 .findFirst()

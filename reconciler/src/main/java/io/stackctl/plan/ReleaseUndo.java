@@ -65,14 +65,14 @@ public final class ReleaseUndo {
     /**
      * Whether the service's rollout is paused or limited to a canary, so that it would not finish without user action.
      */
-    static boolean isPausedOrHeld(Service live) {
+    static boolean isPausedOrInCanary(Service live) {
         return live.progress() instanceof Progress.Paused || live.canary().isPresent();
     }
 
     private Planned plan() {
         var target = release.fallback().orElseThrow();
         target.services().values().forEach(this::restore);
-        for (var live : planner.unplanned()) {
+        for (var live : planner.unplannedServices()) {
             // If the release failed after its pre-deploy job had run, keep that job for its logs.
             if (!live.preDeploy()
                     || requested
@@ -82,7 +82,7 @@ public final class ReleaseUndo {
         }
         var refusals = planner.check(target.number());
         return refusals.isEmpty()
-                ? planner.planRestore(release.stack(), target, Optional.empty(), requested ? "" : lossNote())
+                ? planner.planRestore(release.stack(), target, Optional.empty(), requested ? "" : dataLossNote())
                 : new Planned.Refused(refusals);
     }
 
@@ -90,7 +90,7 @@ public final class ReleaseUndo {
      * No client sees the plan of an automatic rollback, so the history message lists the volumes that keep data written
      * by the failed release.
      */
-    private String lossNote() {
+    private String dataLossNote() {
         var losses = DataLosses.of(planner.draft);
         int omitted = losses.size() - MAX_LISTED_LOSSES;
         return losses.stream()
@@ -102,7 +102,7 @@ public final class ReleaseUndo {
     }
 
     private void restore(SpecKey key) {
-        var counterpart = planner.counterpart(key);
+        var counterpart = planner.currentServiceFor(key);
         if (counterpart.isEmpty()) {
             boolean modeChanged = release.services()
                     .anyMatch(live -> live.name().equals(state.spec(key).name()));
@@ -114,7 +114,7 @@ public final class ReleaseUndo {
         var live = counterpart.get();
         var wanted = targetSpec(live, key);
         if (wanted.equals(state.spec(live))
-                && !(isPausedOrHeld(live)
+                && !(isPausedOrInCanary(live)
                         && (release.changes(live.id())
                                 || release.drives(live)
                                 || live.spec().equals(key)))) {
@@ -129,7 +129,7 @@ public final class ReleaseUndo {
             planner.draft.services.put(name, key);
             return;
         }
-        planner.inheritLogins(key.service(), live.id());
+        planner.copyRegistryCredentials(key.service(), live.id());
         if (!wanted.equals(state.spec(key))) {
             var copy = new SpecKey(live.id(), planner.draft.nextVersion(live));
             planner.draft.changes.add(new Change.PutSpec(copy, state.spec(key)));

@@ -72,7 +72,7 @@ final class RevisionPlanner {
             var spec = state.spec(live);
             draft.put(PlannedService.changed(state, live, live.started(rollbackProgress(spec, reason), now), spec));
             draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
-        } else if (isSuspended(live)) {
+        } else if (hasHandedOverStorage(live)) {
             var spec = state.spec(live);
             draft.put(PlannedService.changed(state, live, live.with(rollbackProgress(spec, reason)), spec));
             draft.steps.add(ServiceStartStep.step(state, live, spec, spec));
@@ -85,7 +85,7 @@ final class RevisionPlanner {
      * Whether the service was being pruned and its tasks were stopped so that another service could write to its
      * storage. Restoring such a service needs a rollout, which monitors its tasks as they start again.
      */
-    private boolean isSuspended(Service live) {
+    private boolean hasHandedOverStorage(Service live) {
         return draft.revision()
                         .filter(current -> Release.key(current, live.id()).isEmpty())
                         .isPresent()
@@ -103,7 +103,7 @@ final class RevisionPlanner {
         var spec = state.spec(key);
         var service = draft.newService(draft.newKey(), spec, rollbackProgress(spec, reason));
         draft.put(PlannedService.created(service, spec));
-        inheritLogins(key.service(), service.id());
+        copyRegistryCredentials(key.service(), service.id());
         draft.steps.add(
                 new PlanStep.Create(new Subject(ObjectKind.SERVICE, spec.name()), TaskCounts.wanted(state, spec)));
     }
@@ -113,7 +113,7 @@ final class RevisionPlanner {
      * because they are bound to the service name, which is the same. The new service's own credentials are newer and
      * take precedence.
      */
-    void inheritLogins(ServiceId from, ServiceId successor) {
+    void copyRegistryCredentials(ServiceId from, ServiceId successor) {
         state.logins().get(from).filter(_ -> !from.equals(successor)).ifPresent(inherited -> {
             var registries = new TreeMap<>(inherited.registries());
             state.logins().get(successor).ifPresent(existing -> registries.putAll(existing.registries()));
@@ -125,7 +125,7 @@ final class RevisionPlanner {
      * Returns the stack's current service for a stored spec. If the service was recreated since, it is found by name.
      * Empty if there is none, or if its mode differs from the spec's.
      */
-    Optional<Service> counterpart(SpecKey key) {
+    Optional<Service> currentServiceFor(SpecKey key) {
         var spec = state.spec(key);
         return state.services()
                 .get(key.service())
@@ -137,7 +137,7 @@ final class RevisionPlanner {
     }
 
     /** The stack's services that the plan does not include. */
-    List<Service> unplanned() {
+    List<Service> unplannedServices() {
         var planned = new TreeSet<ServiceId>();
         draft.planned.forEach(service -> planned.add(service.after().id()));
         return Owners.services(state, draft.stackId())
@@ -165,7 +165,7 @@ final class RevisionPlanner {
                 Owners.services(after)
                         .filter(other -> other.name().equals(planned.spec().name())
                                 && !other.id().equals(planned.after().id()))
-                        .forEach(other -> draft.refuseName(Subject.of(other), other.stack()));
+                        .forEach(other -> draft.refuseNameInUse(Subject.of(other), other.stack()));
             }
             if (planned.changesVersion()) {
                 missing.addAll(References.missing(state, planned.spec()));

@@ -49,7 +49,7 @@ public final class ServiceOperations {
         var changes = new ArrayList<Change>();
         var reopened = new TreeSet<StackId>();
         for (var live : services) {
-            var after = interrupts(operation) && live.preDeploy() ? live : apply(state, live, operation, now);
+            var after = isStopOrPause(operation) && live.preDeploy() ? live : apply(state, live, operation, now);
             if (after.equals(live)) {
                 continue;
             }
@@ -75,7 +75,7 @@ public final class ServiceOperations {
         return services.stream()
                 .findFirst()
                 .flatMap(first -> Release.of(state, first).flatMap(release -> {
-                    boolean targetsPreDeploy = !wholeStack && first.preDeploy() && interrupts(operation);
+                    boolean targetsPreDeploy = !wholeStack && first.preDeploy() && isStopOrPause(operation);
                     var requested = targetsPreDeploy
                             ? ReleaseOperation.EDIT_PRE_DEPLOY
                             : switch (operation) {
@@ -91,7 +91,7 @@ public final class ServiceOperations {
                 }));
     }
 
-    private static boolean interrupts(Operation operation) {
+    private static boolean isStopOrPause(Operation operation) {
         return operation == Operation.STOP || operation == Operation.PAUSE;
     }
 

@@ -42,7 +42,7 @@ final class ServicePlanner {
         } else if (draft.owns(live.get().stack())) {
             compare(live.get(), wanted);
         } else {
-            draft.refuseName(
+            draft.refuseNameInUse(
                     new Subject(ObjectKind.SERVICE, wanted.name()), live.get().stack());
         }
     }
@@ -85,7 +85,7 @@ final class ServicePlanner {
     }
 
     private void change(Service live, ServiceSpec running, ServiceSpec wanted) {
-        var base = draft.isStackPlan() ? live : withScaledPrevious(live, running, wanted);
+        var base = draft.isStackPlan() ? live : withScaledRollbackSpec(live, running, wanted);
         var updated = transition.updated(base, running, wanted, draft.nextVersion(live));
         draft.put(PlannedService.changed(draft.state(), live, updated, wanted));
         draft.steps.add(step(live, running, wanted));
@@ -104,7 +104,7 @@ final class ServicePlanner {
     }
 
     /** Scaling during an update also scales the spec that the service would roll back to, so that a failed update keeps the replica count. */
-    private Service withScaledPrevious(Service live, ServiceSpec running, ServiceSpec wanted) {
+    private Service withScaledRollbackSpec(Service live, ServiceSpec running, ServiceSpec wanted) {
         boolean updating = live.progress() instanceof Progress.Rolling || live.progress() instanceof Progress.Paused;
         var previous = live.previous().flatMap(version -> draft.state().specs().get(new SpecKey(live.id(), version)));
         if (!updating

@@ -70,10 +70,10 @@ record ServiceTransition(
                 && canary(live, wanted, false)
                         .map(slots -> slots > live.canary().get())
                         .orElse(true);
-        boolean held = live.progress() instanceof Progress.Paused paused
+        boolean awaitsPromotion = live.progress() instanceof Progress.Paused paused
                 && paused.asked()
                 && live.canary().isPresent();
-        return allowsMore || (live.progress() instanceof Progress.Paused && !held);
+        return allowsMore || (live.progress() instanceof Progress.Paused && !awaitsPromotion);
     }
 
     Service resumed(Service live, ServiceSpec wanted) {
@@ -85,17 +85,17 @@ record ServiceTransition(
      * already in progress.
      */
     Service updated(Service live, ServiceSpec running, ServiceSpec wanted, SpecVersion next) {
-        boolean replaces = Replacement.needed(running, wanted);
+        boolean replacesTasks = Replacement.needed(running, wanted);
         // In a project, every task that a deploy starts waits for its dependencies, which requires a rollout.
         boolean restarts = startsStoppedService(live) || endedTasks(live, wanted) > 0;
-        boolean grows = stackDeploy
+        boolean scalesUpProject = stackDeploy
                 && ProjectLifecycle.applies(wanted)
                 && TaskCounts.wanted(state, wanted) > TaskCounts.wanted(state, running);
         var progress = switch (live.progress()) {
-            case Progress.Settled settled when !replaces && !restarts && !grows -> settled;
+            case Progress.Settled settled when !replacesTasks && !restarts && !scalesUpProject -> settled;
             case Progress.Rolling rolling
-            when !replaces && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
-            case Progress.Paused paused when !replaces && paused.asked() && !stackDeploy -> paused;
+            when !replacesTasks && !restarts -> rolling.goingOn(TaskCounts.wanted(state, wanted));
+            case Progress.Paused paused when !replacesTasks && paused.asked() && !stackDeploy -> paused;
             case Progress _ -> newRollout(wanted);
         };
         // If the previous spec differs only in its replica count, make the current spec the rollback target, so that a
@@ -107,7 +107,7 @@ record ServiceTransition(
         var updated = (scaledSince ? live.withPrevious(live.version()) : live)
                 .moved(next, progress, now)
                 .withPorts(ServicePlanner.ports(live, running, wanted))
-                .withCanary(canary(live, wanted, replaces));
+                .withCanary(canary(live, wanted, replacesTasks));
         return startsStoppedService(live) ? updated.started(progress, now) : updated;
     }
 
@@ -115,11 +115,11 @@ record ServiceTransition(
      * An in-place change to a single service keeps its canary. A deploy, or a change that replaces tasks, sets its own
      * canary size.
      */
-    private Optional<Integer> canary(Service live, ServiceSpec wanted, boolean replaces) {
+    private Optional<Integer> canary(Service live, ServiceSpec wanted, boolean replacesTasks) {
         if (wanted.mode().job() || ProjectLifecycle.isOneShot(wanted)) {
             return Optional.empty(); // No canary: a job serves no clients, and others may wait for all its tasks.
         }
-        return stackDeploy || replaces
+        return stackDeploy || replacesTasks
                 ? canary.map(size -> size.slots(TaskCounts.wanted(state, wanted)))
                 : live.canary();
     }

@@ -122,7 +122,7 @@ public final class StackRemoval {
         ContentRow.live(state, kind).filter(row -> isOwned(row.stack())).forEach(row -> names.add(row.name()));
         for (var name : names) {
             var subject = new Subject(kind, name);
-            refuseIfUsed(subject, externalUsage().ofContent(kind, name, Optional.empty()));
+            refuseIfUsed(subject, externalUsage().ofSecretOrConfig(kind, name, Optional.empty()));
             addStep(subject, 0);
         }
     }

@@ -63,21 +63,21 @@ public final class StackRollback {
         for (var restoration : Restoration.of(state, target)) {
             switch (restoration) {
                 case Restoration.There(var _, var live, var key)
-                when ReleaseUndo.isPausedOrHeld(live) -> planner.rollBack(live, key, state.spec(key), reason, true);
+                when ReleaseUndo.isPausedOrInCanary(live) -> planner.rollBack(live, key, state.spec(key), reason, true);
                 case Restoration.There(var _, var live, var _) -> planner.keep(live, reason, true);
                 case Restoration.Back(var _, var live, var key) ->
                     planner.rollBack(live, key, state.spec(key), reason, true);
                 case Restoration.Missing(var _, var key) ->
-                    planner.counterpart(key)
+                    planner.currentServiceFor(key)
                             .ifPresentOrElse(
                                     live -> {
                                         planner.rollBack(live, key, state.spec(key), reason, true);
-                                        planner.inheritLogins(key.service(), live.id());
+                                        planner.copyRegistryCredentials(key.service(), live.id());
                                     },
                                     () -> planner.recreate(key, reason));
             }
         }
-        planner.unplanned()
+        planner.unplannedServices()
                 .forEach(live -> planner.remove(
                         live,
                         live.preDeploy() || planner.draft.services.containsKey(planner.draft.shortName(live.name()))));

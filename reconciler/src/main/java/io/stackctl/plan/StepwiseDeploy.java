@@ -219,7 +219,7 @@ public final class StepwiseDeploy {
                 .filter(StepwiseDeploy::isStepwise)
                 .filter(revision -> revision.result() == StackRevision.Result.ROLLING
                         || revision.services().isEmpty()
-                        || continues(revision));
+                        || belongsToSameDeploy(revision));
     }
 
     /**
@@ -227,7 +227,7 @@ public final class StepwiseDeploy {
      * of one deploy. A call within {@link #CALL_WINDOW} for a service that the revision has not changed yet belongs to
      * the same deploy.
      */
-    private boolean continues(StackRevision revision) {
+    private boolean belongsToSameDeploy(StackRevision revision) {
         if (revision.result() != StackRevision.Result.SETTLED
                 || revision.at().plus(CALL_WINDOW).isBefore(context.now())) {
             return false;

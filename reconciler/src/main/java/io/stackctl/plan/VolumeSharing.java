@@ -25,7 +25,7 @@ final class VolumeSharing {
                     .toList();
             mounts.forEach(mount -> users.computeIfAbsent(mount.name(), _ -> new TreeSet<>())
                     .add(planned.spec().name()));
-            if (planned.changesVersion() && startsFirst(planned.spec())) {
+            if (planned.changesVersion() && updatesStartFirst(planned.spec())) {
                 mounts.stream()
                         .filter(mount ->
                                 !mount.readOnly() && draft.state().settings().locatesVolumes())
@@ -49,7 +49,7 @@ final class VolumeSharing {
     }
 
     /** Whether an update runs the old and the new task of a slot at the same time. */
-    private static boolean startsFirst(ServiceSpec spec) {
+    private static boolean updatesStartFirst(ServiceSpec spec) {
         return !spec.mode().job() && spec.order(spec.update()) == Rollout.Order.START_FIRST;
     }
 

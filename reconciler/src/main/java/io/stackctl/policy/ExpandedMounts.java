@@ -12,7 +12,7 @@ import java.util.function.Predicate;
  * Checks a mount against the deploy role's policy on the task's node. Only there are templates expanded, and the actual
  * driver and labels of an existing volume known.
  */
-record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Permission> allowed) {
+record ExpandedMounts(String service, Predicate<String> isCallerStack, Predicate<Permission> allowed) {
     List<Violation> check(MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
         var found = new ArrayList<>(HostAccess.of(service, expanded));
         if (written instanceof MountSpec.Volume asWritten
@@ -20,7 +20,7 @@ record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Per
                 && !isAllowed(asWritten)
                 && !isAllowed(volume)) {
             volume.name()
-                    .filter(name -> Ownership.prefixLength(name, permitted) == 0
+                    .filter(name -> Ownership.prefixLength(name, isCallerStack) == 0
                             || existing.filter(this::belongsToOutsideStack).isPresent())
                     .ifPresent(name ->
                             found.add(Violation.ofService(service, "volumes", volume.target(), Kind.VOLUME, name)));
@@ -49,7 +49,7 @@ record ExpandedMounts(String service, Predicate<String> permitted, Predicate<Per
 
     private boolean belongsToOutsideStack(MountSpec.Volume existing) {
         return Optional.ofNullable(existing.labels().get(Namespace.LABEL))
-                .filter(permitted.negate())
+                .filter(isCallerStack.negate())
                 .isPresent();
     }
 }

@@ -25,15 +25,15 @@ final class HostAccess {
     static final String PLACEHOLDER = "{{";
 
     private static final List<String> PRIVATE_NAMESPACES = List.of("", "private", "shareable", "none");
-    private static final List<String> SECURITY_OPTIONS =
+    private static final List<String> SAFE_SECURITY_OPTIONS =
             List.of("no-new-privileges", "no-new-privileges:true", "no-new-privileges=true");
     /**
      * The safe logging drivers. The engine runs all other drivers as root, with sockets and files that their options
      * name.
      */
-    private static final List<String> LOG_DRIVERS = List.of("", "json-file", "local", "journald", "none");
+    private static final List<String> SAFE_LOG_DRIVERS = List.of("", "json-file", "local", "journald", "none");
 
-    private static final List<String> FILE_SYSTEMS = List.of("tmpfs", "nfs", "nfs4", "cifs");
+    private static final List<String> SAFE_FILE_SYSTEMS = List.of("tmpfs", "nfs", "nfs4", "cifs");
     /** With these mount options, the kernel ignores the file system type and treats the device as a host path. */
     private static final List<String> BIND_OPTIONS = List.of("bind", "rbind", "move", "remount");
 
@@ -42,8 +42,8 @@ final class HostAccess {
 
     private static final List<String> GPU_DRIVERS = List.of("", "nvidia", "amd");
 
-    private static final List<String> NETWORK_DRIVERS = List.of("", "overlay", "bridge");
-    private static final List<String> NETWORK_OPTIONS = List.of("encrypted", "com.docker.network.driver.mtu");
+    private static final List<String> SAFE_NETWORK_DRIVERS = List.of("", "overlay", "bridge");
+    private static final List<String> SAFE_NETWORK_OPTIONS = List.of("encrypted", "com.docker.network.driver.mtu");
 
     private final String service;
     private final List<Violation> found = new ArrayList<>();
@@ -58,14 +58,14 @@ final class HostAccess {
         access.check(container.privileges());
         access.check(container.access());
         container.mounts().forEach(access::check);
-        byKey(container.command().hooks()).forEach((key, hooks) -> {
+        hooksByComposeKey(container.command().hooks()).forEach((key, hooks) -> {
             if (hooks.stream().anyMatch(Hooks.Hook::privileged)) {
                 access.add(key, "", Kind.PRIVILEGED, "");
             }
         });
         container
                 .logDriver()
-                .filter(driver -> !LOG_DRIVERS.contains(driver.name()))
+                .filter(driver -> !SAFE_LOG_DRIVERS.contains(driver.name()))
                 .ifPresent(driver -> access.add("logging", driver.name(), Kind.LOG_DRIVER, driver.name()));
         return access.found;
     }
@@ -90,12 +90,12 @@ final class HostAccess {
 
     static List<Violation> of(NetworkSpec spec) {
         var found = new ArrayList<Violation>();
-        if (!NETWORK_DRIVERS.contains(spec.driver())) {
+        if (!SAFE_NETWORK_DRIVERS.contains(spec.driver())) {
             found.add(new Violation(
                     "networks", spec.name(), "driver", "", new Permission(Kind.NETWORK_DRIVER, spec.driver())));
         }
         spec.driverOptions().forEach((option, value) -> {
-            if (!NETWORK_OPTIONS.contains(option)) {
+            if (!SAFE_NETWORK_OPTIONS.contains(option)) {
                 found.add(new Violation(
                         "networks",
                         spec.name(),
@@ -107,12 +107,12 @@ final class HostAccess {
         return found;
     }
 
-    static SortedMap<String, List<Hooks.Hook>> byKey(Hooks hooks) {
-        var byKey = new TreeMap<String, List<Hooks.Hook>>();
-        byKey.put("pre_start", hooks.preStart());
-        byKey.put("post_start", hooks.postStart());
-        byKey.put("pre_stop", hooks.preStop());
-        return byKey;
+    static SortedMap<String, List<Hooks.Hook>> hooksByComposeKey(Hooks hooks) {
+        var hooksByComposeKey = new TreeMap<String, List<Hooks.Hook>>();
+        hooksByComposeKey.put("pre_start", hooks.preStart());
+        hooksByComposeKey.put("post_start", hooks.postStart());
+        hooksByComposeKey.put("pre_stop", hooks.preStop());
+        return hooksByComposeKey;
     }
 
     private void check(Privileges privileges) {
@@ -124,7 +124,7 @@ final class HostAccess {
             add("cap_add", capability, Kind.CAPABILITY, capability);
         }
         privileges.securityOptions().stream()
-                .filter(option -> !SECURITY_OPTIONS.contains(option))
+                .filter(option -> !SAFE_SECURITY_OPTIONS.contains(option))
                 .forEach(option -> add("security_opt", option, Kind.SECURITY_OPT, option));
     }
 
@@ -193,7 +193,7 @@ final class HostAccess {
                 return;
             }
         }
-        if (!FILE_SYSTEMS.contains(type) && !(type.isEmpty() && device.isEmpty())) {
+        if (!SAFE_FILE_SYSTEMS.contains(type) && !(type.isEmpty() && device.isEmpty())) {
             add("volumes", volume.target(), Kind.VOLUME_TYPE, type.isEmpty() ? "none" : type);
         }
     }

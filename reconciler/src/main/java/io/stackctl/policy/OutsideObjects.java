@@ -37,7 +37,7 @@ final class OutsideObjects {
     /** Labels by which tools and agents recognize the containers of tasks. */
     private static final List<String> RESERVED_LABELS = List.of("com.docker.swarm.", "io.stackctl.socket-mount");
 
-    private static final String TASKS = "tasks.";
+    private static final String TASKS_DNS_PREFIX = "tasks.";
     private static final Pattern NODE_HOSTNAME = Pattern.compile("\\{\\{ *\\.Node\\.Hostname *}}");
 
     private final Ownership before;
@@ -63,7 +63,7 @@ final class OutsideObjects {
         spec.container().secrets().forEach(objects::secret);
         spec.container().configs().forEach(objects::config);
         objects.image("image", spec.container().image());
-        HostAccess.byKey(spec.container().command().hooks())
+        HostAccess.hooksByComposeKey(spec.container().command().hooks())
                 .forEach((key, hooks) ->
                         hooks.forEach(hook -> hook.image().ifPresent(image -> objects.image(key, image))));
         objects.labels("deploy", spec.labels());
@@ -125,19 +125,19 @@ final class OutsideObjects {
         var pattern = NamePattern.of(NODE_HOSTNAME.matcher(template).replaceAll("{{.Node.ID}}"), spec);
         var lower = pattern.lowerCase();
         ownership
-                .outsideStacksLongerThan(Ownership.prefixLength(withoutTasks(pattern.fixedPrefix()), ownership.permitted()))
-                .filter(stack -> Stream.of(stack + "_", TASKS + stack + "_")
+                .outsideStacksLongerThan(Ownership.prefixLength(withoutTasksPrefix(pattern.fixedPrefix()), ownership.isCallerStack()))
+                .filter(stack -> Stream.of(stack + "_", TASKS_DNS_PREFIX + stack + "_")
                         .anyMatch(prefix ->
                                 lower.overlaps(NamePattern.startingWith(prefix).lowerCase())))
                 .forEach(stack -> add("hostname", "", Kind.PREFIX, stack));
     }
 
-    private static String withoutTasks(String name) {
-        return name.regionMatches(true, 0, TASKS, 0, TASKS.length()) ? name.substring(TASKS.length()) : name;
+    private static String withoutTasksPrefix(String name) {
+        return name.regionMatches(true, 0, TASKS_DNS_PREFIX, 0, TASKS_DNS_PREFIX.length()) ? name.substring(TASKS_DNS_PREFIX.length()) : name;
     }
 
     private void dnsName(String key, String item, String name, NetworkAttachment attachment) {
-        var host = withoutTasks(name);
+        var host = withoutTasksPrefix(name);
         // A service always has its short name as an alias, so that alias is refused only if it is the name of an
         // outside service.
         boolean shortName = Namespace.of(spec)
@@ -219,7 +219,7 @@ final class OutsideObjects {
      * case-insensitively, so a name that differs only in case from another stack's name counts too.
      */
     private boolean isOutside(String stack) {
-        return !ownership.permitted().test(stack)
+        return !ownership.isCallerStack().test(stack)
                 || (ownership.outsideStacksLongerThan(0).anyMatch(stack::equalsIgnoreCase)
                         && before.state()
                                 .stacks()
@@ -259,7 +259,7 @@ final class OutsideObjects {
         return StoredReference.parse(reference).isPresent()
                 && (owners.isEmpty()
                         || owners.contains(ImageCatalog.SHARED)
-                        || owners.stream().anyMatch(ownership.permitted()));
+                        || owners.stream().anyMatch(ownership.isCallerStack()));
     }
 
     private void labels(String key, Map<String, String> labels) {
@@ -277,13 +277,13 @@ final class OutsideObjects {
      * service's registry credentials.
      */
     private void source(String name) {
-        boolean awaited = state.stacks()
+        boolean inWaitingRevision = state.stacks()
                 .values()
-                .filter(stack -> !ownership.permitted().test(stack.name()))
+                .filter(stack -> !ownership.isCallerStack().test(stack.name()))
                 .flatMap(stack -> stack.current().filter(StackRevision::waits).stream())
                 .flatMap(revision -> revision.services().values().stream())
                 .anyMatch(key -> state.spec(key).name().equals(name));
-        if (awaited
+        if (inWaitingRevision
                 || state.services()
                         .values()
                         .anyMatch(service -> service.name().equals(name) && !ownership.owns(service))) {

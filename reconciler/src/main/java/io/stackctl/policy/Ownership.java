@@ -20,34 +20,34 @@ import java.util.stream.Stream;
  * Decides whether an object or a name belongs to one of a caller's stacks. The longest stack name decides: {@code shop_admin_data}
  * belongs to {@code shop_admin} if that stack exists, and else to {@code shop}.
  */
-record Ownership(ClusterState state, Predicate<String> permitted) {
+record Ownership(ClusterState state, Predicate<String> isCallerStack) {
     boolean owns(Service service) {
-        return permitted.test(OwningStack.of(state, service));
+        return isCallerStack.test(OwningStack.of(state, service));
     }
 
     boolean owns(Network network) {
-        return permitted.test(OwningStack.of(state, network));
+        return isCallerStack.test(OwningStack.of(state, network));
     }
 
     boolean owns(StoredSecret secret) {
-        return permitted.test(OwningStack.of(state, secret));
+        return isCallerStack.test(OwningStack.of(state, secret));
     }
 
     boolean owns(StoredConfig config) {
-        return permitted.test(OwningStack.of(state, config));
+        return isCallerStack.test(OwningStack.of(state, config));
     }
 
     /** The length of the longest permitted stack name that the name starts with, followed by an underscore; 0 for none. */
-    static int prefixLength(String name, Predicate<String> permitted) {
+    static int prefixLength(String name, Predicate<String> isCallerStack) {
         int end = name.lastIndexOf('_');
-        while (end > 0 && !permitted.test(name.substring(0, end))) {
+        while (end > 0 && !isCallerStack.test(name.substring(0, end))) {
             end = name.lastIndexOf('_', end - 1);
         }
         return Math.max(end, 0);
     }
 
     boolean hasOwnPrefix(String name) {
-        return prefixLength(name, permitted) > 0;
+        return prefixLength(name, isCallerStack) > 0;
     }
 
     /**
@@ -55,7 +55,7 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
      * does.
      */
     Optional<String> outsideStackOf(String name) {
-        return outsideStacksLongerThan(prefixLength(name, permitted))
+        return outsideStacksLongerThan(prefixLength(name, isCallerStack))
                 .filter(stack -> name.regionMatches(true, 0, stack + "_", 0, stack.length() + 1))
                 .max(Comparator.comparingInt(String::length));
     }
@@ -64,7 +64,7 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
         return state.stacks()
                 .values()
                 .map(Stack::name)
-                .filter(stack -> stack.length() > length && !permitted.test(stack));
+                .filter(stack -> stack.length() > length && !isCallerStack.test(stack));
     }
 
     Stream<Service> outsideServices() {
@@ -76,7 +76,7 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
      * longer name appeared.
      */
     boolean ownsVolume(NamePattern name, Ownership before) {
-        int ownLength = prefixLength(name.fixedPrefix(), permitted);
+        int ownLength = prefixLength(name.fixedPrefix(), isCallerStack);
         return ownLength > 0
                 && (outsideStacksLongerThan(ownLength)
                                 .noneMatch(stack -> name.overlaps(NamePattern.startingWith(stack + "_")))
@@ -97,7 +97,7 @@ record Ownership(ClusterState state, Predicate<String> permitted) {
                 .values()
                 .filter(volume -> volume.name().startsWith(name.fixedPrefix()))
                 .filter(volume -> volume.owner()
-                        .filter(stack -> !stack.isEmpty() && !permitted.test(stack))
+                        .filter(stack -> !stack.isEmpty() && !isCallerStack.test(stack))
                         .isPresent())
                 .anyMatch(volume -> name.overlaps(NamePattern.literal(volume.name())));
     }

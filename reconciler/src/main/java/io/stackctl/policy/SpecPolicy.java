@@ -26,12 +26,12 @@ import java.util.stream.Stream;
 public final class SpecPolicy {
     private static final List<String> PREDEFINED_NETWORKS = List.of(NetworkSpec.INGRESS, "host", "none", "bridge");
 
-    private final Predicate<String> permitted;
+    private final Predicate<String> isCallerStack;
     private final List<Permission> allowed;
 
     /** Creates the policy for one caller. An allowance that is not a {@link Permission} permits nothing. */
     public SpecPolicy(Grant grant) {
-        this.permitted = grant::covers;
+        this.isCallerStack = grant::covers;
         this.allowed = grant.allowances().stream()
                 .flatMap(text -> Permission.parse(text).stream())
                 .toList();
@@ -48,8 +48,8 @@ public final class SpecPolicy {
     /** Returns the violations in everything that the changes would run or create, now or later in a release. */
     public List<Violation> check(ClusterState before, List<Change> changes) {
         var after = before.with(changes);
-        var ownership = new Ownership(after, permitted);
-        var earlier = new Ownership(before, permitted);
+        var ownership = new Ownership(after, isCallerStack);
+        var earlier = new Ownership(before, isCallerStack);
         var names = new NewNames(earlier);
         var found = new ArrayList<Violation>();
         var specs = new TreeSet<SpecKey>();
@@ -98,13 +98,13 @@ public final class SpecPolicy {
 
     /** Returns the violations in a spec that already runs. A command in such a container would have the same access. */
     public List<Violation> check(ClusterState state, ServiceSpec spec) {
-        var ownership = new Ownership(state, permitted);
+        var ownership = new Ownership(state, isCallerStack);
         return withoutAllowed(violations(ownership, ownership, spec));
     }
 
     /** Returns what would be refused if the spec that already runs were deployed now as a new service. */
     public List<Violation> checkAsNew(ClusterState state, ServiceSpec spec) {
-        var name = new NewNames(new Ownership(state, permitted)).checkPrefix(Violation.SERVICES, spec.name());
+        var name = new NewNames(new Ownership(state, isCallerStack)).checkPrefix(Violation.SERVICES, spec.name());
         return Stream.concat(check(state, spec).stream(), withoutAllowed(name).stream())
                 .toList();
     }
@@ -117,15 +117,15 @@ public final class SpecPolicy {
      */
     public List<Violation> checkMount(
             String service, MountSpec written, MountSpec expanded, Optional<MountSpec.Volume> existing) {
-        return withoutAllowed(new ExpandedMounts(service, permitted, this::allows).check(written, expanded, existing));
+        return withoutAllowed(new ExpandedMounts(service, isCallerStack, this::allows).check(written, expanded, existing));
     }
 
     /**
      * Returns the violations that a task would gain by sharing Linux namespaces with the tasks on its node. Those tasks
      * may have been deployed after its spec was checked.
      */
-    public List<Violation> checkJoined(ServiceSpec spec, List<ServiceSpec> onNode) {
-        return withoutAllowed(JoinedAccess.of(
+    public List<Violation> checkSharedNamespaces(ServiceSpec spec, List<ServiceSpec> onNode) {
+        return withoutAllowed(SharedNamespaceAccess.of(
                 spec,
                 onNode,
                 other -> Stream.concat(
@@ -148,7 +148,7 @@ public final class SpecPolicy {
     }
 
     public boolean covers(String stack) {
-        return permitted.test(stack);
+        return isCallerStack.test(stack);
     }
 
     public boolean allows(Permission needed) {
@@ -208,9 +208,9 @@ public final class SpecPolicy {
     }
 
     private static List<Violation> violations(Ownership before, Ownership ownership, ServiceSpec spec) {
-        var joined = JoinedAccess.of(
+        var joined = SharedNamespaceAccess.of(
                 spec,
-                JoinedAccess.stackSpecs(ownership.state(), spec),
+                SharedNamespaceAccess.stackSpecs(ownership.state(), spec),
                 other -> directViolations(before, ownership, other));
         return Stream.concat(directViolations(before, ownership, spec).stream(), joined.stream())
                 .toList();

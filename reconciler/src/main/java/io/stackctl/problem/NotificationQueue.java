@@ -22,7 +22,7 @@ public final class NotificationQueue {
     public static Webhook updated(Webhook webhook, Problems problems, Instant now, Ids ids) {
         var open = new LinkedHashMap<String, ClusterProblem>();
         var queue = new ArrayList<>(webhook.queue());
-        for (var problem : webhook.open()) {
+        for (var problem : webhook.openProblems()) {
             if (problems.ended(problem) && queue.size() < ProblemLimits.MAX_QUEUE_SIZE) {
                 queue.add(new Webhook.Notification(ids.next(), true, problem, now));
             } else {
@@ -65,7 +65,7 @@ public final class NotificationQueue {
                 webhook.name(),
                 webhook.type(),
                 webhook.sealedUrl(),
-                webhook.open(),
+                webhook.openProblems(),
                 retries ? queue : queue.subList(1, queue.size()),
                 deliveries);
     }

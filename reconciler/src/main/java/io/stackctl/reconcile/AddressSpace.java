@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * tens of thousands.
  */
 final class AddressSpace {
-    private static final int NEIGHBORHOOD_PREFIX = 16;
+    private static final int SURROUNDING_SUBNET_PREFIX = 16;
 
     /** Maps the first address of each used range to its last address. The ranges do not overlap. */
     private final TreeMap<Long, Long> taken = new TreeMap<>();
@@ -43,9 +43,9 @@ final class AddressSpace {
             var networks = node.description().networks();
             networks.addresses().forEach(address -> markUsed(new Subnet(address, Integer.SIZE)));
             for (var route : networks.routes()) {
-                boolean isDefaultRoute =
+                boolean coversPool =
                         pools.stream().anyMatch(pool -> route.prefix() <= pool.prefix() && route.contains(pool.base()));
-                if (includeRoutesCoveringPools || !isDefaultRoute) {
+                if (includeRoutesCoveringPools || !coversPool) {
                     markUsed(route);
                 }
             }
@@ -57,11 +57,11 @@ final class AddressSpace {
      * Marks the /16 that contains each node address as used. A cloud network is usually a /16, whose other subnets a
      * host reaches through its default route, so no route shows them.
      */
-    AddressSpace withNeighborhoods(ClusterState state) {
+    AddressSpace withSurroundingSubnets(ClusterState state) {
         for (var node : state.nodes()) {
             var advertised = Ipv4Address.parse(node.status().address().replaceFirst(":.*", ""));
             Stream.concat(advertised.stream(), node.description().networks().addresses().stream())
-                    .forEach(address -> markUsed(new Subnet(address, NEIGHBORHOOD_PREFIX)));
+                    .forEach(address -> markUsed(new Subnet(address, SURROUNDING_SUBNET_PREFIX)));
         }
         return this;
     }

@@ -35,13 +35,13 @@ final class AddressUsage {
     private final TreeMap<NetworkId, BitSet> used = new TreeMap<>();
 
     /** The static addresses ({@code ipv4_address}) of current specs, which are never allocated dynamically. */
-    private final TreeMap<NetworkId, SortedSet<Ipv4Address>> reserved = new TreeMap<>();
+    private final TreeMap<NetworkId, SortedSet<Ipv4Address>> fixedInCurrentSpecs = new TreeMap<>();
 
     /**
      * The fixed addresses of all stored specs. A rollback, or a deploy that waits for pre-deploy commands, may need
      * them, so they are allocated last.
      */
-    private final TreeMap<NetworkId, SortedSet<Ipv4Address>> avoided = new TreeMap<>();
+    private final TreeMap<NetworkId, SortedSet<Ipv4Address>> fixedInStoredSpecs = new TreeMap<>();
 
     /** Loads the networks that are not tracked yet, in one pass over all services and the tasks on these networks. */
     void load(ClusterState state, Collection<NetworkId> networks) {
@@ -65,9 +65,9 @@ final class AddressUsage {
                     state.networks().get(id).ifPresent(network -> markUsed(network, address));
                 }
             });
-            collectFixed(state.spec(service), names, reserved);
+            collectFixed(state.spec(service), names, fixedInCurrentSpecs);
         }
-        state.specs().forEach(spec -> collectFixed(spec, names, avoided));
+        state.specs().forEach(spec -> collectFixed(spec, names, fixedInStoredSpecs));
         var holders = new TreeSet<ServiceId>();
         for (var id : toLoad) {
             state.tasks()
@@ -137,7 +137,7 @@ final class AddressUsage {
      * addresses, the address reserved for a gateway, and fixed addresses of services.
      */
     Optional<Ipv4Address> next(Network network) {
-        return next(network, addressesOn(network, avoided)).or(() -> next(network, addressesOn(network, reserved)));
+        return next(network, addressesOn(network, fixedInStoredSpecs)).or(() -> next(network, addressesOn(network, fixedInCurrentSpecs)));
     }
 
     /**
@@ -146,7 +146,7 @@ final class AddressUsage {
      */
     Optional<Ipv4Address> gateway(Network network) {
         var preferred = reservedGateway(network);
-        return isFree(network, preferred) && !addressesOn(network, avoided).contains(preferred)
+        return isFree(network, preferred) && !addressesOn(network, fixedInStoredSpecs).contains(preferred)
                 ? Optional.of(preferred)
                 : next(network);
     }
@@ -165,7 +165,7 @@ final class AddressUsage {
             var part = new Subnet(subnet.base().plus(first), prefix);
             if ((nextUsed < 0 || nextUsed >= first + size)
                     && !part.contains(reservedGateway(network))
-                    && addressesOn(network, avoided).stream().noneMatch(part::contains)) {
+                    && addressesOn(network, fixedInStoredSpecs).stream().noneMatch(part::contains)) {
                 return Optional.of(part);
             }
         }

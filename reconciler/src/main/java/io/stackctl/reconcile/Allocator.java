@@ -31,7 +31,7 @@ final class Allocator implements Stage {
                 collect(draft, service, withoutAddress);
             }
         }
-        if (draft.isFull()) {
+        if (draft.reachedChangeLimit()) {
             // The next tick follows immediately. This tick could only compute changes that no longer fit in its
             // transaction.
             return;
@@ -39,7 +39,7 @@ final class Allocator implements Stage {
         if (!withoutAddress.isEmpty()) {
             draft.addresses().load(draft.state(), networks(draft, withoutAddress));
             withoutAddress.stream()
-                    .takeWhile(_ -> !draft.isFull())
+                    .takeWhile(_ -> !draft.reachedChangeLimit())
                     .forEach(pending -> allocateAddresses(draft, pending.service(), pending.task()));
         }
         VirtualIpAllocator.allocate(draft);

@@ -59,10 +59,10 @@ final class AnonymousVolumeRecorder implements Stage {
     }
 
     private static ServiceSpec amended(ServiceSpec spec, int generation, Set<String> paths) {
-        var kept = AnonymousVolumes.generation(spec) > 0
+        var withPersistentVolumes = AnonymousVolumes.generation(spec) > 0
                 ? spec
                 : AnonymousVolumes.withGeneration(spec, AnonymousVolumes.FIRST_GENERATION, List.of());
-        return generation(spec) == generation && !paths.isEmpty() ? AnonymousVolumes.withImagePaths(kept, paths) : kept;
+        return generation(spec) == generation && !paths.isEmpty() ? AnonymousVolumes.withImagePaths(withPersistentVolumes, paths) : withPersistentVolumes;
     }
 
     /**

@@ -47,7 +47,7 @@ final class Draft {
     private ClusterState state;
     private int nextOrdinal;
     private int characters;
-    private boolean full;
+    private boolean changeLimitReached;
     private boolean needsAnotherSweep;
     private Optional<Boolean> allNodesKeepTasks = Optional.empty();
 
@@ -223,7 +223,7 @@ final class Draft {
      * reconciler examine the service again when that revision changes.
      */
     Revision appliedEverywhere(Service service) {
-        wakeConditions.onNodeSync(service.id());
+        wakeConditions.wakeOnNodeSync(service.id());
         return appliedRevision();
     }
 
@@ -258,7 +258,7 @@ final class Draft {
         boolean tooLong = characters + addedCharacters > Limits.CHARACTERS_PER_TICK;
         // A batch that exceeds a limit by itself gets a tick of its own. Otherwise it would never be applied.
         if (edits.size() > 0 && (tooLong || edits.size() + changes.size() > Limits.CHANGES_PER_TICK)) {
-            full = true;
+            changeLimitReached = true;
             return false;
         }
         characters += addedCharacters;
@@ -310,8 +310,8 @@ final class Draft {
         return wakeConditions;
     }
 
-    boolean isFull() {
-        return full;
+    boolean reachedChangeLimit() {
+        return changeLimitReached;
     }
 
     /**
@@ -319,7 +319,7 @@ final class Draft {
      * change.
      */
     boolean isExhausted() {
-        return full && edits.size() > 0;
+        return changeLimitReached && edits.size() > 0;
     }
 
     boolean touched(ServiceId service) {

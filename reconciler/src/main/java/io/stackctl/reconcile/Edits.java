@@ -33,7 +33,7 @@ final class Edits {
     private final ModifiedKeys<NetworkId, Network> networks =
             new ModifiedKeys<>(Change.PutNetwork::new, Change.RemoveNetwork::new);
     private final ModifiedKeys<TaskKey, Task> tasks = new ModifiedKeys<>(Change.PutTask::new, Change.RemoveTask::new);
-    private final TreeSet<ServiceId> withTasks = new TreeSet<>();
+    private final TreeSet<ServiceId> servicesWithTaskChanges = new TreeSet<>();
     private final ModifiedKeys<SpecKey, ServiceSpec> specs =
             new ModifiedKeys<>(Change.PutSpec::new, Change.RemoveSpec::new);
     private final TreeSet<SecretId> secrets = new TreeSet<>();
@@ -62,7 +62,7 @@ final class Edits {
 
     /** Whether the service or one of its tasks was written. */
     boolean touched(ServiceId service) {
-        return services.has(service) || withTasks.contains(service);
+        return services.has(service) || servicesWithTaskChanges.contains(service);
     }
 
     void touch(Change change) {
@@ -108,7 +108,7 @@ final class Edits {
 
     private void touch(TaskKey task) {
         tasks.add(task);
-        withTasks.add(task.service());
+        servicesWithTaskChanges.add(task.service());
     }
 
     /** Returns the changes between the two states, limited to the written keys. */

@@ -32,7 +32,7 @@ final class Evacuator implements Stage {
      * How long a task waits for its out-of-sync node before it is replaced. This allows for the two updates that a node
      * needs to be in sync again: the update that it applied late, and the next one, applied in time.
      */
-    private static final Duration STRANDED_TIMEOUT = Limits.ACKNOWLEDGE_WITHIN.multipliedBy(2);
+    private static final Duration OUT_OF_SYNC_TIMEOUT = Limits.ACKNOWLEDGE_WITHIN.multipliedBy(2);
 
     @Override
     public void run(Draft draft) {
@@ -59,7 +59,7 @@ final class Evacuator implements Stage {
     /** Ends tasks that no agent will ever report on again. */
     private static void orphanIfLost(Draft draft, Service service, Task task, NodeId id) {
         var node = draft.state().nodes().get(id);
-        if (Leases.isHeldOnLostNode(draft, service, task)) {
+        if (Leases.holdsLeaseOnLostNode(draft, service, task)) {
             return;
         }
         if (node.isEmpty()) {
@@ -96,7 +96,7 @@ final class Evacuator implements Stage {
         if (staying.size() == 1
                 && (!placementStable
                         || staying.getFirst().moving()
-                        || isStranded(draft, service, staying.getFirst()))) {
+                        || isStuckOnOutOfSyncNode(draft, service, staying.getFirst()))) {
             var old = staying.getFirst();
             if (old.alive()
                     && !Retry.canReschedule(draft.spec(service).restart(), old)
@@ -141,7 +141,7 @@ final class Evacuator implements Stage {
         var old = staying.getFirst();
         var next = staying.getLast();
         if (next.alive()
-                && (draft.isLost(next.node()) || isStranded(draft, service, next))
+                && (draft.isLost(next.node()) || isStuckOnOutOfSyncNode(draft, service, next))
                 && Retry.canReschedule(draft.spec(service).restart(), next)) {
             draft.put(TaskShutdown.begin(draft, next, Desired.REMOVE));
             return;
@@ -163,7 +163,7 @@ final class Evacuator implements Stage {
             return false;
         }
         return task.moving()
-                || isStranded(draft, service, task)
+                || isStuckOnOutOfSyncNode(draft, service, task)
                 || !node.get().keepsTasks()
                 || mustJoinGroup(draft, service, task)
                 || (node.get().availability() == Node.Availability.ACTIVE
@@ -185,7 +185,7 @@ final class Evacuator implements Stage {
      * waits instead of moving, since its data may be on that node. So does a task whose restart policy allows no
      * replacement.
      */
-    private static boolean isStranded(Draft draft, Service service, Task task) {
+    private static boolean isStuckOnOutOfSyncNode(Draft draft, Service service, Task task) {
         return task.serving() instanceof Serving.Pending pending
                 && pending.entering()
                 && task.node().filter(draft::outOfSync).isPresent()
@@ -196,11 +196,11 @@ final class Evacuator implements Stage {
     }
 
     /**
-     * Whether the task has waited {@link #STRANDED_TIMEOUT} for its node. A node that is merely busy will catch up, and
+     * Whether the task has waited {@link #OUT_OF_SYNC_TIMEOUT} for its node. A node that is merely busy will catch up, and
      * replacing its tasks immediately would start them twice and add to the load.
      */
     private static boolean hasWaitedForNode(Draft draft, Service service, Task task) {
-        var until = task.status().runningSince().orElse(task.createdAt()).plus(STRANDED_TIMEOUT);
+        var until = task.status().runningSince().orElse(task.createdAt()).plus(OUT_OF_SYNC_TIMEOUT);
         if (draft.now().isBefore(until)) {
             draft.wakeAt(service, until);
             return false;

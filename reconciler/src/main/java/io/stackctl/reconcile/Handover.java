@@ -47,7 +47,7 @@ final class Handover {
             return Addresses.mustWaitFor(draft, next, old);
         }
         return draft.isLost(old.node())
-                ? !Leases.isHeldOnLostNode(draft, service, old)
+                ? !Leases.holdsLeaseOnLostNode(draft, service, old)
                 : next.phase().compareTo(Phase.READY) >= 0;
     }
 }

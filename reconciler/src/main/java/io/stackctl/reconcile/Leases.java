@@ -17,7 +17,7 @@ final class Leases {
      * Whether the task is on a lost node and its lease has not expired. If so, the service is examined in every tick
      * until the lease expires.
      */
-    static boolean isHeldOnLostNode(Draft draft, Service service, Task task) {
+    static boolean holdsLeaseOnLostNode(Draft draft, Service service, Task task) {
         var lease = draft.spec(task).pace().lease();
         if (lease.isEmpty() || !mayRun(task) || !draft.isLost(task.node())) {
             return false;
@@ -43,7 +43,7 @@ final class Leases {
             if (older
                     && leased
                     && mayRun(other)
-                    && (!draft.isLost(other.node()) || isHeldOnLostNode(draft, service, other))) {
+                    && (!draft.isLost(other.node()) || holdsLeaseOnLostNode(draft, service, other))) {
                 return Optional.of(other);
             }
         }

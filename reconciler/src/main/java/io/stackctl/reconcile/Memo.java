@@ -249,10 +249,10 @@ public final class Memo {
         lastExaminedState = Optional.of(state);
         batches.ifPresent(current -> current.finish(draft));
         if (work.sweeps()) {
-            lastSweptState = draft.isFull() || draft.needsAnotherSweep() ? Optional.empty() : Optional.of(state);
+            lastSweptState = draft.reachedChangeLimit() || draft.needsAnotherSweep() ? Optional.empty() : Optional.of(state);
             sweepAt = draft.wakeConditions().clusterTimer();
         }
-        if (draft.isFull()) {
+        if (draft.reachedChangeLimit()) {
             return; // Mark nothing idle: a service whose changes did not fit in the tick would look idle.
         }
         var updated = new ArrayList<>(idle);

@@ -63,10 +63,10 @@ final class MoveLimiter {
                 && newest.node().isPresent()
                 && !draft.isLost(newest.node())
                 && newest.attempts().consecutive() == 0
-                && !serves(newest);
+                && !isServingOnAllNodes(newest);
     }
 
-    private boolean serves(Task task) {
+    private boolean isServingOnAllNodes(Task task) {
         return task.alive()
                 && task.serving() instanceof Serving.In(var since)
                 && since.compareTo(draft.appliedEverywhere(service)) <= 0;

@@ -66,7 +66,7 @@ final class NamespaceJoins implements Stage {
     }
 
     /** Whether the owner that the task waits for is still rolling out, or has become joinable since the last check. */
-    static boolean ownerMayComeUp(Draft draft, Task task) {
+    static boolean ownerMayBecomeJoinable(Draft draft, Task task) {
         return awaitedOwner(draft, task)
                 .map(name -> owner(draft, task, name)
                         .filter(owner -> owner.progress() instanceof Progress.Rolling

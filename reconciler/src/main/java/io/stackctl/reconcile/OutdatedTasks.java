@@ -21,11 +21,11 @@ final class OutdatedTasks {
         return !desired.keepsTasksOf(actual)
                 || (task.node().isEmpty() && !desired.placement().equals(actual.placement()))
                 || (!desired.placement().constraints().equals(actual.placement().constraints())
-                        && misplaced(draft, service, task));
+                        && violatesConstraints(draft, service, task));
     }
 
     /** Whether the task is on a node that the service's constraints rule out. */
-    static boolean misplaced(Draft draft, Service service, Task task) {
+    static boolean violatesConstraints(Draft draft, Service service, Task task) {
         return task.node()
                 .flatMap(id -> draft.state().nodes().get(id))
                 .map(node -> !Constraints.match(draft.spec(service).placement().constraints(), node))

@@ -32,7 +32,7 @@ final class Placer implements Stage {
 
     @Override
     public void run(Draft draft) {
-        if (draft.isFull()) {
+        if (draft.reachedChangeLimit()) {
             return;
         }
         var candidates = candidates(draft);
@@ -40,19 +40,19 @@ final class Placer implements Stage {
             return;
         }
         var loads = NodeLoads.of(draft.state(), draft.now());
-        draft.addresses().load(draft.state(), mayNeedGateways(draft, candidates));
+        draft.addresses().load(draft.state(), networksThatMayNeedGateways(draft, candidates));
         // Tasks that use volumes or belong to a co-located group go first, because they have the fewest eligible nodes.
         var byVolumes = candidates.stream()
                 .collect(Collectors.partitioningBy(candidate -> VolumeMount.any(draft.spec(candidate.task()))
                         || draft.volumes().isGrouped(draft.state(), draft.spec(candidate.service()))));
         byVolumes.getOrDefault(true, List.of()).stream()
                 .sorted(Comparator.comparing(candidate -> draft.spec(candidate.task()), VolumeScheduler.ORDER))
-                .takeWhile(_ -> !draft.isFull())
+                .takeWhile(_ -> !draft.reachedChangeLimit())
                 .forEach(candidate -> placeWithVolumes(draft, loads, candidate));
         var others = byVolumes.getOrDefault(false, List.of());
         placeBatch(draft, loads, others);
         for (var candidate : others) {
-            if (!draft.isFull()
+            if (!draft.reachedChangeLimit()
                     && (!candidate.predecessors().isEmpty()
                             || candidate.overlapping().isPresent())) {
                 placeAlone(draft, loads, candidate);
@@ -61,7 +61,7 @@ final class Placer implements Stage {
     }
 
     /** Loading the addresses of a network visits every service of the cluster, so all networks are loaded together. */
-    private static SortedSet<NetworkId> mayNeedGateways(Draft draft, List<Candidate> candidates) {
+    private static SortedSet<NetworkId> networksThatMayNeedGateways(Draft draft, List<Candidate> candidates) {
         var networks = new TreeSet<NetworkId>();
         candidates.forEach(
                 candidate -> candidate.task().addresses().forEach(address -> networks.add(address.network())));
@@ -133,7 +133,7 @@ final class Placer implements Stage {
         groups.sort(
                 Comparator.comparing(group -> group.tasks().getFirst().bound().isEmpty()));
         for (var group : groups) {
-            if (draft.isFull()) {
+            if (draft.reachedChangeLimit()) {
                 return;
             }
             var placements = Scheduler.place(loads, List.of(group));

@@ -158,9 +158,9 @@ final class ProjectOrder {
             return false;
         }
         // If the service always restarts, a completed task is replaced at once, so search the slot's older tasks too.
-        boolean repeats = draft.spec(service).restart().condition() == Restart.Condition.ANY
+        boolean alwaysRestarts = draft.spec(service).restart().condition() == Restart.Condition.ANY
                 && !draft.spec(service).mode().job();
-        var tasks = repeats && condition == Condition.COMPLETED
+        var tasks = alwaysRestarts && condition == Condition.COMPLETED
                 ? place.tasks()
                 : place.givenUp().map(List::of).orElse(place.staying());
         return tasks.stream()

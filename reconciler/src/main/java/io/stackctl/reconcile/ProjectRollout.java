@@ -60,7 +60,7 @@ final class ProjectRollout {
     /**
      * Gives a new task to each slot for which {@link #needsRestart} is true, and returns whether there was such a slot.
      */
-    static boolean restartEnded(Draft draft, Service service) {
+    static boolean restartEndedTasks(Draft draft, Service service) {
         boolean restarted = false;
         for (var place : draft.slotIndex(service).places()) {
             if (needsRestart(draft, service, place)) {

@@ -30,7 +30,7 @@ final class Reaper implements Stage {
             ReleaseTransitions.run(draft);
         }
         if (draft.sweeps() || !draft.state().stacks().equals(draft.before().stacks())) {
-            ReleaseTransitions.undoFailed(draft);
+            ReleaseTransitions.rollBackFailed(draft);
         }
     }
 

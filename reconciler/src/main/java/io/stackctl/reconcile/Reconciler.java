@@ -67,7 +67,7 @@ public final class Reconciler {
     /** After any change, tick again immediately, because one change may enable the next. */
     static Tick result(TickWork work, Draft draft) {
         var changes = draft.changes();
-        var wakeAt = changes.isEmpty() && !draft.isFull()
+        var wakeAt = changes.isEmpty() && !draft.reachedChangeLimit()
                 ? WakeConditions.earliest(work.wakeAt(), draft.wakeConditions().earliestTimer())
                 : Optional.of(draft.now());
         return new Tick(changes, wakeAt);

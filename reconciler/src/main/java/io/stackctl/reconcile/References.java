@@ -12,17 +12,17 @@ import java.util.TreeSet;
 
 /** The secrets and configs that retained revisions and stored specs reference. Collected on first use. */
 final class References {
-    private record Content(String name, ContentVersion version) implements Comparable<Content> {
+    private record NameAndVersion(String name, ContentVersion version) implements Comparable<NameAndVersion> {
         @Override
-        public int compareTo(Content other) {
+        public int compareTo(NameAndVersion other) {
             int byName = name.compareTo(other.name);
             return byName != 0 ? byName : version.compareTo(other.version);
         }
     }
 
     private final Draft draft;
-    private final TreeSet<Content> secrets = new TreeSet<>();
-    private final TreeSet<Content> configs = new TreeSet<>();
+    private final TreeSet<NameAndVersion> secrets = new TreeSet<>();
+    private final TreeSet<NameAndVersion> configs = new TreeSet<>();
     private final TreeSet<SecretId> secretIds = new TreeSet<>();
     private final TreeSet<ConfigId> configIds = new TreeSet<>();
     private boolean collected;
@@ -33,12 +33,12 @@ final class References {
 
     boolean contains(StoredSecret secret) {
         collect();
-        return secretIds.contains(secret.id()) || secrets.contains(new Content(secret.name(), secret.version()));
+        return secretIds.contains(secret.id()) || secrets.contains(new NameAndVersion(secret.name(), secret.version()));
     }
 
     boolean contains(StoredConfig config) {
         collect();
-        return configIds.contains(config.id()) || configs.contains(new Content(config.name(), config.version()));
+        return configIds.contains(config.id()) || configs.contains(new NameAndVersion(config.name(), config.version()));
     }
 
     private void collect() {
@@ -58,9 +58,9 @@ final class References {
         }
     }
 
-    private static void addAll(List<FileReference> files, SortedSet<Content> into) {
+    private static void addAll(List<FileReference> files, SortedSet<NameAndVersion> into) {
         for (var file : files) {
-            file.version().ifPresent(version -> into.add(new Content(file.name(), version)));
+            file.version().ifPresent(version -> into.add(new NameAndVersion(file.name(), version)));
         }
     }
 }

@@ -45,13 +45,13 @@ final class ReleaseTransitions {
      * Rolls back failed releases. If the transaction's size limit allows, this happens in the transaction that detected
      * the failure, so no request can intervene.
      */
-    static void undoFailed(Draft draft) {
+    static void rollBackFailed(Draft draft) {
         for (var stack : draft.state().stacks()) {
             Release.of(draft.state(), stack)
                     .filter(release -> release.revision().result() == StackRevision.Result.FAILED
                             && release.fallback().isPresent())
                     .filter(_ -> draft.reconciles(stack.id()))
-                    .ifPresent(release -> undo(draft, release));
+                    .ifPresent(release -> rollBack(draft, release));
         }
     }
 
@@ -71,7 +71,7 @@ final class ReleaseTransitions {
         return new Birth(draft.revision(), Integer.MAX_VALUE);
     }
 
-    private static void undo(Draft draft, Release release) {
+    private static void rollBack(Draft draft, Release release) {
         switch (ReleaseUndo.automatic(release, draft.now(), draft.ids(), afterThisTick(draft))) {
             case Planned.Accepted(var plan) -> draft.put(plan.changes());
             case Planned.Refused(var reasons) -> {

@@ -34,21 +34,21 @@ final class Restarter implements Stage {
 
     private static void replaceEnded(Draft draft, Service service, Place place, Task ended) {
         var shutdown = new Change.PutTask(TaskShutdown.markOutOfService(ended, Desired.SHUTDOWN));
-        var next = hasReplacement(place, ended) || superseded(draft, service, place, ended)
+        var next = hasReplacement(place, ended) || isSuperseded(draft, service, place, ended)
                 ? Optional.<Task>empty()
                 : nextAttempt(draft, service, ended);
         if (next.isPresent()) {
             draft.put(shutdown, new Change.PutTask(next.get()));
         } else {
             draft.put(shutdown);
-            if (ranOnce(draft, service, ended)) {
+            if (isCompletedRunOnceTask(draft, service, ended)) {
                 stopOutdated(draft, service, place);
             }
         }
     }
 
     /** Whether a run-once task completed successfully. */
-    private static boolean ranOnce(Draft draft, Service service, Task ended) {
+    private static boolean isCompletedRunOnceTask(Draft draft, Service service, Task ended) {
         return ended.phase() == Phase.COMPLETE
                 && draft.spec(service).restart().condition() == Restart.Condition.NONE
                 && !OutdatedTasks.isOutdated(draft, service, ended);
@@ -77,7 +77,7 @@ final class Restarter implements Stage {
     }
 
     /** Whether the ended task has an outdated spec and was meant to replace a task that still fills the slot. */
-    private static boolean superseded(Draft draft, Service service, Place place, Task ended) {
+    private static boolean isSuperseded(Draft draft, Service service, Place place, Task ended) {
         for (var task : place.tasks()) {
             if (task.staying() && task.alive() && !task.id().equals(ended.id())) {
                 return OutdatedTasks.isOutdated(draft, service, ended);

@@ -39,7 +39,7 @@ final class RolloutMonitor {
      * The release that a failure of this service rolls back. Empty if the rollout is not part of a release, or the
      * stack never settled.
      */
-    static Optional<Release> releaseToUndo(Draft draft, Service service) {
+    static Optional<Release> releaseToRollBack(Draft draft, Service service) {
         return Release.of(draft.state(), service)
                 .filter(release -> release.fallback().isPresent()
                         && (release.drives(service) || isInFailedRelease(release, service)));

@@ -37,7 +37,7 @@ final class RolloutOutcome {
         }
         var message = ROLLED_BACK + cause;
         if (policy.onFailure() == Rollout.OnFailure.ROLLBACK) {
-            var release = RolloutMonitor.releaseToUndo(draft, service);
+            var release = RolloutMonitor.releaseToRollBack(draft, service);
             if (release.isPresent()) {
                 return ReleaseTransitions.failRelease(draft, release.get(), service, message);
             }
@@ -61,7 +61,7 @@ final class RolloutOutcome {
             SlotRolloutStates slots,
             StartOrder.UnmetDependency unmet) {
         var message = "held back by " + unmet.describe();
-        return RolloutMonitor.releaseToUndo(draft, service)
+        return RolloutMonitor.releaseToRollBack(draft, service)
                 .filter(_ -> policy.onFailure() == Rollout.OnFailure.ROLLBACK)
                 .map(release -> ReleaseTransitions.failRelease(draft, release, service, message))
                 .orElseGet(() -> pause(draft, service, rolling, slots, message));

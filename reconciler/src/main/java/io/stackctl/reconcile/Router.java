@@ -27,8 +27,8 @@ final class Router implements Stage {
 
     private static void route(Draft draft, Service service, Task task) {
         switch (task.serving()) {
-            case Serving.Pending pending -> admit(draft, service, task, pending);
-            case Serving.In _ -> suspend(draft, service, task);
+            case Serving.Pending pending -> addWhenReady(draft, service, task, pending);
+            case Serving.In _ -> removeIfUnableToServe(draft, service, task);
             case Serving.Leaving(var since, var deadline, var end) -> {
                 if (unreachable(draft, task)) {
                     draft.put(TaskShutdown.markOutOfService(task, end));
@@ -46,7 +46,7 @@ final class Router implements Stage {
         }
     }
 
-    private static void admit(Draft draft, Service service, Task task, Serving.Pending pending) {
+    private static void addWhenReady(Draft draft, Service service, Task task, Serving.Pending pending) {
         boolean requested = task.desired() == Desired.RUNNING || task.desired() == Desired.COMPLETE;
         if (!requested || task.phase() != Phase.RUNNING || cannotServe(task) || draft.isLost(task.node())) {
             if (pending.entering()) {
@@ -76,7 +76,7 @@ final class Router implements Stage {
      * Removes a serving task from the load balancers if its process has exited, it is unhealthy, or its node is lost. A
      * task on a lost node stays if no other task serves, because there is then no harm in trying it.
      */
-    private static void suspend(Draft draft, Service service, Task task) {
+    private static void removeIfUnableToServe(Draft draft, Service service, Task task) {
         if (!task.alive()) {
             draft.put(task.serving(Serving.OUT));
         } else if (cannotServe(task)) {

@@ -37,7 +37,7 @@ final class ScheduledRuns {
         }
         var wallTime = wallTime(draft);
         var due = service.due().filter(known -> known.timetable().equals(schedule.timetable()));
-        if (due.isPresent() && !wallTime.isBefore(due.get().at()) && !returnedToLastRun(draft, schedule, due.get())) {
+        if (due.isPresent() && !wallTime.isBefore(due.get().at()) && !wouldRepeatLastRun(draft, schedule, due.get())) {
             startRun(draft, service, schedule, draft.slotIndex(service).places());
             return;
         }
@@ -57,7 +57,7 @@ final class ScheduledRuns {
      * Whether the due run would repeat the last run. This happens if the clock was set far back, so that the schedule
      * started over, and was then corrected before the next run after the last one is due.
      */
-    private static boolean returnedToLastRun(Draft draft, Schedule schedule, Due due) {
+    private static boolean wouldRepeatLastRun(Draft draft, Schedule schedule, Due due) {
         var wallTime = wallTime(draft);
         return due.lastRun()
                 .filter(lastRun -> !due.at().isAfter(lastRun)

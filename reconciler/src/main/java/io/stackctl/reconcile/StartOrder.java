@@ -77,7 +77,7 @@ final class StartOrder {
     Optional<UnmetDependency> blockingDependency(Service service, Place place, Task task) {
         return projectOrder(service).isEmpty() || ProjectRollout.awaitsStart(draft, service, place, task)
                 ? blockingDependency(service)
-                : blockingDependency(service).filter(unmet -> isReplacedOnceOwnerIsUp(service, task, unmet));
+                : blockingDependency(service).filter(unmet -> waitsForNamespaceOwnerUpdate(service, task, unmet));
     }
 
     /**
@@ -85,7 +85,7 @@ final class StartOrder {
      * updated. Updating the namespace's owner stops the tasks that joined it. Such a task waits, so that it does not
      * restart with its old spec just before its own update.
      */
-    private boolean isReplacedOnceOwnerIsUp(Service service, Task task, UnmetDependency unmet) {
+    private boolean waitsForNamespaceOwnerUpdate(Service service, Task task, UnmetDependency unmet) {
         return task.desired() == Desired.READY
                 && service.progress() instanceof Progress.Rolling
                 && unmet.service().progress() instanceof Progress.Rolling
@@ -126,7 +126,7 @@ final class StartOrder {
         return unmet.isEmpty()
                 ? isBlocked(task)
                         && !Writers.waitsForStorage(task)
-                        && (!NamespaceJoins.waitsForOwner(task) || NamespaceJoins.ownerMayComeUp(draft, task))
+                        && (!NamespaceJoins.waitsForOwner(task) || NamespaceJoins.ownerMayBecomeJoinable(draft, task))
                 : projectOrder(service).isPresent() || unmet.get().service().progress() instanceof Progress.Rolling;
     }
 
@@ -138,7 +138,7 @@ final class StartOrder {
     private Optional<UnmetDependency> unmet(Service service) {
         for (var dependency :
                 draft.spec(service).dependencies().orElseThrow().on().entrySet()) {
-            if (service.preDeploy() && startsLater(service, dependency.getKey())) {
+            if (service.preDeploy() && isDependencyNotYetStarted(service, dependency.getKey())) {
                 // The release has not started the dependency yet, so the pre-deploy job's own service stands in for it
                 // in the result. If the dependency fails, so does the release, which ends the wait.
                 return Optional.of(new UnmetDependency(service, dependency.getKey(), dependency.getValue()));
@@ -154,7 +154,7 @@ final class StartOrder {
     }
 
     /** Whether the release that runs this pre-deploy job has not yet started the dependency named {@code shortName}. */
-    private boolean startsLater(Service job, String shortName) {
+    private boolean isDependencyNotYetStarted(Service job, String shortName) {
         return Release.of(draft.state(), job)
                 .filter(release ->
                         release.revision().waits() && new PreDeployDependencies(release).notStarted(shortName))
@@ -182,19 +182,19 @@ final class StartOrder {
     private Optional<Service> find(Service service, String shortName) {
         var stack = service.stack().flatMap(id -> draft.state().stacks().get(id));
         return stack.map(Stack::name)
-                .map(name -> names().get(name + "_" + shortName))
+                .map(name -> servicesByName().get(name + "_" + shortName))
                 .filter(other -> other.stack().equals(service.stack()));
     }
 
-    private SortedMap<String, Service> names() {
+    private SortedMap<String, Service> servicesByName() {
         if (byName.isEmpty()) {
-            var names = new TreeMap<String, Service>();
+            var servicesByName = new TreeMap<String, Service>();
             for (var service : draft.state().services()) {
                 if (!service.removing()) {
-                    names.put(service.name(), service);
+                    servicesByName.put(service.name(), service);
                 }
             }
-            byName = Optional.of(names);
+            byName = Optional.of(servicesByName);
         }
         return byName.get();
     }
@@ -210,7 +210,7 @@ final class StartOrder {
                 draft.slotIndex(service).places().stream().filter(Place::inUse).toList();
         if (places.isEmpty()) {
             // Its tasks may be missing only because this tick has reached its change limit.
-            return !draft.isFull() && RolloutOutcome.expectedSlots(draft, service) == 0;
+            return !draft.reachedChangeLimit() && RolloutOutcome.expectedSlots(draft, service) == 0;
         }
         return switch (condition) {
             case STARTED ->
@@ -218,7 +218,7 @@ final class StartOrder {
             case HEALTHY ->
                 places.stream().anyMatch(place -> place.tasks().stream().anyMatch(StartOrder::serves));
             case COMPLETED ->
-                completed(service, places.stream().map(Place::slot).toList());
+                hasCompletedAllSlots(service, places.stream().map(Place::slot).toList());
         };
     }
 
@@ -227,7 +227,7 @@ final class StartOrder {
      * nothing about the migration deployed with the waiting service. Job slots that have not started yet are also
      * waited for.
      */
-    private boolean completed(Service service, List<Slot> slots) {
+    private boolean hasCompletedAllSlots(Service service, List<Slot> slots) {
         var done = new TreeSet<Slot>();
         for (var task : draft.state().tasks().of(service.id())) {
             if (succeeded(task) && !OutdatedTasks.isOutdated(draft, service, task)) {

@@ -56,7 +56,7 @@ final class Starter implements Stage {
             markWaiting(draft, service, task, Leases.describe(draft, leaseHolder.get()));
         } else if (leaseHolder.isPresent()) {
             return; // Its agent will report when it ends.
-        } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : placedOrAlone(place, task)) {
+        } else if (task.after().isPresent() ? isSlotFree(draft, place, task) : isScheduledOrOnlyTask(place, task)) {
             var obstacle = order.blockingDependency(service, place, task)
                     .map(StartOrder.UnmetDependency::describe)
                     .or(() -> writers.obstacle(task))
@@ -94,9 +94,9 @@ final class Starter implements Stage {
         for (var other : place.tasks()) {
             boolean older = other.born().compareTo(task.born()) < 0;
             boolean mayRun = other.alive() && other.node().isPresent() && other.desired() != Desired.READY;
-            boolean fills = other.alive() && other.staying();
+            boolean occupiesSlot = other.alive() && other.staying();
             boolean elsewhere = task.node().isPresent() && !task.node().equals(other.node());
-            if (older && (fills || (mayRun && !(elsewhere && draft.isLost(other.node()))))) {
+            if (older && (occupiesSlot || (mayRun && !(elsewhere && draft.isLost(other.node()))))) {
                 return false;
             }
         }
@@ -107,7 +107,7 @@ final class Starter implements Stage {
      * Whether the task has a node or is the only active task of its slot. A start-first replacement must be scheduled
      * before it may start: if there is no room for both tasks, it must wait for the old task to stop.
      */
-    private static boolean placedOrAlone(Place place, Task task) {
+    private static boolean isScheduledOrOnlyTask(Place place, Task task) {
         return task.node().isPresent() || place.staying().size() == 1;
     }
 }

@@ -80,7 +80,7 @@ final class Subnets {
             ClusterState state, boolean includePoolWideRoutes, Function<AddressSpace, Optional<Subnet>> search) {
         return search.apply(AddressSpace.ofNetworks(state)
                         .withNodes(state, includePoolWideRoutes)
-                        .withNeighborhoods(state))
+                        .withSurroundingSubnets(state))
                 .or(() -> search.apply(AddressSpace.ofNetworks(state).withNodes(state, includePoolWideRoutes)));
     }
 

@@ -29,10 +29,10 @@ final class TickBatches {
      * The inputs with which the round began. If they have changed when the round ends, the services that it examined
      * first may have new work.
      */
-    private record Start(ClusterState state, Observed observed) {}
+    private record RoundStart(ClusterState state, Observed observed) {}
 
     private final int tasksPerTick;
-    private Optional<Start> start = Optional.empty();
+    private Optional<RoundStart> start = Optional.empty();
 
     /** The last service of the latest batch and of the one before it. Empty at the start of a round. */
     private Optional<ServiceId> cursor = Optional.empty();
@@ -52,7 +52,7 @@ final class TickBatches {
     /** Returns the next batch of the work. If there is more to examine, the batch requests another tick immediately. */
     TickWork next(TickWork allWork, ClusterState state, Observed observed) {
         if (cursor.isEmpty()) {
-            start = Optional.of(new Start(state, observed));
+            start = Optional.of(new RoundStart(state, observed));
             timer = Optional.empty();
         }
         // Keep the timers of idle services too: one that this round has already passed may be due before the round

@@ -21,7 +21,7 @@ final class TransitPorts {
     private Optional<SortedSet<Integer>> taken = Optional.empty();
 
     /** Where the search for a free number continues: all numbers before it are taken. */
-    private int step;
+    private int searchOffset;
 
     TransitPorts(Draft draft) {
         this.draft = draft;
@@ -32,7 +32,7 @@ final class TransitPorts {
      * long as the service publishes the port.
      */
     void allocate(Service service) {
-        if (!draft.state().settings().joinsNodes() || draft.isFull()) {
+        if (!draft.state().settings().joinsNodes() || draft.reachedChangeLimit()) {
             return;
         }
         var kept = new ArrayList<TransitPort>();
@@ -74,8 +74,8 @@ final class TransitPorts {
     private Optional<Integer> reserveNumber() {
         var used = taken.orElseGet(() -> taken(draft.state()));
         taken = Optional.of(used);
-        for (; step < COUNT; step++) {
-            int number = TransitPort.FIRST + (int) ((draft.state().revision().value() + step) % COUNT);
+        for (; searchOffset < COUNT; searchOffset++) {
+            int number = TransitPort.FIRST + (int) ((draft.state().revision().value() + searchOffset) % COUNT);
             if (used.add(number)) {
                 return Optional.of(number);
             }

@@ -70,7 +70,7 @@ final class UnreferencedObjects {
 
     /** Deletes networks that are being removed once their last task has ended, and the gateways of removed nodes. */
     static void removeNetworks(Draft draft) {
-        boolean examined = false;
+        boolean removalPending = false;
         // Use a hash set: it is queried for every gateway, and there are about as many gateways as tasks.
         var nodes = new LinkedHashSet<NodeId>();
         draft.state().nodes().forEach(node -> nodes.add(node.id()));
@@ -82,7 +82,7 @@ final class UnreferencedObjects {
             boolean ownerRemoved =
                     network.stack().isPresent() && stack.map(Stack::removing).orElse(true);
             if (network.removing() || ownerRemoved) {
-                examined = true;
+                removalPending = true;
                 boolean inUse = draft.state().tasks().addressesByNetwork().contains(network.id());
                 boolean ownerHasServices =
                         stack.isPresent() && hasServices(draft, stack.get().id());
@@ -93,7 +93,7 @@ final class UnreferencedObjects {
                 dropGateways(draft, network);
             }
         }
-        if (examined) {
+        if (removalPending) {
             draft.requestAnotherSweep();
         }
     }

@@ -29,16 +29,16 @@ final class Updater implements Stage {
                 continue;
             }
             switch (service.progress()) {
-                case Progress.Rolling rolling -> roll(draft, order, service, rolling);
-                case Progress.Settled _, Progress.RolledBack _ -> catchUp(draft, service);
+                case Progress.Rolling rolling -> advanceRollout(draft, order, service, rolling);
+                case Progress.Settled _, Progress.RolledBack _ -> updateSkippedSlots(draft, service);
                 case Progress.Paused _ -> {}
             }
         }
     }
 
-    private static void roll(Draft draft, StartOrder order, Service service, Progress.Rolling rolling) {
+    private static void advanceRollout(Draft draft, StartOrder order, Service service, Progress.Rolling rolling) {
         boolean project = ProjectLifecycle.applies(draft.spec(service));
-        if (project && ProjectRollout.restartEnded(draft, service)) {
+        if (project && ProjectRollout.restartEndedTasks(draft, service)) {
             return;
         }
         var policy = RolloutMonitor.policy(draft, service, rolling);
@@ -70,7 +70,7 @@ final class Updater implements Stage {
                 slots.inStage(SlotRolloutState.Stage.OUTDATED),
                 Math.min(freeSlots, canarySlots));
         boolean moreToUpdate = slots.count(SlotRolloutState.Stage.OUTDATED) > 0 && canarySlots > 0;
-        if (!moreToUpdate && slots.count(SlotRolloutState.Stage.IN_WORK) == 0 && !draft.isFull()) {
+        if (!moreToUpdate && slots.count(SlotRolloutState.Stage.IN_WORK) == 0 && !draft.reachedChangeLimit()) {
             RolloutOutcome.finalOutcome(draft, service, rolling, slots)
                     .ifPresent(progress -> draft.put(finish(draft, service, rolling, policy, slots, progress)));
         }
@@ -95,12 +95,12 @@ final class Updater implements Stage {
         if (order.projectOrder(service).isEmpty()) {
             return Optional.empty();
         }
-        boolean starts = (canarySlots > 0 && slots.count(SlotRolloutState.Stage.OUTDATED) > 0)
+        boolean needsToStartTask = (canarySlots > 0 && slots.count(SlotRolloutState.Stage.OUTDATED) > 0)
                 || slots.all().stream()
                         .map(SlotRolloutState::place)
                         .anyMatch(place -> place.staying().stream()
                                 .anyMatch(task -> ProjectRollout.awaitsStart(draft, service, place, task)));
-        return starts ? order.blockingDependency(service) : Optional.empty();
+        return needsToStartTask ? order.blockingDependency(service) : Optional.empty();
     }
 
     /**
@@ -119,7 +119,7 @@ final class Updater implements Stage {
                 && rolling.direction() == Progress.Direction.FORWARD
                 && policy.onFailure() == Rollout.OnFailure.ROLLBACK
                 && slots.count(SlotRolloutState.Stage.FAILED_FOR_GOOD) > maxFailures(service, rolling, policy)) {
-            var release = RolloutMonitor.releaseToUndo(draft, service);
+            var release = RolloutMonitor.releaseToRollBack(draft, service);
             if (release.isPresent()) {
                 return ReleaseTransitions.failRelease(draft, release.get(), service, paused.why());
             }
@@ -141,7 +141,7 @@ final class Updater implements Stage {
         boolean firstRollout = rolling.direction() == Progress.Direction.FORWARD
                 && service.previous().isEmpty()
                 && (policy.onFailure() != Rollout.OnFailure.ROLLBACK
-                        || RolloutMonitor.releaseToUndo(draft, service).isEmpty());
+                        || RolloutMonitor.releaseToRollBack(draft, service).isEmpty());
         return !firstRollout && slots.failedCount() > maxFailures(service, rolling, policy);
     }
 
@@ -165,7 +165,7 @@ final class Updater implements Stage {
     }
 
     /** Updates the slots that a rollout had to skip, such as those on a node that was paused at the time. */
-    private static void catchUp(Draft draft, Service service) {
+    private static void updateSkippedSlots(Draft draft, Service service) {
         var outdated = new ArrayList<Place>();
         int inProgress = 0;
         for (var place : draft.slotIndex(service).places()) {

@@ -47,7 +47,7 @@ final class VolumeLocator implements Stage {
         if (staying.size() == 1 && runsOnReadyNode(draft, staying.getFirst())) {
             record(draft, staying.getFirst(), _ -> true);
         } else if (place.inUse()) {
-            lastWithData(place).ifPresent(task -> record(draft, task, volume -> needsClaim(draft, volume, task)));
+            taskWithData(place).ifPresent(task -> record(draft, task, volume -> needsClaim(draft, volume, task)));
         }
     }
 
@@ -56,7 +56,7 @@ final class VolumeLocator implements Stage {
      * location.
      */
     private static void locateJob(Draft draft, Place place) {
-        lastWithData(place)
+        taskWithData(place)
                 .ifPresent(task -> record(draft, task, volume -> volume.copies().isEmpty()));
     }
 
@@ -69,7 +69,7 @@ final class VolumeLocator implements Stage {
     }
 
     /** The oldest task that fills the slot, or else the last one that ran. */
-    private static Optional<Task> lastWithData(Place place) {
+    private static Optional<Task> taskWithData(Place place) {
         return Stream.concat(
                         place.staying().stream(),
                         place.tasks().reversed().stream()

@@ -21,12 +21,12 @@ import java.util.TreeSet;
  * because they are fixed when the volume is created, and the specs are gone after {@code rm}.
  */
 final class VolumeOwners implements Stage {
-    private static final int FORMAT = 8;
+    private static final int MIN_LOG_FORMAT = 8;
     private static final String EXTERNAL = "";
 
     @Override
     public void run(Draft draft) {
-        if (!draft.sweeps() || draft.state().settings().format() < FORMAT) {
+        if (!draft.sweeps() || draft.state().settings().format() < MIN_LOG_FORMAT) {
             return;
         }
         var declared = new TreeMap<String, SortedSet<String>>();
@@ -67,9 +67,9 @@ final class VolumeOwners implements Stage {
         // Do not create a record for a volume whose name starts with the owning stack's name: the engine's label then
         // already shows the right owner.
         boolean impliedByName = existing.isEmpty() && !owners.isEmpty() && name.startsWith(owner + "_");
-        boolean fits = existing.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
+        boolean withinVolumeLimit = existing.isPresent() || draft.state().volumes().size() < Limits.VOLUMES;
         if (!impliedByName
-                && fits
+                && withinVolumeLimit
                 && previousOwner.filter(owner::equals).isEmpty()
                 && (existing.isPresent() || !isShared(draft, name))) {
             draft.put(new Change.PutVolume(

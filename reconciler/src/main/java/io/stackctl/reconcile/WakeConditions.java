@@ -11,7 +11,7 @@ import java.util.TreeSet;
  */
 final class WakeConditions {
     private final TreeMap<ServiceId, Instant> byService = new TreeMap<>();
-    private final TreeSet<ServiceId> onNodeSync = new TreeSet<>();
+    private final TreeSet<ServiceId> wakeOnNodeSync = new TreeSet<>();
     private final TreeSet<ServiceId> everyTick = new TreeSet<>();
     private Optional<Instant> cluster = Optional.empty();
 
@@ -23,8 +23,8 @@ final class WakeConditions {
         cluster = earliest(cluster, Optional.of(when));
     }
 
-    void onNodeSync(ServiceId service) {
-        onNodeSync.add(service);
+    void wakeOnNodeSync(ServiceId service) {
+        wakeOnNodeSync.add(service);
     }
 
     void keepAwake(ServiceId service) {
@@ -36,7 +36,7 @@ final class WakeConditions {
     }
 
     boolean dependsOnNodeSync(ServiceId service) {
-        return onNodeSync.contains(service);
+        return wakeOnNodeSync.contains(service);
     }
 
     boolean staysAwake(ServiceId service) {

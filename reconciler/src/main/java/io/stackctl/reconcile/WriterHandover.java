@@ -17,7 +17,7 @@ final class WriterHandover implements Stage {
             }
             for (var place : draft.slotIndex(service).places()) {
                 Replacement.suspend(draft, service, place, task -> {
-                    if (task.desired() == Desired.READY || !writers.mayBeOutranked(task)) {
+                    if (task.desired() == Desired.READY || !writers.mayLoseStorage(task)) {
                         return false;
                     }
                     // Examine this service in every tick: the competing task belongs to another service, whose changes

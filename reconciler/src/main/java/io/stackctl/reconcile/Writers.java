@@ -73,7 +73,7 @@ final class Writers {
     }
 
     /** Whether a rival may ever outrank the task while its service and stack stay as they are. */
-    boolean mayBeOutranked(Task task) {
+    boolean mayLoseStorage(Task task) {
         return WrittenStorage.of(draft.spec(task), task.slot()).stream()
                 .anyMatch(storage -> rank(task, storage) != Rank.CURRENT);
     }
@@ -159,7 +159,7 @@ final class Writers {
         if (!rank.isDeparting() && !otherRank.isDeparting()) {
             return false;
         }
-        if ((!rank.isDeparting() && startsFirst(task)) || (!otherRank.isDeparting() && startsFirst(other))) {
+        if ((!rank.isDeparting() && updatesStartFirst(task)) || (!otherRank.isDeparting() && updatesStartFirst(other))) {
             return false;
         }
         if ((rank.isDeparting() && sharedBeforeDeparture(other, task)) || (otherRank.isDeparting() && sharedBeforeDeparture(task, other))) {
@@ -174,7 +174,7 @@ final class Writers {
                 && !declaredTogether(task, other, storage);
     }
 
-    private boolean startsFirst(Task task) {
+    private boolean updatesStartFirst(Task task) {
         var spec = draft.spec(task);
         return !spec.mode().job() && spec.order(spec.update()) == Rollout.Order.START_FIRST;
     }

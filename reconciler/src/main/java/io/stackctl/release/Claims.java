@@ -38,7 +38,7 @@ public final class Claims {
 
     private static Stream<Reservation> reserved(Release release) {
         var waiting = Stream.of(release.revision()).filter(StackRevision::waits);
-        var fallback = release.fallback().filter(_ -> release.keepsFallbackReady()).stream();
+        var fallback = release.fallback().filter(_ -> release.mustAllowRollback()).stream();
         return Stream.concat(waiting, fallback)
                 .flatMap(revision -> revision.services().values().stream()
                         .filter(key -> release.changes(key.service()))

@@ -39,7 +39,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 if (revision.waits()) {
                     yield ReleaseState.PREPARING;
                 }
-                yield revision.restores().isPresent() && services().anyMatch(Release::rollsBack)
+                yield revision.restores().isPresent() && services().anyMatch(Release::isRollingBack)
                         ? ReleaseState.ROLLING_BACK
                         : ReleaseState.ROLLING;
             }
@@ -116,7 +116,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
      * Whether the operator relies on being able to roll the release back: it has a canary, or its failure action is
      * rollback.
      */
-    boolean keepsFallbackReady() {
+    boolean mustAllowRollback() {
         return undecided()
                 && (services().anyMatch(service -> service.canary().isPresent())
                         || revision.rest().flatMap(StackRevision.Rest::canary).isPresent()
@@ -208,7 +208,7 @@ public record Release(ClusterState cluster, Stack stack, StackRevision revision)
                 || (paused.asked() && service.canary().isPresent());
     }
 
-    private static boolean rollsBack(Service service) {
+    private static boolean isRollingBack(Service service) {
         return service.progress() instanceof Progress.Rolling rolling && rolling.direction() == Progress.Direction.BACK;
     }
 }

@@ -42,19 +42,19 @@ public enum ReleaseOperation {
     REMOVE_STACK(APPLY, APPLY, APPLY);
 
     private final Transition preparing;
-    private final Transition open;
+    private final Transition unfinished;
     private final Transition ended;
 
-    ReleaseOperation(Transition preparing, Transition open, Transition ended) {
+    ReleaseOperation(Transition preparing, Transition unfinished, Transition ended) {
         this.preparing = preparing;
-        this.open = open;
+        this.unfinished = unfinished;
         this.ended = ended;
     }
 
     public Transition in(ReleaseState state) {
         return switch (state) {
             case PREPARING -> preparing;
-            case ROLLING, CANARY, PAUSED, ROLLING_BACK -> open;
+            case ROLLING, CANARY, PAUSED, ROLLING_BACK -> unfinished;
             case SETTLED, FAILED -> ended;
         };
     }

@@ -99,10 +99,10 @@ final class Filters {
             return Optional.empty();
         }
         var present = engine.get().plugins();
-        boolean listsLogs = present.stream().anyMatch(plugin -> plugin.startsWith("Log/"));
+        boolean listsLogPlugins = present.stream().anyMatch(plugin -> plugin.startsWith("Log/"));
         return demand.plugins().stream()
                 .filter(wanted -> !present.contains(wanted) && !present.contains(wanted + ":latest"))
-                .filter(wanted -> listsLogs || !wanted.startsWith("Log/"))
+                .filter(wanted -> listsLogPlugins || !wanted.startsWith("Log/"))
                 .findFirst();
     }
 

@@ -57,10 +57,10 @@ public final class NodeLoads {
         long skewed = nodes.stream()
                 .filter(load -> load.node().has(NodeCondition.Kind.CLOCK))
                 .count();
-        boolean clockCounts = 2 * skewed < nodes.size();
+        boolean avoidSkewedNodes = 2 * skewed < nodes.size();
         for (var load : nodes) {
             for (var condition : load.node().conditions()) {
-                if (clockCounts || condition.kind() != NodeCondition.Kind.CLOCK) {
+                if (avoidSkewedNodes || condition.kind() != NodeCondition.Kind.CLOCK) {
                     impaired.set(load.index());
                 }
             }

@@ -96,7 +96,7 @@ public final class Scheduler {
 
     private static void placeBound(
             NodeLoads loads, Group group, SortedMap<TaskKey, NodeId> nodes, SortedMap<TaskKey, String> reasons) {
-        for (var pending : encryptingFirst(loads, group)) {
+        for (var pending : wireGuardNodesFirst(loads, group)) {
             if (pending.bound().isEmpty()) {
                 continue;
             }
@@ -116,7 +116,7 @@ public final class Scheduler {
      * Orders the tasks so that those on nodes with WireGuard come first. A node without WireGuard can use an encrypted
      * network only if no other node does, so its task must not be scheduled first.
      */
-    private static List<Group.Wanted> encryptingFirst(NodeLoads loads, Group group) {
+    private static List<Group.Wanted> wireGuardNodesFirst(NodeLoads loads, Group group) {
         if (group.demand().encrypted().isEmpty()) {
             return group.tasks();
         }

@@ -29,7 +29,7 @@ final class ServiceCandidates {
     }
 
     /** Whether the node ranks by its load alone: it is not avoided, and the service has had no task or failure there. */
-    boolean isFresh(NodeLoad node) {
+    boolean ranksByLoadOnly(NodeLoad node) {
         return !service.hasUsed(node.index()) && !lacksEncryption(node) && !impaired.get(node.index());
     }
 

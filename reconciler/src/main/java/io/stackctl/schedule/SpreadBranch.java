@@ -27,16 +27,16 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
     /**
      * The suitable nodes on which the service has had no task or failure, and that are not in the heap yet, best first.
      */
-    private final ArrayDeque<NodeLoad> fresh = new ArrayDeque<>();
+    private final ArrayDeque<NodeLoad> unusedNodes = new ArrayDeque<>();
 
     private SpreadBranch(Partition partition, ServiceCandidates service, Predicate<NodeLoad> suitable) {
         this.label = partition.label();
         this.service = service;
         for (var node : partition.byLoad()) {
-            if (!service.isFresh(node)) {
+            if (!service.ranksByLoadOnly(node)) {
                 add(service.of(node), suitable);
             } else if (suitable.test(node)) {
-                fresh.add(node);
+                unusedNodes.add(node);
             }
         }
         for (var part : partition.parts()) {
@@ -69,11 +69,11 @@ final class SpreadBranch implements Comparable<SpreadBranch> {
     }
 
     private Optional<NodeCandidate> placeOnNode(Demand demand) {
-        while (!candidates.isEmpty() || !fresh.isEmpty()) {
+        while (!candidates.isEmpty() || !unusedNodes.isEmpty()) {
             // Before taking a node from the heap, add the best node that the service has not used yet, so that it is
             // always considered.
-            if (!fresh.isEmpty()) {
-                candidates.add(service.of(fresh.remove()));
+            if (!unusedNodes.isEmpty()) {
+                candidates.add(service.of(unusedNodes.remove()));
             }
             var best = candidates.remove();
             if (Filters.hasRoom(demand, best)) {

@@ -18,7 +18,7 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
     private static final int MAX_PATH_LENGTH = 150;
 
     private static final String TRUNCATION_MARKER = "--x";
-    private static final Pattern AFTER_SERVICE = Pattern.compile("(?:[0-9]+|global)(?:-v([1-9][0-9]{0,7}))?\\.(.+)");
+    private static final Pattern SUFFIX_PATTERN = Pattern.compile("(?:[0-9]+|global)(?:-v([1-9][0-9]{0,7}))?\\.(.+)");
     private static final Pattern ESCAPE = Pattern.compile("--([0-9a-f]{2})|--u([0-9a-f]{4})");
 
     /** Empty if the volume is not a preserved anonymous volume of this service. */
@@ -26,7 +26,7 @@ public record AnonymousVolumeName(int generation, Optional<String> path) {
         if (!volume.startsWith(service) || !volume.startsWith(".", service.length())) {
             return Optional.empty();
         }
-        var name = AFTER_SERVICE.matcher(volume.substring(service.length() + 1));
+        var name = SUFFIX_PATTERN.matcher(volume.substring(service.length() + 1));
         if (!name.matches()) {
             return Optional.empty();
         }

@@ -30,7 +30,7 @@ public final class CronExpression {
     private final long daysOfWeek;
 
     /** Both day fields are restricted; a date then matches if either of them does. */
-    private final boolean eitherDay;
+    private final boolean matchesEitherDayField;
 
     /** Neither minute nor hour starts with an asterisk. A clock change neither skips nor repeats such a job. */
     private final boolean fixedTime;
@@ -41,7 +41,7 @@ public final class CronExpression {
         daysOfMonth = CronField.DAY_OF_MONTH.parse(fields.get(2));
         months = CronField.MONTH.parse(fields.get(3));
         daysOfWeek = CronField.DAY_OF_WEEK.parse(fields.get(4));
-        eitherDay = restricts(fields.get(2)) && restricts(fields.get(4));
+        matchesEitherDayField = isRestricted(fields.get(2)) && isRestricted(fields.get(4));
         fixedTime = !fields.get(0).startsWith("*") && !fields.get(1).startsWith("*");
     }
 
@@ -58,7 +58,7 @@ public final class CronExpression {
                             + "; for example, `0 3 * * *`");
         }
         var expression = new CronExpression(fields);
-        if (!expression.hasDate()) {
+        if (!expression.matchesAnyDate()) {
             throw new IllegalArgumentException("it would never run: the day of month field has `" + fields.get(2)
                     + "`, and month `" + fields.get(3) + "` has no such day");
         }
@@ -83,13 +83,13 @@ public final class CronExpression {
         };
     }
 
-    private static boolean restricts(String field) {
+    private static boolean isRestricted(String field) {
         return !field.equals("*") && !field.equals("*/1");
     }
 
-    private boolean hasDate() {
+    private boolean matchesAnyDate() {
         int earliest = Long.numberOfTrailingZeros(daysOfMonth);
-        return eitherDay
+        return matchesEitherDayField
                 || Stream.of(Month.values())
                         .anyMatch(month -> has(months, month.getValue()) && earliest <= month.maxLength());
     }
@@ -113,7 +113,7 @@ public final class CronExpression {
     private boolean matches(LocalDate date) {
         boolean dayOfMonth = has(daysOfMonth, date.getDayOfMonth());
         boolean dayOfWeek = has(daysOfWeek, date.getDayOfWeek().getValue() % 7);
-        return has(months, date.getMonthValue()) && (eitherDay ? dayOfMonth || dayOfWeek : dayOfMonth && dayOfWeek);
+        return has(months, date.getMonthValue()) && (matchesEitherDayField ? dayOfMonth || dayOfWeek : dayOfMonth && dayOfWeek);
     }
 
     private Stream<Instant> runs(LocalDate date, ZoneRules rules) {

@@ -65,20 +65,20 @@ final class Lexer {
         }
         add(Kind.OPEN, "", false);
         while (true) {
-            boolean spaced = skipWhitespace();
+            boolean afterWhitespace = skipWhitespace();
             if (position >= source.length()) {
                 throw TemplateException.parsing(line, "unclosed action");
             }
-            if (spaced && source.startsWith("-" + CLOSE, position)) {
+            if (afterWhitespace && source.startsWith("-" + CLOSE, position)) {
                 trimNext = true;
                 position++;
             }
             if (source.startsWith(CLOSE, position)) {
                 position += CLOSE.length();
-                add(Kind.CLOSE, "", spaced);
+                add(Kind.CLOSE, "", afterWhitespace);
                 return;
             }
-            token(spaced);
+            token(afterWhitespace);
         }
     }
 
@@ -109,31 +109,31 @@ final class Lexer {
         return position > start;
     }
 
-    private void token(boolean spaced) {
+    private void token(boolean afterWhitespace) {
         char first = source.charAt(position);
         switch (first) {
-            case '|' -> single(Kind.PIPE, spaced);
-            case '(' -> single(Kind.LEFT, spaced);
-            case ')' -> single(Kind.RIGHT, spaced);
-            case ',' -> single(Kind.COMMA, spaced);
-            case '=' -> single(Kind.ASSIGN, spaced);
-            case ':' -> declare(spaced);
-            case '"' -> quoted(Kind.STRING, '"', spaced);
-            case '\'' -> quoted(Kind.CHARACTER, '\'', spaced);
-            case '`' -> raw(spaced);
-            case '$' -> identifier(Kind.VARIABLE, position + 1, spaced);
+            case '|' -> singleCharacterToken(Kind.PIPE, afterWhitespace);
+            case '(' -> singleCharacterToken(Kind.LEFT, afterWhitespace);
+            case ')' -> singleCharacterToken(Kind.RIGHT, afterWhitespace);
+            case ',' -> singleCharacterToken(Kind.COMMA, afterWhitespace);
+            case '=' -> singleCharacterToken(Kind.ASSIGN, afterWhitespace);
+            case ':' -> declare(afterWhitespace);
+            case '"' -> quoted(Kind.STRING, '"', afterWhitespace);
+            case '\'' -> quoted(Kind.CHARACTER, '\'', afterWhitespace);
+            case '`' -> raw(afterWhitespace);
+            case '$' -> identifier(Kind.VARIABLE, position + 1, afterWhitespace);
             case '.' -> {
                 if (position + 1 < source.length() && Character.isDigit(source.charAt(position + 1))) {
-                    number(spaced);
+                    number(afterWhitespace);
                 } else {
-                    identifier(Kind.FIELD, position + 1, spaced);
+                    identifier(Kind.FIELD, position + 1, afterWhitespace);
                 }
             }
             default -> {
                 if (Character.isDigit(first) || first == '+' || first == '-') {
-                    number(spaced);
+                    number(afterWhitespace);
                 } else if (isLetter(first)) {
-                    identifier(Kind.IDENTIFIER, position, spaced);
+                    identifier(Kind.IDENTIFIER, position, afterWhitespace);
                 } else {
                     throw TemplateException.parsing(line, "unexpected \"" + first + "\" in operand");
                 }
@@ -141,31 +141,31 @@ final class Lexer {
         }
     }
 
-    private void single(Kind kind, boolean spaced) {
-        add(kind, source.substring(position, position + 1), spaced);
+    private void singleCharacterToken(Kind kind, boolean afterWhitespace) {
+        add(kind, source.substring(position, position + 1), afterWhitespace);
         position++;
     }
 
-    private void declare(boolean spaced) {
+    private void declare(boolean afterWhitespace) {
         if (!source.startsWith(":=", position)) {
             throw TemplateException.parsing(line, "expected :=");
         }
-        add(Kind.DECLARE, ":=", spaced);
+        add(Kind.DECLARE, ":=", afterWhitespace);
         position += 2;
     }
 
     /** The token text excludes a field's leading dot and a variable's dollar sign. */
-    private void identifier(Kind kind, int from, boolean spaced) {
+    private void identifier(Kind kind, int from, boolean afterWhitespace) {
         int end = from;
         while (end < source.length() && (isLetter(source.charAt(end)) || Character.isDigit(source.charAt(end)))) {
             end++;
         }
         boolean dot = kind == Kind.FIELD && end == from;
-        add(dot ? Kind.DOT : kind, source.substring(from, end), spaced);
+        add(dot ? Kind.DOT : kind, source.substring(from, end), afterWhitespace);
         position = end;
     }
 
-    private void quoted(Kind kind, char quote, boolean spaced) {
+    private void quoted(Kind kind, char quote, boolean afterWhitespace) {
         int end = position + 1;
         while (end < source.length() && source.charAt(end) != quote) {
             if (source.charAt(end) == '\n') {
@@ -176,33 +176,33 @@ final class Lexer {
         if (end >= source.length() || source.charAt(end) != quote) {
             throw TemplateException.parsing(line, "unterminated quoted string");
         }
-        add(kind, GoStrings.unquote(source.substring(position + 1, end), line), spaced);
+        add(kind, GoStrings.unquote(source.substring(position + 1, end), line), afterWhitespace);
         position = end + 1;
     }
 
-    private void raw(boolean spaced) {
+    private void raw(boolean afterWhitespace) {
         int end = source.indexOf('`', position + 1);
         if (end < 0) {
             throw TemplateException.parsing(line, "unterminated raw quoted string");
         }
         String text = source.substring(position + 1, end);
-        add(Kind.STRING, text, spaced);
+        add(Kind.STRING, text, afterWhitespace);
         line += (int) text.chars().filter(c -> c == '\n').count();
         position = end + 1;
     }
 
-    private void number(boolean spaced) {
+    private void number(boolean afterWhitespace) {
         int end = position + 1;
         while (end < source.length()
                 && (Character.isLetterOrDigit(source.charAt(end)) || "._".indexOf(source.charAt(end)) >= 0)) {
             end++;
         }
-        add(Kind.NUMBER, source.substring(position, end), spaced);
+        add(Kind.NUMBER, source.substring(position, end), afterWhitespace);
         position = end;
     }
 
-    private void add(Kind kind, String text, boolean spaced) {
-        tokens.add(new Token(kind, text, spaced, line));
+    private void add(Kind kind, String text, boolean afterWhitespace) {
+        tokens.add(new Token(kind, text, afterWhitespace, line));
     }
 
     private static boolean isWhitespace(char c) {

@@ -72,7 +72,7 @@ final class Parser {
                 }
                 case "break", "continue" -> {
                     next();
-                    return jump(first);
+                    return breakOrContinue(first);
                 }
                 case "define", "block", "template" ->
                     throw TemplateException.parsing(first.line(), "{{" + first.text() + "}} is not supported");
@@ -124,7 +124,7 @@ final class Parser {
         return new Node.Range(over, body, otherwise);
     }
 
-    private Node jump(Token keyword) {
+    private Node breakOrContinue(Token keyword) {
         if (loopDepth == 0) {
             throw TemplateException.parsing(keyword.line(), "{{" + keyword.text() + "}} outside {{range}}");
         }
@@ -190,10 +190,10 @@ final class Parser {
             case FIELD -> {
                 var names = new ArrayList<String>();
                 names.add(token.text());
-                names.addAll(chain());
+                names.addAll(fieldChain());
                 yield new Operand.Dot(List.copyOf(names));
             }
-            case VARIABLE -> new Operand.Variable(token.text(), chain());
+            case VARIABLE -> new Operand.Variable(token.text(), fieldChain());
             case LEFT -> {
                 if (++depth > MAX_DEPTH) {
                     throw TemplateException.parsing(token.line(), "max expression depth exceeded");
@@ -201,7 +201,7 @@ final class Parser {
                 var inner = pipeline(false);
                 depth--;
                 expect(Kind.RIGHT, "parenthesized pipeline");
-                yield new Operand.Group(inner, chain());
+                yield new Operand.Group(inner, fieldChain());
             }
             case STRING -> new Operand.Literal(Value.of(token.text()));
             case CHARACTER -> character(token);
@@ -218,9 +218,9 @@ final class Parser {
         return new Operand.Literal(Value.of(token.text().codePointAt(0)));
     }
 
-    private List<String> chain() {
+    private List<String> fieldChain() {
         var names = new ArrayList<String>();
-        while (peek().is(Kind.FIELD) && !peek().spaced()) {
+        while (peek().is(Kind.FIELD) && !peek().afterWhitespace()) {
             names.add(next().text());
         }
         return List.copyOf(names);

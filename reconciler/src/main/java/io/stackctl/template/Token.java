@@ -3,10 +3,10 @@ package io.stackctl.template;
 /**
  * A lexical token of a template.
  *
- * @param spaced whether whitespace precedes it, which distinguishes {@code .A.B} from {@code .A .B}
+ * @param afterWhitespace whether whitespace precedes it, which distinguishes {@code .A.B} from {@code .A .B}
  * @param line counted from 1
  */
-record Token(Kind kind, String text, boolean spaced, int line) {
+record Token(Kind kind, String text, boolean afterWhitespace, int line) {
     /**
      * The token types. TEXT is everything between two actions. OPEN and CLOSE are an action's delimiters; LEFT and
      * RIGHT are parentheses.

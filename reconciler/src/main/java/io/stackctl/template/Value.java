@@ -114,7 +114,7 @@ public sealed interface Value {
             case Decimal(var number) -> GoNumber.text(number);
             case Flag(var set) -> Boolean.toString(set);
             case Items(var items) ->
-                "[" + String.join(" ", items.stream().map(Value::nested).toList()) + "]";
+                "[" + String.join(" ", items.stream().map(Value::nestedText).toList()) + "]";
             case Dictionary(var entries) ->
                 "map["
                         + String.join(
@@ -122,13 +122,13 @@ public sealed interface Value {
                                 entries.entrySet().stream()
                                         .sorted(Map.Entry.comparingByKey())
                                         .map(entry -> entry.getKey() + ":"
-                                                + entry.getValue().nested())
+                                                + entry.getValue().nestedText())
                                         .toList())
                         + "]";
             case Struct(var fields, var _) ->
                 "{"
                         + String.join(
-                                " ", fields.values().stream().map(Value::nested).toList()) + "}";
+                                " ", fields.values().stream().map(Value::nestedText).toList()) + "}";
             case Method _ -> "<method>";
             case Absent(var shape) ->
                 shape instanceof Shape.Struct ? "<nil>" : present().text();
@@ -151,7 +151,7 @@ public sealed interface Value {
         };
     }
 
-    private String nested() {
+    private String nestedText() {
         return this instanceof Nothing ? "<nil>" : text();
     }
 }

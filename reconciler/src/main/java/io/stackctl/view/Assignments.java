@@ -80,14 +80,14 @@ final class Assignments {
 
     private static Optional<StoredSecret> secret(ClusterState state, FileReference reference, Task task) {
         return matchingVersion(
-                newestFor(task, ContentIndex.secrets(state, reference.name()), StoredSecret::createdAt),
+                sortedByPreference(task, ContentIndex.secrets(state, reference.name()), StoredSecret::createdAt),
                 secret -> secret.version().value(),
                 reference);
     }
 
     private static Optional<StoredConfig> config(ClusterState state, FileReference reference, Task task) {
         return matchingVersion(
-                newestFor(task, ContentIndex.configs(state, reference.name()), StoredConfig::createdAt),
+                sortedByPreference(task, ContentIndex.configs(state, reference.name()), StoredConfig::createdAt),
                 config -> config.version().value(),
                 reference);
     }
@@ -98,7 +98,7 @@ final class Assignments {
      * because the others will be deleted. Objects that existed when the task was created therefore sort first, newest
      * first.
      */
-    private static <T> List<T> newestFor(Task task, Stream<T> candidates, Function<T, Instant> createdAt) {
+    private static <T> List<T> sortedByPreference(Task task, Stream<T> candidates, Function<T, Instant> createdAt) {
         return candidates
                 .sorted(Comparator.comparing((T item) -> createdAt.apply(item).isAfter(task.createdAt()))
                         .thenComparing(createdAt, Comparator.reverseOrder()))

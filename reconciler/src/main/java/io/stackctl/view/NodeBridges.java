@@ -24,14 +24,14 @@ final class NodeBridges {
         var bridges = new TreeMap<Ipv4Address, String>();
         state.networks()
                 .get(id)
-                .filter(NodeBridges::needsIpv6Responder)
+                .filter(NodeBridges::carriesForwardedIpv6)
                 .ifPresent(network -> network.gateways()
                         .forEach((node, gateway) ->
                                 Endpoints.address(state, node).ifPresent(address -> bridges.put(gateway, address))));
         return bridges;
     }
 
-    private static boolean needsIpv6Responder(Network network) {
+    private static boolean carriesForwardedIpv6(Network network) {
         return network.ipv6().isPresent()
                 && !network.spec().internal()
                 && network.vxlan().filter(Vxlan::encrypted).isEmpty();

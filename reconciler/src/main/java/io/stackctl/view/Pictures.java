@@ -166,7 +166,7 @@ public record Pictures(
         services.addAll(servicesOnRenamedNetworks(after, networks));
         var bridgeNetworks = NodeBridges.changedNetworks(state, after, networks, changedNodes);
         var attachedNetworks = new TreeSet<NetworkId>();
-        var attached = withAttached(withoutBridges(bridgeNetworks), after, changedNodes, attachedNetworks);
+        var attached = withAttachedContainers(withoutBridges(bridgeNetworks), after, changedNodes, attachedNetworks);
         changedNodes.removeIf(node -> Endpoints.address(state, node).equals(Endpoints.address(after, node))
                 && transit(state, node).equals(transit(after, node))
                 && TransitNodes.isDown(state, node) == TransitNodes.isDown(after, node)
@@ -268,7 +268,7 @@ public record Pictures(
      *
      * @param attachedNetworks collects the networks whose DNS names may have changed
      */
-    private Endpoints withAttached(
+    private Endpoints withAttachedContainers(
             Endpoints before, ClusterState after, SortedSet<NodeId> nodes, SortedSet<NetworkId> attachedNetworks) {
         var next = before;
         for (var node : nodes) {

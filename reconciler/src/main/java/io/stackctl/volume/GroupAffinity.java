@@ -108,14 +108,14 @@ final class GroupAffinity {
      * Whether the task should move to join its group: its own node is usable, but the group runs on another node or
      * will be placed on one.
      */
-    boolean isSeparated(ClusterState state, ServiceSpec spec, Task task) {
+    boolean isSeparatedFromGroup(ClusterState state, ServiceSpec spec, Task task) {
         var currentNode = task.node().flatMap(state.nodes()::get).filter(Node::keepsTasks);
         if (currentNode.isEmpty() || VolumeMount.isOneOff(spec) || !index.isRetained(spec.name())) {
             return false;
         }
         var nodes = of(state, spec)
-                .map(located -> located.location() instanceof Result.Undecided(var open)
-                        ? List.copyOf(open)
+                .map(located -> located.location() instanceof Result.Undecided(var candidateNodes)
+                        ? List.copyOf(candidateNodes)
                         : node(located).stream().toList())
                 .orElse(List.of());
         return !nodes.contains(currentNode.get().id())
@@ -147,7 +147,7 @@ final class GroupAffinity {
         }
         var rejection = Scheduler.whyNot(loads, key, Optional.of(node));
         return volume.filter(name -> !VolumeReasons.isNew(state, name))
-                .map(name -> VolumeReasons.unavailable(state, name, node, rejection)
+                .map(name -> VolumeReasons.nodeUnavailable(state, name, node, rejection)
                         + " (the service shares its node with " + others + ")")
                 .orElseGet(() ->
                         "must share node " + VolumeReasons.name(state, node) + " with " + others + ": " + rejection);

@@ -47,7 +47,7 @@ final class GroupLocation {
     }
 
     /** The nodes that a member's task must not leave, because of a volume or of something that the cluster cannot move. */
-    private record Anchor(String service, SortedSet<NodeId> nodes, Optional<String> volume) {}
+    private record NodePin(String service, SortedSet<NodeId> nodes, Optional<String> volume) {}
 
     private final ClusterState state;
     private final VolumeIndex index;
@@ -97,20 +97,20 @@ final class GroupLocation {
             return new Result.NoCommonNode(
                     "no node is large enough for all of their reservations; lower the reservations");
         }
-        var anchors = singleNodeMembers.stream().flatMap(this::anchors).toList();
-        return anchors.isEmpty() ? withMostTasks(nodes) : locateByAnchors(anchors, nodes);
+        var pins = singleNodeMembers.stream().flatMap(this::pins).toList();
+        return pins.isEmpty() ? withMostTasks(nodes) : locateByPins(pins, nodes);
     }
 
-    private Result locateByAnchors(List<Anchor> anchors, SortedSet<NodeId> eligible) {
-        var nodes = new TreeSet<>(anchors.getFirst().nodes());
-        var narrowest = anchors.getFirst();
-        for (var anchor : anchors) {
-            boolean narrows = nodes.retainAll(anchor.nodes());
+    private Result locateByPins(List<NodePin> pins, SortedSet<NodeId> eligible) {
+        var nodes = new TreeSet<>(pins.getFirst().nodes());
+        var narrowest = pins.getFirst();
+        for (var pin : pins) {
+            boolean narrows = nodes.retainAll(pin.nodes());
             if (nodes.isEmpty()) {
-                return new Result.NoCommonNode(describe(narrowest) + ", but " + describe(anchor) + "; "
-                        + remedy(isMovable(anchor) ? anchor : narrowest));
+                return new Result.NoCommonNode(describe(narrowest) + ", but " + describe(pin) + "; "
+                        + remedy(isMovable(pin) ? pin : narrowest));
             }
-            narrowest = narrows ? anchor : narrowest;
+            narrowest = narrows ? pin : narrowest;
         }
         // The data of a removed node still counts until an operator runs `stackctl volume forget`.
         nodes.removeIf(node -> state.nodes().contains(node) && !eligible.contains(node));
@@ -120,7 +120,7 @@ final class GroupLocation {
         }
         return new Result.OnNode(
                 nodes.first(),
-                anchors.stream().flatMap(anchor -> anchor.volume().stream()).findFirst());
+                pins.stream().flatMap(pin -> pin.volume().stream()).findFirst());
     }
 
     private Result withMostTasks(SortedSet<NodeId> nodes) {
@@ -137,29 +137,29 @@ final class GroupLocation {
                 .orElseGet(() -> new Result.Undecided(nodes));
     }
 
-    private Stream<Anchor> anchors(Member member) {
+    private Stream<NodePin> pins(Member member) {
         var spec = member.spec();
-        var anchors = new ArrayList<Anchor>();
+        var pins = new ArrayList<NodePin>();
         if (VolumeMount.any(spec)) {
             for (var slot : slots(member)) {
                 if (new VolumeAffinity(state, index, spec, slot).nodes()
                         instanceof VolumeAffinity.Nodes.Only(var nodes, var volume)) {
-                    anchors.add(new Anchor(member.name(), nodes, Optional.of(volume)));
+                    pins.add(new NodePin(member.name(), nodes, Optional.of(volume)));
                 }
             }
         }
         // A task's current node pins the group only if no volume does. Once its volumes have moved, a task follows
         // them, even if it leaves devices or other data behind.
-        if (anchors.isEmpty()) {
+        if (pins.isEmpty()) {
             var allowed = Constraints.all(spec.placement().constraints());
             placedTasks(member)
                     .filter(task -> !member.dependent() || usesHostResources(spec) || mayHaveUnrecordedData(task))
                     .flatMap(task -> task.node().flatMap(state.nodes()::get).stream())
                     .filter(allowed)
-                    .forEach(node -> anchors.add(
-                            new Anchor(member.name(), new TreeSet<>(List.of(node.id())), Optional.empty())));
+                    .forEach(node -> pins.add(
+                            new NodePin(member.name(), new TreeSet<>(List.of(node.id())), Optional.empty())));
         }
-        return anchors.stream();
+        return pins.stream();
     }
 
     private List<Slot> slots(Member member) {
@@ -242,14 +242,14 @@ final class GroupLocation {
         return spec.mode() instanceof Mode.Replicated(int replicas) ? replicas : 0;
     }
 
-    private String describe(Anchor anchor) {
-        return anchor.service()
-                + anchor.volume().map(volume -> " has volume " + volume).orElse(" runs, and may have data,")
-                + " on " + VolumeReasons.names(state, anchor.nodes());
+    private String describe(NodePin pin) {
+        return pin.service()
+                + pin.volume().map(volume -> " has volume " + volume).orElse(" runs, and may have data,")
+                + " on " + VolumeReasons.names(state, pin.nodes());
     }
 
-    private boolean isMovable(Anchor anchor) {
-        return anchor.volume()
+    private boolean isMovable(NodePin pin) {
+        return pin.volume()
                 .filter(volume -> !VolumeReasons.isNew(state, volume))
                 .filter(volume -> singleNodeMembers.stream()
                         .flatMap(member -> DataDirectory.of(member.spec()).stream())
@@ -257,11 +257,11 @@ final class GroupLocation {
                 .isPresent();
     }
 
-    private String remedy(Anchor anchor) {
-        return isMovable(anchor)
-                ? VolumeReasons.move(anchor.volume().orElseThrow())
-                : "copy what " + anchor.service() + " needs to the other node, "
-                        + anchor.volume()
+    private String remedy(NodePin pin) {
+        return isMovable(pin)
+                ? VolumeReasons.move(pin.volume().orElseThrow())
+                : "copy what " + pin.service() + " needs to the other node, "
+                        + pin.volume()
                                 .map(volume -> "stop the service, run `stackctl volume forget " + volume + "`, ")
                                 .orElse("")
                         + "and constrain the service to that node";

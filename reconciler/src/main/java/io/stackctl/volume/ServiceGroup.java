@@ -35,7 +35,7 @@ record ServiceGroup(List<Member> members) {
     static Optional<ServiceGroup> of(ClusterState state, VolumeIndex index, ServiceSpec spec) {
         // A pre-deploy job uses the group of the new spec, whose rollout waits for the job.
         return RunOnce.source(spec)
-                .map(source -> waitingMember(state, spec, source).or(() -> currentMember(state, index, spec, source)))
+                .map(source -> memberAwaitingPreDeploy(state, spec, source).or(() -> currentMember(state, index, spec, source)))
                 .orElseGet(() -> currentMember(state, index, spec, spec.name()))
                 .filter(first -> Colocation.hasPeers(first.spec())
                         && !first.spec().mode().onEachNode())
@@ -71,7 +71,7 @@ record ServiceGroup(List<Member> members) {
                     continue;
                 }
                 currentMember(state, index, spec, name)
-                        .or(() -> waitingMember(state, spec, name))
+                        .or(() -> memberAwaitingPreDeploy(state, spec, name))
                         .filter(peer -> linked.test(spec, peer.spec()))
                         .ifPresent(peer -> {
                             boolean dependent = !peer.spec().mode().onEachNode()
@@ -95,7 +95,7 @@ record ServiceGroup(List<Member> members) {
      * Finds a service in a revision whose pre-deploy commands are still running. It already counts as a member, because
      * those commands create the first volumes and so determine the group's node.
      */
-    private static Optional<Member> waitingMember(ClusterState state, ServiceSpec sibling, String name) {
+    private static Optional<Member> memberAwaitingPreDeploy(ClusterState state, ServiceSpec sibling, String name) {
         return state.stacks()
                 .values()
                 .filter(stack -> Namespace.of(sibling).equals(Optional.of(stack.name())))

@@ -39,9 +39,9 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
     }
 
     /** The volumes of each node that responded. */
-    public record Survey(SortedMap<NodeId, SortedMap<String, EngineVolumeState>> nodes) {}
+    public record NodeVolumeReports(SortedMap<NodeId, SortedMap<String, EngineVolumeState>> nodes) {}
 
-    private record Use(ServiceSpec spec, MountSpec.Volume mount) {
+    private record VolumeUse(ServiceSpec spec, MountSpec.Volume mount) {
         /** The number of copies that the service's tasks can write. */
         int writableCopyCount() {
             if (mount.readOnly()) {
@@ -69,14 +69,14 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         return List.copyOf(uses(state, services).keySet());
     }
 
-    public static VolumeAdoption of(ClusterState state, List<ServiceSpec> services, Survey survey) {
-        var choices = new Choices(state, survey);
+    public static VolumeAdoption of(ClusterState state, List<ServiceSpec> services, NodeVolumeReports reports) {
+        var choices = new Choices(state, reports);
         uses(state, services).forEach(choices::decide);
         return new VolumeAdoption(choices.changes, choices.notes, choices.refusals);
     }
 
-    private static SortedMap<String, List<Use>> uses(ClusterState state, List<ServiceSpec> services) {
-        var uses = new TreeMap<String, List<Use>>();
+    private static SortedMap<String, List<VolumeUse>> uses(ClusterState state, List<ServiceSpec> services) {
+        var uses = new TreeMap<String, List<VolumeUse>>();
         if (!state.settings().locatesVolumes() || state.nodes().size() < 2) {
             return uses;
         }
@@ -86,7 +86,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                 if (pinned && mount instanceof MountSpec.Volume volume && !volume.disposable()) {
                     VolumeNames.of(spec, volume)
                             .forEach(name -> uses.computeIfAbsent(name, _ -> new ArrayList<>())
-                                    .add(new Use(spec, volume)));
+                                    .add(new VolumeUse(spec, volume)));
                 }
             }
         }
@@ -114,17 +114,17 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
 
     private static final class Choices {
         private final ClusterState state;
-        private final Survey survey;
+        private final NodeVolumeReports reports;
         private final List<Change> changes = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
         private final List<String> refusals = new ArrayList<>();
 
-        Choices(ClusterState state, Survey survey) {
+        Choices(ClusterState state, NodeVolumeReports reports) {
             this.state = state;
-            this.survey = survey;
+            this.reports = reports;
         }
 
-        void decide(String name, List<Use> uses) {
+        void decide(String name, List<VolumeUse> uses) {
             if (!nodesWith(name, EngineVolumeState.SHARED).isEmpty()) {
                 return;
             }
@@ -140,7 +140,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                 choose(volume, uses, withData, empty, allowed);
                 return;
             }
-            if (volume.copies().isEmpty() && uses.stream().anyMatch(Use::external)) {
+            if (volume.copies().isEmpty() && uses.stream().anyMatch(VolumeUse::external)) {
                 reportUnresponsiveNodes(name, allowed, exists);
             }
             empty.retainAll(allowed);
@@ -155,13 +155,13 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
 
         private void choose(
                 LocalVolume volume,
-                List<Use> uses,
+                List<VolumeUse> uses,
                 SortedSet<NodeId> withData,
                 SortedSet<NodeId> empty,
                 SortedSet<NodeId> allowed) {
             var usable = new TreeSet<>(withData);
             usable.retainAll(allowed);
-            int writableCopies = uses.stream().mapToInt(Use::writableCopyCount).max().orElse(0);
+            int writableCopies = uses.stream().mapToInt(VolumeUse::writableCopyCount).max().orElse(0);
             var prefix = "volume " + volume.name() + " already has data on " + VolumeReasons.names(state, withData);
             if (writableCopies == 0 && usable.equals(allowed)) {
                 // The volume has data on every node that may read it, so it does not restrict placement.
@@ -179,7 +179,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
                 notes.add(prefix + "; its tasks use the copy on " + VolumeReasons.names(state, usable)
                         + ", because placement constraints exclude the others");
             } else if (!usable.isEmpty()
-                    && (writableCopies == 0 || writableCopies >= usable.size() || isSeparated(uses, usable))) {
+                    && (writableCopies == 0 || writableCopies >= usable.size() || eachServiceHasOneNode(uses, usable))) {
                 adopt(volume, usable);
                 notes.add(prefix + "; its tasks use the separate copies on " + VolumeReasons.names(state, usable));
             } else {
@@ -189,7 +189,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         }
 
         /** Whether each service's constraints allow exactly one of the nodes. */
-        private boolean isSeparated(List<Use> uses, SortedSet<NodeId> nodes) {
+        private boolean eachServiceHasOneNode(List<VolumeUse> uses, SortedSet<NodeId> nodes) {
             return uses.stream()
                     .allMatch(use -> allowed(List.of(use)).stream()
                                     .filter(node -> nodes.contains(node))
@@ -200,7 +200,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         /** An external volume is expected to exist, so its data may well be on a node that could not be asked. */
         private void reportUnresponsiveNodes(String name, SortedSet<NodeId> allowed, boolean exists) {
             var unresponsive = new TreeSet<>(allowed);
-            unresponsive.removeAll(survey.nodes().keySet());
+            unresponsive.removeAll(reports.nodes().keySet());
             if (unresponsive.isEmpty()) {
                 return;
             }
@@ -229,7 +229,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
 
         private SortedSet<NodeId> nodesWith(String name, EngineVolumeState found) {
             var nodes = new TreeSet<NodeId>();
-            survey.nodes().forEach((node, volumes) -> {
+            reports.nodes().forEach((node, volumes) -> {
                 if (volumes.get(name) == found && state.nodes().contains(node)) {
                     nodes.add(node);
                 }
@@ -238,7 +238,7 @@ public record VolumeAdoption(List<Change> changes, List<String> notes, List<Stri
         }
 
         /** The nodes on which any of the services may run. */
-        private SortedSet<NodeId> allowed(List<Use> uses) {
+        private SortedSet<NodeId> allowed(List<VolumeUse> uses) {
             var nodes = new TreeSet<NodeId>();
             for (var use : uses) {
                 state.nodes()

@@ -53,7 +53,7 @@ public final class VolumeAffinity {
     private final ServiceSpec spec;
     private final Predicate<Node> allowed;
     private final List<VolumeMount> mounts;
-    private final List<LocalVolume> located;
+    private final List<LocalVolume> locatedVolumes;
     private final Claim claim;
 
     VolumeAffinity(ClusterState state, VolumeIndex index, ServiceSpec spec, Slot slot) {
@@ -62,9 +62,9 @@ public final class VolumeAffinity {
         this.spec = spec;
         this.allowed = Constraints.all(spec.placement().constraints());
         this.mounts = VolumeRecords.pinningMounts(state, index, spec, slot);
-        this.located = mounts.stream()
+        this.locatedVolumes = mounts.stream()
                 .flatMap(mount -> state.volumes().get(mount.name()).stream())
-                .filter(volume -> !holders(volume).isEmpty())
+                .filter(volume -> !nodesWithData(volume).isEmpty())
                 .toList();
         this.claim = VolumeRecords.claim(spec, slot);
     }
@@ -73,7 +73,7 @@ public final class VolumeAffinity {
         if (mounts.isEmpty()) {
             return new Nodes.Any();
         }
-        var claimed = located.stream()
+        var claimed = locatedVolumes.stream()
                 .filter(volume -> claimedNode(volume).isPresent())
                 .toList();
         return claimed.isEmpty() ? nodesForUnclaimedSlot() : nodesForClaimedSlot(claimed);
@@ -81,7 +81,7 @@ public final class VolumeAffinity {
 
     private Nodes nodesForClaimedSlot(List<LocalVolume> claimed) {
         var node = claimedNode(claimed.getFirst()).orElseThrow();
-        for (var volume : located) {
+        for (var volume : locatedVolumes) {
             boolean available = claimedNode(volume)
                     .map(node::equals)
                     .orElseGet(() -> volume.isOn(node) || getsOwnCopy(volume) || hasAnotherReplicaWith(volume));
@@ -94,41 +94,41 @@ public final class VolumeAffinity {
     }
 
     private Nodes nodesForUnclaimedSlot() {
-        var needed = located.stream().filter(volume -> !getsOwnCopy(volume)).toList();
+        var needed = locatedVolumes.stream().filter(volume -> !getsOwnCopy(volume)).toList();
         if (needed.isEmpty()) {
-            return located.isEmpty() ? firstPlacement() : new Nodes.Any();
+            return locatedVolumes.isEmpty() ? nodesForNewVolumes() : new Nodes.Any();
         }
-        var siblings = siblingsPerNode();
-        var holders = holders(needed.getFirst());
-        needed.forEach(volume -> holders.retainAll(holders(volume)));
-        if (holders.isEmpty()) {
-            return siblings.isEmpty() ? separatedVolumes(needed) : new Nodes.Any();
+        var otherReplicas = otherReplicasPerNode();
+        var nodesWithData = nodesWithData(needed.getFirst());
+        needed.forEach(volume -> nodesWithData.retainAll(nodesWithData(volume)));
+        if (nodesWithData.isEmpty()) {
+            return otherReplicas.isEmpty() ? nodesForSplitVolumes(needed) : new Nodes.Any();
         }
         var name = needed.getFirst().name();
-        narrow(holders, this::allows);
-        if (siblings.isEmpty()) {
-            return new Nodes.Only(Immutable.sorted(List.of(primaryCopyNode(needed.getFirst(), holders))), name);
+        narrow(nodesWithData, this::allows);
+        if (otherReplicas.isEmpty()) {
+            return new Nodes.Only(Immutable.sorted(List.of(primaryCopyNode(needed.getFirst(), nodesWithData))), name);
         }
         // An additional replica may go to another node, unless it needs data that it shares with another service.
-        var sharers = sharers(needed);
-        if (sharers.isEmpty() && !replicasShareData()) {
+        var nodesSharedWithOtherServices = nodesSharedWithOtherServices(needed);
+        if (nodesSharedWithOtherServices.isEmpty() && !replicasShareData()) {
             inheritedNode(needed.getFirst())
-                    .filter(node -> holders.contains(node))
-                    .ifPresent(node -> sharers.add(node));
+                    .filter(node -> nodesWithData.contains(node))
+                    .ifPresent(node -> nodesSharedWithOtherServices.add(node));
         }
-        int maxPerNode = sharers.isEmpty() && hasWritableMount() && !replicasShareData() ? 1 : replicasPerNode();
-        narrow(holders, node -> sharers.contains(node));
-        holders.removeIf(node -> siblings.getOrDefault(node, 0) >= maxPerNode || !allows(node));
-        if (holders.isEmpty()) {
+        int maxPerNode = nodesSharedWithOtherServices.isEmpty() && hasWritableMount() && !replicasShareData() ? 1 : replicasPerNode();
+        narrow(nodesWithData, node -> nodesSharedWithOtherServices.contains(node));
+        nodesWithData.removeIf(node -> otherReplicas.getOrDefault(node, 0) >= maxPerNode || !allows(node));
+        if (nodesWithData.isEmpty()) {
             return new Nodes.Any();
         }
         boolean mayNotFit = !spec.resources().reservation().isNone()
-                && holders.stream()
+                && nodesWithData.stream()
                         .allMatch(node -> state.nodes()
                                 .get(node)
                                 .filter(Node::takesNewTasks)
                                 .isPresent());
-        return mayNotFit ? new Nodes.Preferred(holders) : new Nodes.Only(holders, name);
+        return mayNotFit ? new Nodes.Preferred(nodesWithData) : new Nodes.Only(nodesWithData, name);
     }
 
     /** The node of this slot's data under the name that the service had before a rename. */
@@ -136,7 +136,7 @@ public final class VolumeAffinity {
         return volume.claims()
                 .keys()
                 .filter(other ->
-                        other.slot() == claim.slot() && !isOwn(other.service()) && !index.isRetained(other.service()))
+                        other.slot() == claim.slot() && !isThisService(other.service()) && !index.isRetained(other.service()))
                 .max(Comparator.comparing(
                         other -> index.service(other.service()).isPresent()))
                 .flatMap(volume.claims()::get);
@@ -146,7 +146,7 @@ public final class VolumeAffinity {
      * The node of the copy to use when the volume has several: preferably the copy of the first replica of a service
      * that writes it.
      */
-    private NodeId primaryCopyNode(LocalVolume volume, SortedSet<NodeId> holders) {
+    private NodeId primaryCopyNode(LocalVolume volume, SortedSet<NodeId> nodesWithData) {
         var writers = index.users()
                 .pinnedUsers(volume.name())
                 .filter(user -> !user.mount().readOnly())
@@ -157,16 +157,16 @@ public final class VolumeAffinity {
                 .sorted(Comparator.comparing((Claim other) -> !writers.contains(other.service()))
                         .thenComparingInt(Claim::slot))
                 .flatMap(other -> volume.claims().get(other).stream())
-                .filter(node -> holders.contains(node))
+                .filter(node -> nodesWithData.contains(node))
                 .findFirst()
-                .orElse(holders.first());
+                .orElse(nodesWithData.first());
     }
 
     /**
      * The nodes for a task whose volumes do not exist yet. Prefers nodes that satisfy the constraints of every service
      * that shares volumes with this task, directly or indirectly.
      */
-    private Nodes firstPlacement() {
+    private Nodes nodesForNewVolumes() {
         var volumes =
                 index.users().connected(mounts.stream().map(VolumeMount::name).toList());
         var common = commonNodes(volumes);
@@ -202,11 +202,11 @@ public final class VolumeAffinity {
      * Handles volumes that are on different nodes. If constraints keep the volumes' services apart, no move could bring
      * the volumes together, so the task follows its first volume.
      */
-    private Nodes separatedVolumes(List<LocalVolume> needed) {
+    private Nodes nodesForSplitVolumes(List<LocalVolume> needed) {
         if (!commonNodes(needed.stream().map(LocalVolume::name).toList()).isEmpty()) {
             return new Nodes.Split(needed);
         }
-        return new Nodes.Only(holders(needed.getFirst()), needed.getFirst().name());
+        return new Nodes.Only(nodesWithData(needed.getFirst()), needed.getFirst().name());
     }
 
     private SortedSet<NodeId> commonNodes(Collection<String> volumes) {
@@ -225,10 +225,10 @@ public final class VolumeAffinity {
      * mounts the volume, so moving the volume could not serve both.
      */
     private boolean getsOwnCopy(LocalVolume volume) {
-        return holders(volume).stream().noneMatch(this::allows)
+        return nodesWithData(volume).stream().noneMatch(this::allows)
                 && index.users()
                         .pinnedUsers(volume.name())
-                        .filter(user -> !isOwn(user.spec().name()))
+                        .filter(user -> !isThisService(user.spec().name()))
                         .anyMatch(user -> state.nodes()
                                 .values()
                                 .noneMatch(allowed.and(
@@ -236,7 +236,7 @@ public final class VolumeAffinity {
     }
 
     private boolean hasAnotherReplicaWith(LocalVolume volume) {
-        return siblingsPerNode().keySet().stream().anyMatch(volume::isOn);
+        return otherReplicasPerNode().keySet().stream().anyMatch(volume::isOn);
     }
 
     /**
@@ -245,22 +245,22 @@ public final class VolumeAffinity {
      */
     private Optional<NodeId> claimedNode(LocalVolume volume) {
         var ownClaim = RunOnce.source(spec).isPresent()
-                ? volume.claims().keys().filter(other -> isOwn(other.service())).findFirst()
+                ? volume.claims().keys().filter(other -> isThisService(other.service())).findFirst()
                 : Optional.of(claim).filter(_ -> !VolumeMount.isOneOff(spec));
         return ownClaim.flatMap(volume.claims()::get).filter(node -> !VolumeRecords.failsOver(state, node));
     }
 
     /** How many other replicas of this service have their data on each node. */
-    private SortedMap<NodeId, Integer> siblingsPerNode() {
+    private SortedMap<NodeId, Integer> otherReplicasPerNode() {
         var counts = new TreeMap<NodeId, Integer>();
         if (VolumeMount.isOneOff(spec)) {
             return counts;
         }
         var slots = new TreeMap<Claim, NodeId>();
         var inUse = VolumeRecords.claimIsInUse(state, index, spec);
-        for (var volume : located) {
+        for (var volume : locatedVolumes) {
             volume.claims().forEach((other, node) -> {
-                if (isOwn(other.service()) && !other.equals(claim) && inUse.test(other)) {
+                if (isThisService(other.service()) && !other.equals(claim) && inUse.test(other)) {
                     slots.put(other, node);
                 }
             });
@@ -272,12 +272,12 @@ public final class VolumeAffinity {
     /**
      * The nodes where other services have their data in these volumes. Services that wait to be pruned do not count.
      */
-    private SortedSet<NodeId> sharers(List<LocalVolume> volumes) {
+    private SortedSet<NodeId> nodesSharedWithOtherServices(List<LocalVolume> volumes) {
         var nodes = new TreeSet<NodeId>();
         for (var volume : volumes) {
             index.users()
                     .pinnedUsers(volume.name())
-                    .filter(user -> !isOwn(user.spec().name())
+                    .filter(user -> !isThisService(user.spec().name())
                             && index.isRetained(user.spec().name()))
                     .forEach(user -> {
                         var inUse = VolumeRecords.claimIsInUse(state, index, user.spec());
@@ -314,7 +314,7 @@ public final class VolumeAffinity {
         return mounts.stream().anyMatch(mount -> !mount.readOnly());
     }
 
-    private boolean isOwn(String service) {
+    private boolean isThisService(String service) {
         return service.equals(claim.service());
     }
 
@@ -326,7 +326,7 @@ public final class VolumeAffinity {
         return state.nodes().get(node).map(allowed::test).orElse(true);
     }
 
-    private SortedSet<NodeId> holders(LocalVolume volume) {
+    private SortedSet<NodeId> nodesWithData(LocalVolume volume) {
         var nodes = volume.nodes();
         nodes.removeIf(node -> VolumeRecords.failsOver(state, node));
         return nodes;

@@ -326,9 +326,9 @@ public final class VolumeOperations {
     private static Outcome.Refused refuseAsBusy(ClusterState state, LocalVolume volume) {
         if (volume.transfer().isEmpty()) {
             return refused(
-                    VolumeReasons.restoring(volume.name(), volume.restores().getFirst()));
+                    VolumeReasons.restoreInProgress(volume.name(), volume.restores().getFirst()));
         }
-        return refused(VolumeReasons.transferring(
+        return refused(VolumeReasons.transferInProgress(
                                 state, volume.name(), volume.transfer().orElseThrow())
                         .substring(Task.VOLUME_WAIT.length())
                 + "; wait for that. An interrupted transfer expires after " + Limits.VOLUME_TRANSFER_LEASE.toSeconds()

@@ -30,7 +30,7 @@ public final class VolumeReasons {
     }
 
     /** {@code rejection}: why the scheduler does not use the node. */
-    static String unavailable(ClusterState state, String volume, NodeId id, String rejection) {
+    static String nodeUnavailable(ClusterState state, String volume, NodeId id, String rejection) {
         var name = name(state, id);
         var prefix = Task.VOLUME_WAIT + "volume " + volume + " is on node " + name;
         if (isNew(state, volume)) {
@@ -109,7 +109,7 @@ public final class VolumeReasons {
                 + (more > 0 ? " and " + more + " more" : "");
     }
 
-    static String transferring(ClusterState state, String volume, LocalVolume.Transfer transfer) {
+    static String transferInProgress(ClusterState state, String volume, LocalVolume.Transfer transfer) {
         return Task.VOLUME_WAIT + "volume " + volume + " is being "
                 + transfer.from()
                         .map(from -> "moved from node " + name(state, from))
@@ -117,7 +117,7 @@ public final class VolumeReasons {
                 + " to node " + name(state, transfer.to());
     }
 
-    public static String restoring(String volume, LocalVolume.Restore restore) {
+    public static String restoreInProgress(String volume, LocalVolume.Restore restore) {
         var cancel = "`stackctl backup restore --cancel " + volume + "`";
         if (restore.snapshot().isEmpty()) {
             return "volume " + volume + " was on node " + restore.hostname()

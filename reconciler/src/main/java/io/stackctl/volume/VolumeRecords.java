@@ -81,7 +81,7 @@ final class VolumeRecords {
             var before = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
             boolean recorded = before.isOn(node)
                     && (VolumeMount.isOneOff(spec) || before.claims().get(claim).equals(Optional.of(node)));
-            if (recorded || (mount.readOnly() && !holdsData(before, index))) {
+            if (recorded || (mount.readOnly() && !restrictsPlacement(before, index))) {
                 continue;
             }
             var after = before.with(node, Copy.CURRENT);
@@ -103,7 +103,7 @@ final class VolumeRecords {
      * Whether the volume has a recorded location or a service that writes it. Any other volume was populated outside
      * the cluster, usually on every node, and does not restrict placement.
      */
-    private static boolean holdsData(LocalVolume volume, VolumeIndex index) {
+    private static boolean restrictsPlacement(LocalVolume volume, VolumeIndex index) {
         return !volume.nodes().isEmpty()
                 || index.users()
                         .pinnedUsers(volume.name())

@@ -71,7 +71,7 @@ public final class VolumeScheduler {
      */
     public boolean isSeparatedFromGroup(ClusterState state, Task task) {
         var spec = currentSpec(state, task.spec());
-        return Colocation.hasPeers(spec) && groups.isSeparated(state, spec, task);
+        return Colocation.hasPeers(spec) && groups.isSeparatedFromGroup(state, spec, task);
     }
 
     /** Why the service's group cannot run on one node; empty if it can. */
@@ -183,7 +183,7 @@ public final class VolumeScheduler {
                 Scheduler.whyNot(
                         loads, key, slot instanceof Slot.OnNode(var node) ? Optional.of(node) : Optional.empty());
             case VolumeAffinity.Nodes.Only(var nodes, var volume) ->
-                VolumeReasons.unavailable(
+                VolumeReasons.nodeUnavailable(
                         state, volume, nodes.first(), Scheduler.whyNot(loads, key, Optional.of(nodes.first())));
             case VolumeAffinity.Nodes.Split(var volumes) -> Task.VOLUME_WAIT + VolumeReasons.split(state, volumes);
         };
@@ -199,12 +199,12 @@ public final class VolumeScheduler {
             var volume = state.volumes().get(mount.name()).orElseGet(() -> LocalVolume.named(mount.name()));
             for (var restore : volume.restores()) {
                 if (mayUse(node -> volume.blocks(restore, node), slot, allowed)) {
-                    return Optional.of(Task.VOLUME_WAIT + VolumeReasons.restoring(mount.name(), restore));
+                    return Optional.of(Task.VOLUME_WAIT + VolumeReasons.restoreInProgress(mount.name(), restore));
                 }
             }
             var transfer = volume.transfer();
             if (transfer.isPresent() && mayUse(transfer.get()::involves, slot, allowed)) {
-                return Optional.of(VolumeReasons.transferring(state, mount.name(), transfer.get()));
+                return Optional.of(VolumeReasons.transferInProgress(state, mount.name(), transfer.get()));
             }
         }
         return Optional.empty();

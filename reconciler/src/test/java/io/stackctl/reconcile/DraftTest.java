@@ -37,7 +37,7 @@ class DraftTest {
             put++;
         }
         assertThat(put).isEqualTo(Limits.CHARACTERS_PER_TICK / Limits.MESSAGE_LENGTH);
-        assertThat(draft.isFull()).isTrue();
+        assertThat(draft.reachedChangeLimit()).isTrue();
     }
 
     @Test

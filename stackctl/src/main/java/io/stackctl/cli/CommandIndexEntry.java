@@ -12,11 +12,11 @@ import java.util.Optional;
  * One command's entry in the file written by {@link CommandIndexWriter}. A run loads only the entry for its own command, out of
  * about a hundred.
  *
- * @param count the number of leading arguments that name the command
+ * @param nameArgumentCount the number of leading arguments that name the command
  * @param type the command's class, if its constructor takes only the context; empty if {@link Commands} must create it
  * @param parts the command's options and positional parameters
  */
-record CommandIndexEntry(int count, Optional<String> type, List<Part> parts) {
+record CommandIndexEntry(int nameArgumentCount, Optional<String> type, List<Part> parts) {
     /**
      * An option or a positional parameter.
      *
@@ -51,9 +51,9 @@ record CommandIndexEntry(int count, Optional<String> type, List<Part> parts) {
         try (var lines = Files.newBufferedReader(indexFile)) {
             for (var next = lines.readLine(); next != null; next = lines.readLine()) {
                 // A cheap check skips most lines, which belong to other commands.
-                int count = next.startsWith("\t") || !next.contains(arguments[0]) ? 0 : matchLength(next, arguments);
-                if (count > 0) {
-                    return read(count, lines);
+                int nameArgumentCount = next.startsWith("\t") || !next.contains(arguments[0]) ? 0 : matchLength(next, arguments);
+                if (nameArgumentCount > 0) {
+                    return read(nameArgumentCount, lines);
                 }
             }
             return Optional.empty();
@@ -80,19 +80,19 @@ record CommandIndexEntry(int count, Optional<String> type, List<Part> parts) {
         return 0;
     }
 
-    private static Optional<CommandIndexEntry> read(int count, BufferedReader lines) throws IOException {
+    private static Optional<CommandIndexEntry> read(int nameArgumentCount, BufferedReader lines) throws IOException {
         Optional<String> type = Optional.empty();
         List<Part> parts = new ArrayList<>();
         for (var next = lines.readLine(); next != null && next.startsWith("\t"); next = lines.readLine()) {
             var columns = next.split("\t", -1);
             switch (columns[1]) {
-                case CommandIndexWriter.PARSER -> {
+                case CommandIndexWriter.NEEDS_PICOCLI -> {
                     return Optional.empty();
                 }
                 case CommandIndexWriter.TYPE -> type = Optional.of(columns[3]);
                 default -> parts.add(new Part(columns[1], List.of(columns[2].split(" ")), columns[3]));
             }
         }
-        return Optional.of(new CommandIndexEntry(count, type, parts));
+        return Optional.of(new CommandIndexEntry(nameArgumentCount, type, parts));
     }
 }

@@ -1,6 +1,6 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ProjectCommand;
 import io.stackctl.cli.framework.SpecCustomizer;
@@ -43,7 +43,7 @@ final class CommandIndexWriter {
     static final String TYPE = "type";
 
     /** Marks a command that only picocli can parse. Its entry has no other indented lines. */
-    static final String PARSER = "parser";
+    static final String NEEDS_PICOCLI = "parser";
 
     /** The path prefix for fields of the global options. */
     static final String GLOBALS = "globals";
@@ -56,7 +56,7 @@ final class CommandIndexWriter {
     public static void main(String[] arguments) throws IOException {
         var lines = new ArrayList<String>();
         for (var commandPath : commands()) {
-            var branch = CommandTree.named(commandPath.toArray(String[]::new)).orElseThrow();
+            var branch = CommandTree.findCommand(commandPath.toArray(String[]::new)).orElseThrow();
             lines.add(names(commandPath, branch));
             entryLines(commandPath, branch).forEach(part -> lines.add("\t" + part));
         }
@@ -75,26 +75,26 @@ final class CommandIndexWriter {
     }
 
     private static boolean isGroup(List<String> commandPath) {
-        return !CommandTree.named(commandPath.toArray(String[]::new))
+        return !CommandTree.findCommand(commandPath.toArray(String[]::new))
                 .orElseThrow()
                 .children()
                 .isEmpty();
     }
 
-    private static String names(List<String> commandPath, Branch branch) {
+    private static String names(List<String> commandPath, CommandTreeNode branch) {
         var group = commandPath.subList(0, commandPath.size() - 1);
         return branch.names().stream()
                 .map(name -> Stream.concat(group.stream(), Stream.of(name)).collect(Collectors.joining(" ")))
                 .collect(Collectors.joining("\t"));
     }
 
-    private static List<String> entryLines(List<String> commandPath, Branch branch) {
+    private static List<String> entryLines(List<String> commandPath, CommandTreeNode branch) {
         var context = CommandContext.ofProcess();
         var command = branch.instantiate(context);
         var parts = command.flatMap(
-                _ -> parts(context, Manual.line(context, commandPath).getCommandSpec()));
+                _ -> parts(context, Manual.commandLine(context, commandPath).getCommandSpec()));
         if (parts.isEmpty()) {
-            return List.of(PARSER + "\t-\t-");
+            return List.of(NEEDS_PICOCLI + "\t-\t-");
         }
         var lines = new ArrayList<>(parts.get());
         var type = command.orElseThrow().getClass();

@@ -1,6 +1,6 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.HelpOption;
 import io.stackctl.cli.framework.ProjectCommand;
@@ -24,8 +24,8 @@ public final class CommandTree {
     private CommandTree() {}
 
     /** Returns the command named by the leading arguments. */
-    static Optional<Branch> named(String... line) {
-        Optional<Branch> found = Optional.empty();
+    static Optional<CommandTreeNode> findCommand(String... line) {
+        Optional<CommandTreeNode> found = Optional.empty();
         var level = Commands.ALL;
         for (var name : line) {
             var next = level.stream()
@@ -56,14 +56,14 @@ public final class CommandTree {
     }
 
     private static void addSubcommands(
-            CommandLine parent, CommandContext context, List<Branch> level, String[] arguments, int from) {
+            CommandLine parent, CommandContext context, List<CommandTreeNode> level, String[] arguments, int from) {
         int index = from;
         while (index < arguments.length && arguments[index].startsWith("-")) {
             index += OPTIONS_WITH_VALUE.contains(arguments[index]) ? 2 : 1;
         }
         String name = index < arguments.length ? arguments[index] : "";
         boolean known = level.stream().anyMatch(branch -> branch.names().contains(name));
-        for (Branch branch : level) {
+        for (CommandTreeNode branch : level) {
             if (!known || branch.names().contains(name)) {
                 var child = commandLine(branch.factory().apply(context));
                 if (parent.getCommand() instanceof Stackctl && child.getCommand() instanceof ProjectCommand command) {
@@ -106,7 +106,7 @@ public final class CommandTree {
         spec.addPositional(argument.toBuilder()
                 .arity(argument.isMultiValue() ? "0..*" : "0..1")
                 .required(false)
-                .description(argument.description()[0] + " (default: " + command.defaultText() + ")")
+                .description(argument.description()[0] + " (default: " + command.argumentDefaultHelp() + ")")
                 .build());
     }
 }

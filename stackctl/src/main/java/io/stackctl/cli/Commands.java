@@ -1,7 +1,7 @@
 package io.stackctl.cli;
 
-import static io.stackctl.cli.framework.Branch.group;
-import static io.stackctl.cli.framework.Branch.leaf;
+import static io.stackctl.cli.framework.CommandTreeNode.group;
+import static io.stackctl.cli.framework.CommandTreeNode.leaf;
 
 import io.stackctl.cli.client.state.ContentKind;
 import io.stackctl.cli.commands.backup.BackupCommands;
@@ -46,20 +46,20 @@ import io.stackctl.cli.compose.ConfigCommand;
 import io.stackctl.cli.compose.ConvertCommand;
 import io.stackctl.cli.compose.ExplainCommand;
 import io.stackctl.cli.compose.ValidateCommand;
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.usage.TopCommand;
 import java.util.List;
 
 /** Registers every command with its name and aliases. */
 public final class Commands {
-    private static final Branch DEPLOY = leaf(DeployCommand::new, "deploy", "up");
-    private static final Branch REMOVE = leaf(RemoveStacksCommand::new, "rm", "remove", "down");
-    private static final Branch LIST_STACKS = leaf(ListStacksCommand::new, "ls", "list");
-    private static final Branch SERVICES = leaf(ListServicesCommand::new, "services");
-    private static final Branch TASKS = leaf(ListTasksCommand::new, "ps");
-    private static final Branch CONFIG = leaf(ConfigCommand::new, "config");
+    private static final CommandTreeNode DEPLOY = leaf(DeployCommand::new, "deploy", "up");
+    private static final CommandTreeNode REMOVE = leaf(RemoveStacksCommand::new, "rm", "remove", "down");
+    private static final CommandTreeNode LIST_STACKS = leaf(ListStacksCommand::new, "ls", "list");
+    private static final CommandTreeNode SERVICES = leaf(ListServicesCommand::new, "services");
+    private static final CommandTreeNode TASKS = leaf(ListTasksCommand::new, "ps");
+    private static final CommandTreeNode CONFIG = leaf(ConfigCommand::new, "config");
 
-    static final List<Branch> ALL = List.of(
+    static final List<CommandTreeNode> ALL = List.of(
             DEPLOY,
             leaf(DiffCommand::new, "diff"),
             leaf(HistoryCommand::new, "history"),
@@ -82,7 +82,7 @@ public final class Commands {
             leaf(RunCommand::new, "run"),
             leaf(EventsCommand::new, "events"),
             leaf(DashboardCommand::new, "dashboard"),
-            new Branch(CONFIG.names(), CONFIG.factory(), ContentCommands.of(ContentKind.CONFIG)),
+            new CommandTreeNode(CONFIG.names(), CONFIG.factory(), ContentCommands.of(ContentKind.CONFIG)),
             leaf(ConvertCommand::new, "convert"),
             leaf(ExportCommand::new, "export"),
             leaf(ImportCommand::new, "import"),

@@ -39,7 +39,7 @@ final class CompleteCommand implements Callable<Integer> {
         var before = words.subList(0, words.size() - 1);
         // The arguments of "help" are completed like a command name.
         var command = !before.isEmpty() && before.getFirst().equals(HELP) ? before.subList(1, before.size()) : before;
-        var line = Stackctl.line(context, command.toArray(String[]::new));
+        var line = Stackctl.createParser(context, command.toArray(String[]::new));
         // The typed arguments may select a cluster. Parsing them stores that choice in the context, so names are looked
         // up in that cluster.
         for (var candidate : Completion.of(line, command, words.getLast(), new ClusterNames(context)::lookUp)) {

@@ -43,11 +43,11 @@ final class FastParser {
         }
         // Global options mean the same before and after the command's name.
         var rest = new ArrayList<>(List.of(arguments));
-        rest.subList(start, start + entry.get().count()).clear();
+        rest.subList(start, start + entry.get().nameArgumentCount()).clear();
         var type = entry.get().type();
         Optional<Callable<?>> command = type.isPresent()
                 ? Optional.of(instantiate(type.get(), context))
-                : CommandTree.named(line).flatMap(branch -> branch.instantiate(context));
+                : CommandTree.findCommand(line).flatMap(branch -> branch.instantiate(context));
         return command.filter(
                 instance -> new FastParser(instance, context, entry.get().parts()).parse(rest));
     }

@@ -1,6 +1,6 @@
 package io.stackctl.cli;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.Help;
 import io.stackctl.cli.framework.TerminalWidth;
@@ -28,7 +28,7 @@ final class Manual {
             Files.writeString(help.resolve(flag), Stackctl.version());
         }
         for (var command : commands()) {
-            var line = line(CommandContext.ofProcess(), command);
+            var line = commandLine(CommandContext.ofProcess(), command);
             if (!line.getCommandSpec().usageMessage().hidden()) {
                 var directory = Files.createDirectories(help.resolve(String.join("/", command)));
                 Files.writeString(directory.resolve("--help"), Help.of(line, TerminalWidth.DEFAULT_WIDTH));
@@ -45,8 +45,8 @@ final class Manual {
         return all;
     }
 
-    private static void collect(List<String> parentPath, List<Branch> level, List<List<String>> all) {
-        for (Branch branch : level) {
+    private static void collect(List<String> parentPath, List<CommandTreeNode> level, List<List<String>> all) {
+        for (CommandTreeNode branch : level) {
             var commandPath = new ArrayList<>(parentPath);
             commandPath.add(branch.names().getFirst());
             all.add(List.copyOf(commandPath));
@@ -54,7 +54,7 @@ final class Manual {
         }
     }
 
-    static CommandLine line(CommandContext context, List<String> command) {
+    static CommandLine commandLine(CommandContext context, List<String> command) {
         var line = CommandTree.build(context, command.toArray(String[]::new));
         for (String name : command) {
             line = Objects.requireNonNull(line.getSubcommands().get(name));

@@ -83,7 +83,7 @@ public final class Stackctl implements Callable<Integer> {
 
     /** Runs one command line, reports any failure, and returns the exit code. */
     public static int run(CommandContext original, String... arguments) {
-        var context = TemplateOutput.adjust(original, List.of(arguments));
+        var context = TemplateOutput.withRelaxedEscaping(original, List.of(arguments));
         var indexFile = System.getProperty(FastParser.PROPERTY);
         try {
             var command = indexFile == null
@@ -95,7 +95,7 @@ public final class Stackctl implements Callable<Integer> {
         } catch (Exception failure) {
             return report(context, failure);
         }
-        var line = line(context, arguments);
+        var line = createParser(context, arguments);
         line.setParameterExceptionHandler((error, _) -> {
             context.printNotice(UsageErrors.text(error));
             return ExitCode.ERROR.number();
@@ -115,7 +115,7 @@ public final class Stackctl implements Callable<Integer> {
             try {
                 if (last.getCommand() instanceof ProjectCommand command
                         && last.getParseResult().matchedPositionals().isEmpty()
-                        && !command.useProject()) {
+                        && !command.defaultToProjectStack()) {
                     throw new CommandLine.MissingParameterException(
                             last, last.getCommandSpec().positionalParameters().getFirst(), "no project");
                 }
@@ -137,7 +137,7 @@ public final class Stackctl implements Callable<Integer> {
             context.printNotice(report.text());
         }
         if (failure instanceof ClusterException) {
-            context.workflow()
+            context.ciWorkflowCommands()
                     .ifPresent(commands -> commands.annotate("error", Optional.empty(), "stackctl", report.text()));
         }
         return report.code().number();
@@ -147,7 +147,7 @@ public final class Stackctl implements Callable<Integer> {
      * Creates the parser. Arguments are taken literally: {@code @name} is not an argument file, and the argument after
      * an option that takes a value is always that value, even in {@code --args "-d /data"}.
      */
-    static CommandLine line(CommandContext context, String... arguments) {
+    static CommandLine createParser(CommandContext context, String... arguments) {
         var line = CommandTree.build(context, arguments);
         Converters.registerWith(line);
         line.setOverwrittenOptionsAllowed(true);

@@ -32,15 +32,15 @@ final class UsageErrors {
     private static String message(ParameterException error) {
         return switch (error) {
             case UnmatchedArgumentException unmatched ->
-                unmatched(
+                unmatchedArgumentMessage(
                         unmatched.getCommandLine().getCommandSpec(),
                         unmatched.getUnmatched().getFirst());
-            case MissingParameterException missing -> missing(missing);
-            default -> invalid(error);
+            case MissingParameterException missing -> missingArgumentMessage(missing);
+            default -> invalidValueMessage(error);
         };
     }
 
-    private static String unmatched(CommandSpec spec, String argument) {
+    private static String unmatchedArgumentMessage(CommandSpec spec, String argument) {
         if (argument.startsWith("--")) {
             String flag = argument.replaceFirst("=.*", "");
             var names = new ArrayList<String>();
@@ -54,25 +54,25 @@ final class UsageErrors {
             return "stackctl: unknown command: " + spec.qualifiedName() + " " + argument
                     + didYouMean(argument, spec.subcommands().keySet());
         }
-        return arguments(spec);
+        return argumentCountMessage(spec);
     }
 
-    private static String missing(MissingParameterException error) {
+    private static String missingArgumentMessage(MissingParameterException error) {
         // Report an unknown flag first, as Docker does.
         var unknown = error.getCommandLine().getUnmatchedArguments().stream()
                 .filter(argument -> argument.startsWith("-") && argument.length() > 1)
                 .findFirst();
         if (unknown.isPresent()) {
-            return unmatched(error.getCommandLine().getCommandSpec(), unknown.get());
+            return unmatchedArgumentMessage(error.getCommandLine().getCommandSpec(), unknown.get());
         }
         ArgSpec missing = error.getMissing().getFirst();
         return missing instanceof OptionSpec option
                 ? "flag needs an argument: " + option.longestName()
-                : arguments(error.getCommandLine().getCommandSpec());
+                : argumentCountMessage(error.getCommandLine().getCommandSpec());
     }
 
     /** Describes how many arguments the command takes. */
-    private static String arguments(CommandSpec spec) {
+    private static String argumentCountMessage(CommandSpec spec) {
         int min = 0;
         int max = 0;
         for (var parameter : spec.positionalParameters()) {
@@ -98,7 +98,7 @@ final class UsageErrors {
         return arguments + (arguments == 1 ? " argument" : " arguments");
     }
 
-    private static String invalid(ParameterException error) {
+    private static String invalidValueMessage(ParameterException error) {
         String reason = error.getCause() instanceof TypeConversionException conversion
                 ? String.valueOf(conversion.getMessage())
                 : String.valueOf(error.getMessage());

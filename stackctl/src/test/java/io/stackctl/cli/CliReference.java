@@ -2,7 +2,7 @@ package io.stackctl.cli;
 
 import io.stackctl.cli.flags.Flag;
 import io.stackctl.cli.flags.ServiceFlags;
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandCategory;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.HelpText;
@@ -69,13 +69,13 @@ final class CliReference {
     }
 
     /** A command and the arguments that name it; the root has an empty path. */
-    private record Entry(List<String> path, List<String> aliases, List<Branch> children, CommandSpec spec) {
+    private record Entry(List<String> path, List<String> aliases, List<CommandTreeNode> children, CommandSpec spec) {
         static Entry root() {
             return of(List.of(), List.of(), Commands.ALL);
         }
 
-        static Entry of(List<String> path, List<String> aliases, List<Branch> children) {
-            var line = Manual.line(CommandContext.ofProcess(), path);
+        static Entry of(List<String> path, List<String> aliases, List<CommandTreeNode> children) {
+            var line = Manual.commandLine(CommandContext.ofProcess(), path);
             return new Entry(path, aliases, children, line.getCommandSpec());
         }
 
@@ -86,7 +86,7 @@ final class CliReference {
                     .toList();
         }
 
-        private Entry subcommand(Branch branch) {
+        private Entry subcommand(CommandTreeNode branch) {
             var names = branch.names();
             return Entry.of(
                     Stream.concat(path.stream(), Stream.of(names.getFirst())).toList(),

@@ -2,7 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.UserEnvironment;
 import java.util.ArrayList;
@@ -23,8 +23,8 @@ class CommandLineTest {
         return paths.stream();
     }
 
-    private static void collect(List<String> before, List<Branch> level, List<List<String>> paths) {
-        for (Branch branch : level) {
+    private static void collect(List<String> before, List<CommandTreeNode> level, List<List<String>> paths) {
+        for (CommandTreeNode branch : level) {
             for (String name : branch.names()) {
                 var path = new ArrayList<>(before);
                 path.add(name);

@@ -174,7 +174,7 @@ public final class FakeCluster implements AutoCloseable {
                 .setSpec(SpecCodec.toMessage(service.spec()));
         service.tasks().forEach(task -> message.addTasks(TaskCodec.toMessage(task)));
         service.stackName().ifPresent(message::setStackName);
-        service.previous().map(SpecCodec::toMessage).ifPresent(message::setPreviousSpec);
+        service.previousSpec().map(SpecCodec::toMessage).ifPresent(message::setPreviousSpec);
         return message.build();
     }
 

@@ -39,7 +39,7 @@ class FastParserTest {
         assertThat(command).as(String.join(" ", line)).isPresent();
 
         var parsed = CommandContext.ofProcess();
-        var result = Stackctl.line(parsed, words).parseArgs(words);
+        var result = Stackctl.createParser(parsed, words).parseArgs(words);
         while (result.hasSubcommand()) {
             result = result.subcommand();
         }
@@ -72,7 +72,7 @@ class FastParserTest {
                         case CommandIndexWriter.TYPE -> {
                             // This entry describes the command itself.
                         }
-                        case CommandIndexWriter.PARSER -> plain = false;
+                        case CommandIndexWriter.NEEDS_PICOCLI -> plain = false;
                         default -> arguments.addAll(List.of("first", "second"));
                     }
                 }

@@ -55,7 +55,7 @@ class HelpTest {
     @Test
     void noCommandShowsParserArtifactsBreaksAWordOrOverflows() {
         for (var command : Manual.commands()) {
-            var line = Manual.line(CommandContext.ofProcess(), command);
+            var line = Manual.commandLine(CommandContext.ofProcess(), command);
             var spec = line.getCommandSpec();
             for (int width : new int[] {60, 80, 120}) {
                 var help = Help.of(line, width);

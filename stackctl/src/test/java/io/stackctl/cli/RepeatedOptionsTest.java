@@ -2,7 +2,7 @@ package io.stackctl.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
 import java.util.ArrayList;
 import java.util.List;
@@ -68,7 +68,7 @@ class RepeatedOptionsTest {
     }
 
     private static CommandLine root(List<String> path) {
-        return Stackctl.line(CommandContext.ofProcess(), path.toArray(String[]::new));
+        return Stackctl.createParser(CommandContext.ofProcess(), path.toArray(String[]::new));
     }
 
     private static CommandSpec spec(CommandLine root, List<String> path) {
@@ -79,7 +79,7 @@ class RepeatedOptionsTest {
         return line.getCommandSpec();
     }
 
-    private static void paths(List<Branch> level, List<String> above, List<List<String>> all) {
+    private static void paths(List<CommandTreeNode> level, List<String> above, List<List<String>> all) {
         for (var branch : level) {
             var path = Stream.concat(above.stream(), Stream.of(branch.names().getFirst()))
                     .toList();

@@ -333,12 +333,12 @@ class TcpHostTest {
         var now = manager.state().trust().orElseThrow();
         var rotating = new RootRotationStart(now, Optional.empty(), Instant.now())
                 .begin(new RootRotationStart.RotationTarget("", "", List.of()));
-        own.trust(rotating.believed());
+        own.setTrustedRoots(rotating.believed());
         own.renew(issued(Authority.of(rotating).orElseThrow()));
         assertThat(good("--context prod node ls -q").out()).isEqualTo("manager1\n");
 
         var root = rotating.rotation().orElseThrow().root();
-        own.trust(root);
+        own.setTrustedRoots(root);
         own.renew(issued(
                 Authority.of(rotating.rotated(rotating.rotation().get(), "", now.workerSecret(), now.managerSecret()))
                         .orElseThrow()));

@@ -17,7 +17,7 @@ import io.stackctl.spec.ContentVersion;
 import io.stackctl.spec.NewService;
 import io.stackctl.spec.ServiceSpec;
 import io.stackctl.template.Json;
-import io.stackctl.wire.engine.KnownNames;
+import io.stackctl.wire.engine.IdResolver;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecReader;
 import java.nio.file.Files;
@@ -39,7 +39,7 @@ class ReturnedSpecTest {
     private static final Path CORPUS = Path.of("..", "..", "shared", "corpus");
     private static final JsonMapper JSON = JsonMapper.shared();
 
-    private static final KnownNames NAMES = new KnownNames() {
+    private static final IdResolver NAMES = new IdResolver() {
         @Override
         public String network(String nameOrId) {
             return nameOrId;

@@ -75,18 +75,18 @@ class ImageCleanupTest {
                     _ -> List.of(retained, "Not Valid"),
                     () -> lacking.getAndDecrement() > 0);
 
-            cleanup.collect();
+            cleanup.removeUnused();
             assertThat(runtime.hasImage(pinned)).as("with enough space").isTrue();
 
             lacking.set(1);
-            cleanup.collect();
+            cleanup.removeUnused();
             assertThat(runtime.hasImage(pinned)).isFalse();
             assertThat(runtime.hasImage(superseded))
                     .as("once there is enough space again")
                     .isTrue();
 
             lacking.set(100);
-            cleanup.collect();
+            cleanup.removeUnused();
             assertThat(runtime.hasImage(superseded)).isFalse();
             assertThat(runtime.hasImage(host + "moved:1")).isFalse();
             for (var name : List.of("manual", "by-digest", "retained", "retagged", "running")) {

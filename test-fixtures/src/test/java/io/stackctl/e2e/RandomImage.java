@@ -91,7 +91,7 @@ final class RandomImage implements ImageClient.Source {
     }
 
     @Override
-    public void replicated(long bytes, long total) {}
+    public void onReplicationProgress(long bytes, long total) {}
 
     byte[] content(String digest) {
         return Objects.requireNonNull(blobs.get(digest));

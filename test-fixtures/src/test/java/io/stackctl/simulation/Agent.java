@@ -240,7 +240,7 @@ final class Agent {
             return;
         }
         container.survivedKill = true;
-        var obstacle = TaskAbandonment.obstacle(spec.get(), container.slot, Set.of());
+        var obstacle = TaskAbandonment.reasonToWait(spec.get(), container.slot, Set.of());
         boolean overdue = !world.now.isBefore(began.plus(AgentLimits.KILL_TIMEOUT));
         if (overdue && obstacle.isEmpty()) {
             world.coverage.hit(Fault.UNKILLABLE_TASK_ABANDONED);

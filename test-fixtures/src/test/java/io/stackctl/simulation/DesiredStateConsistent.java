@@ -93,7 +93,7 @@ final class DesiredStateConsistent implements Invariant {
                 .setRevision(nodeState.revision().value())
                 .build();
         var received = DesiredNodeStateCodec.fromMessage(
-                FieldFormats.without(message, 1), node, Optional.ofNullable(toldOlder.get(node)));
+                FieldFormats.withoutNewerFields(message, 1), node, Optional.ofNullable(toldOlder.get(node)));
         Violation.unless(
                 serviceNames(received).equals(serviceNames(nodeState))
                         && behindPorts(received).equals(behindPorts(nodeState)),

@@ -125,7 +125,7 @@ final class Handlers {
             }
         });
         boolean any = world.agents.values().stream().anyMatch(agent -> !agent.volumes.foreign.isEmpty());
-        return new VolumeDiscovery.Findings(any ? services : List.of(), new VolumeAdoption.Survey(found));
+        return new VolumeDiscovery.Findings(any ? services : List.of(), new VolumeAdoption.NodeVolumeReports(found));
     }
 
     ServiceRequests.Create create(ServiceSpec spec, boolean withCredentials) {

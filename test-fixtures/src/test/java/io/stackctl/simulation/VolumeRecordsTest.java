@@ -73,6 +73,6 @@ class VolumeRecordsTest {
         return VolumeAdoption.of(
                 steps.world.state,
                 List.of(spec.withContainer(spec.container().withMounts(List.of(mount)))),
-                new VolumeAdoption.Survey(found));
+                new VolumeAdoption.NodeVolumeReports(found));
     }
 }

@@ -343,7 +343,7 @@ public final class Agent implements AutoCloseable {
     /** Tells the manager that the daemon is stopping temporarily and that its containers keep running. */
     @Override
     public void close() {
-        stop(Limits.GOODBYE_GRACE);
+        stop(Limits.ANNOUNCED_SHUTDOWN_GRACE);
     }
 
     /** Tells the manager that the node is leaving the cluster. */

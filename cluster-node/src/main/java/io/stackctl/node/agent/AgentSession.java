@@ -177,7 +177,7 @@ final class AgentSession {
         }
         wakeUp.raise();
         try {
-            var _ = ended.await(AgentLimits.GOODBYE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            var _ = ended.await(AgentLimits.SHUTDOWN_NOTICE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
@@ -240,7 +240,7 @@ final class AgentSession {
             case LOGS, CANCEL_LOGS, COMMAND -> clients.dispatch(message);
             case PROBE, HOST_QUERY -> probes.start(message, wakeUp::raise);
             case HEARTBEAT -> {
-                acknowledged(message.getHeartbeat().getNumber());
+                onHeartbeatAcknowledged(message.getHeartbeat().getNumber());
                 if (message.getHeartbeat().getNow() > 0) {
                     clock.recordLeaderTime(
                             Instant.EPOCH.plusNanos(message.getHeartbeat().getNow()));
@@ -248,7 +248,7 @@ final class AgentSession {
             }
             case MEMBERSHIP -> {
                 setHeartbeatInterval(message.getMembership().getHeartbeatMillis());
-                raiseFormat(message.getMembership().getFormats());
+                raiseMaxLogFormat(message.getMembership().getFormats());
                 worker.limitDiskUse(
                         message.getMembership().getRotatesLogs(),
                         message.getMembership().getCleansImages());
@@ -262,7 +262,7 @@ final class AgentSession {
      * Raises the log format, and resends the node description and task statuses, which were sent without the newer
      * format's fields.
      */
-    private void raiseFormat(int next) {
+    private void raiseMaxLogFormat(int next) {
         if (next <= maxLogFormat) {
             return;
         }
@@ -275,14 +275,14 @@ final class AgentSession {
     }
 
     private void send(AgentMessage message) throws LinkBroken, InterruptedException {
-        session.send(FieldFormats.without(message, maxLogFormat));
+        session.send(FieldFormats.withoutNewerFields(message, maxLogFormat));
     }
 
     /**
      * Renews the task leases when a heartbeat is acknowledged. {@code number} identifies the node's heartbeat that a
      * quorum of managers has confirmed. It is 0 if the manager's message acknowledges no heartbeat.
      */
-    private synchronized void acknowledged(long number) {
+    private synchronized void onHeartbeatAcknowledged(long number) {
         Optional.ofNullable(pendingHeartbeats.get(number)).ifPresent(worker.leases()::renew);
         pendingHeartbeats.headMap(number, true).clear();
     }

@@ -33,7 +33,7 @@ final class DesiredStateApplier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DesiredStateApplier.class);
 
     /** The wait time when no work is pending. */
-    private static final Duration IDLE = Duration.ofHours(1);
+    private static final Duration IDLE_WAIT = Duration.ofHours(1);
 
     private final Worker worker;
     private final Reporter reporter;
@@ -122,7 +122,7 @@ final class DesiredStateApplier implements AutoCloseable {
     private void run() {
         var applied = Optional.<PendingState>empty();
         var backoff = new Backoff(Limits.MIN_ENGINE_RETRY_DELAY, Limits.MAX_ENGINE_RETRY_DELAY);
-        var wait = IDLE;
+        var wait = IDLE_WAIT;
         try {
             while (true) {
                 await(wait);
@@ -141,7 +141,7 @@ final class DesiredStateApplier implements AutoCloseable {
                     inSync = inSync || applyToDataPlane(pending.get(), backoff, saving);
                 } finally {
                     sync.begin(SyncStatus.Step.DISK);
-                    wait = saving.join() ? IDLE : AgentLimits.STATUS_SAVE_INTERVAL;
+                    wait = saving.join() ? IDLE_WAIT : AgentLimits.STATUS_SAVE_INTERVAL;
                     sync.idle();
                 }
                 if (inSync) {
@@ -158,11 +158,11 @@ final class DesiredStateApplier implements AutoCloseable {
 
     /** Waits for a signal, and compacts the saved state if the node stays idle. */
     private void await(Duration timeout) throws InterruptedException {
-        if (!timeout.equals(IDLE)) {
+        if (!timeout.equals(IDLE_WAIT)) {
             wakeUp.await(timeout);
         } else if (!wakeUp.await(AgentLimits.JOURNAL_COMPACTION_DELAY)) {
             disk.tryToCompact();
-            wakeUp.await(IDLE);
+            wakeUp.await(IDLE_WAIT);
         }
     }
 

@@ -27,8 +27,8 @@ import java.util.regex.Pattern;
 final class NodeDescriber {
     private static final Path ROOT = Path.of("/");
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
-    private static final Path MEMORY = Path.of("/proc/meminfo");
-    private static final Pattern TOTAL = Pattern.compile("MemTotal:\\s+(\\d+) kB");
+    private static final Path MEMINFO_FILE = Path.of("/proc/meminfo");
+    private static final Pattern MEM_TOTAL_LINE = Pattern.compile("MemTotal:\\s+(\\d+) kB");
 
     private final ContainerRuntime runtime;
     private final Supplier<Optional<DataPath>> path;
@@ -104,7 +104,7 @@ final class NodeDescriber {
                     engine.platform(),
                     engine.nanoCpus(),
                     engine.memoryBytes(),
-                    engine.generic(),
+                    engine.genericResources(),
                     maxLogFormat,
                     Optional.of(engine.engine()));
         } catch (RuntimeFailure _) {
@@ -130,7 +130,7 @@ final class NodeDescriber {
     }
 
     private static long memory() {
-        var found = TOTAL.matcher(read(MEMORY));
+        var found = MEM_TOTAL_LINE.matcher(read(MEMINFO_FILE));
         return found.find() ? Long.parseLong(found.group(1)) * 1024 : 0;
     }
 

@@ -50,13 +50,13 @@ final class SyncStatus {
 
     /** Empty while in sync. Brief problems are left out, because each change of the cause is a write to the Raft log. */
     synchronized String cause() {
-        return step.filter(this::persists)
-                .or(() -> error.filter(this::persists))
+        return step.filter(this::hasLastedLongEnough)
+                .or(() -> error.filter(this::hasLastedLongEnough))
                 .map(Stall::cause)
                 .orElse("");
     }
 
-    private boolean persists(Stall problem) {
+    private boolean hasLastedLongEnough(Stall problem) {
         return uptime.get().minus(problem.since()).compareTo(AgentLimits.SYNC_ERROR_AFTER) >= 0;
     }
 }

@@ -80,7 +80,7 @@ final class TaskCommands {
         try {
             command = begin(start, admitted);
         } catch (RuntimeFailure failure) {
-            if (client.send(refused(failure))) {
+            if (client.send(refusalMessage(failure))) {
                 client.finish();
                 while (client.receive().isPresent()) {
                     // The manager closes the stream after it has forwarded everything.
@@ -168,11 +168,11 @@ final class TaskCommands {
             forwardOutput(command, client);
             return ExecOutput.newBuilder().setExitCode(command.exitCode()).build();
         } catch (RuntimeFailure failure) {
-            return refused(failure);
+            return refusalMessage(failure);
         }
     }
 
-    private static ExecOutput refused(RuntimeFailure failure) {
+    private static ExecOutput refusalMessage(RuntimeFailure failure) {
         return ExecOutput.newBuilder().setRefused(failure.text()).build();
     }
 

@@ -194,7 +194,7 @@ public final class ControlPlane implements AutoCloseable {
                 Optional.of(new ReadRouter(self, publisher::state, freshness)),
                 new ForwardedCaller(publisher::state, InstantSource.system()));
         this.voters = new VoterReconciler(
-                peers.self(), seen -> awaitStateAfter(seen, PollIntervals.VOTER), loop::isLeader, peers.quorum());
+                peers.self(), seen -> awaitStateAfter(seen, PollIntervals.VOTER_CHECK), loop::isLeader, peers.quorum());
     }
 
     private void checkDemotion(NodeId manager) throws StatusException, InterruptedException {
@@ -224,22 +224,22 @@ public final class ControlPlane implements AutoCloseable {
     /** Returns the services for the local socket. */
     public List<BindableService> services() {
         List<BindableService> coreServices = List.of(
-                forwarded(control),
-                forwarded(trustRules),
-                forwarded(webhooks),
-                forwarded(operations),
-                forwarded(connectivity),
-                forwarded(commands),
-                forwarded(volumes),
-                forwarded(backups),
-                forwarded(events),
+                withAuthorizationAndForwarding(control),
+                withAuthorizationAndForwarding(trustRules),
+                withAuthorizationAndForwarding(webhooks),
+                withAuthorizationAndForwarding(operations),
+                withAuthorizationAndForwarding(connectivity),
+                withAuthorizationAndForwarding(commands),
+                withAuthorizationAndForwarding(volumes),
+                withAuthorizationAndForwarding(backups),
+                withAuthorizationAndForwarding(events),
                 agents);
         var imageServices =
-                images.stream().flatMap(storage -> Stream.of(forwarded(storage.forClients()), storage.forAgents()));
+                images.stream().flatMap(storage -> Stream.of(withAuthorizationAndForwarding(storage.forClients()), storage.forAgents()));
         return Stream.concat(coreServices.stream(), imageServices).toList();
     }
 
-    private BindableService forwarded(BindableService service) {
+    private BindableService withAuthorizationAndForwarding(BindableService service) {
         return () -> ServerInterceptors.intercept(CallAuthorizer.guard(service, publisher::state), forwarding);
     }
 
@@ -247,19 +247,19 @@ public final class ControlPlane implements AutoCloseable {
     public void serve(NodePort port) {
         port.serve(certificateService, Access.ANYONE);
         port.serve(tokens, Access.ANYONE);
-        port.serve(forwarded(trustRules), Access.OPERATOR);
-        port.serve(forwarded(webhooks), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(trustRules), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(webhooks), Access.OPERATOR);
         port.serve(renewals, Access.MEMBER);
         port.serve(agents, Access.MEMBER);
-        port.serve(forwarded(control), Access.OPERATOR);
-        port.serve(forwarded(operations), Access.OPERATOR);
-        port.serve(forwarded(connectivity), Access.OPERATOR);
-        port.serve(forwarded(commands), Access.OPERATOR);
-        port.serve(forwarded(volumes), Access.OPERATOR);
-        port.serve(forwarded(backups), Access.OPERATOR);
-        port.serve(forwarded(events), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(control), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(operations), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(connectivity), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(commands), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(volumes), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(backups), Access.OPERATOR);
+        port.serve(withAuthorizationAndForwarding(events), Access.OPERATOR);
         images.ifPresent(storage -> {
-            port.serve(forwarded(storage.forClients()), Access.OPERATOR);
+            port.serve(withAuthorizationAndForwarding(storage.forClients()), Access.OPERATOR);
             port.serve(storage.forAgents(), Access.MEMBER);
             port.serve(storage.forManagers(), Access.PEER);
         });

@@ -104,7 +104,7 @@ final class FirewallRuleBuilder {
                 .getOrDefault(network, Table.empty())
                 .forEach((service, tasks) -> services.put(
                         subnet.beside(service),
-                        addresses.reachable(network, tasks).stream()
+                        addresses.tasksWithIpv6(network, tasks).stream()
                                 .map(subnet::beside)
                                 .toList()));
         return services;

@@ -30,12 +30,12 @@ final class HealthGate {
         var addresses = new TreeSet<>(listed);
         // Keep addresses without a host entry: virtual IPs have none, and older managers send no host entries.
         addresses.removeIf(address ->
-                hosts.all().get(address).filter(host -> !admits(host)).isPresent());
-        client.filter(task -> listsOwnTasks(task, name)).ifPresent(task -> addOwnStarting(task, addresses));
+                hosts.all().get(address).filter(host -> !isVisibleToClient(host)).isPresent());
+        client.filter(task -> isTasksNameOfOwnService(task, name)).ifPresent(task -> addStartingTasksOfOwnService(task, addresses));
         return List.copyOf(addresses);
     }
 
-    private boolean listsOwnTasks(TaskAssignment task, String name) {
+    private boolean isTasksNameOfOwnService(TaskAssignment task, String name) {
         return name.startsWith(TASKS_PREFIX)
                 && task.spec().networks().stream()
                         .filter(attachment -> network.equals(Optional.of(attachment.network())))
@@ -43,7 +43,7 @@ final class HealthGate {
                                 attachment.names(task.spec().name()).contains(name.substring(TASKS_PREFIX.length())));
     }
 
-    private void addOwnStarting(TaskAssignment task, SortedSet<Ipv4Address> addresses) {
+    private void addStartingTasksOfOwnService(TaskAssignment task, SortedSet<Ipv4Address> addresses) {
         hosts.starting().forEach((address, host) -> {
             if (host.service().equals(Optional.of(task.key().service()))) {
                 addresses.add(address);
@@ -70,7 +70,7 @@ final class HealthGate {
         hosts.named(name).forEach((address, host) -> {
             if (stack.isEmpty() || host.stack().equals(stack)) {
                 var addresses = byState.computeIfAbsent(host.state(), _ -> new ArrayList<>());
-                if (admits(host)) {
+                if (isVisibleToClient(host)) {
                     addresses.add(address);
                 }
             }
@@ -78,7 +78,7 @@ final class HealthGate {
         return byState.values().stream().findFirst();
     }
 
-    private boolean admits(DnsHost host) {
+    private boolean isVisibleToClient(DnsHost host) {
         return host.state() == DnsHost.State.SERVING
                 || client.filter(task -> host.isPeerOf(task.key().service(), NodeClients.stack(task)))
                         .isPresent();

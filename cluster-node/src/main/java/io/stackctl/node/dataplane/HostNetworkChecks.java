@@ -28,27 +28,27 @@ public final class HostNetworkChecks {
 
     private final NodeNetwork network;
     private final Supplier<List<NetworkAssignment>> assigned;
-    private final BooleanSupplier engineFirewall;
+    private final BooleanSupplier engineManagesFirewall;
 
-    /** {@code engineFirewall} tells whether the engine is running and manages firewall rules. */
+    /** {@code engineManagesFirewall} tells whether the engine is running and manages firewall rules. */
     public HostNetworkChecks(
-            NodeNetwork network, Supplier<List<NetworkAssignment>> assigned, BooleanSupplier engineFirewall) {
+            NodeNetwork network, Supplier<List<NetworkAssignment>> assigned, BooleanSupplier engineManagesFirewall) {
         this.network = network;
         this.assigned = assigned;
-        this.engineFirewall = engineFirewall;
+        this.engineManagesFirewall = engineManagesFirewall;
     }
 
-    public Optional<String> firewall() throws IOException {
+    public Optional<String> firewallProblem() throws IOException {
         var problem = network.restoreProblem();
-        return problem.isEmpty() && engineFirewall.getAsBoolean()
+        return problem.isEmpty() && engineManagesFirewall.getAsBoolean()
                 ? EngineRules.find().problem(existingNetworks())
                 : problem;
     }
 
-    public Optional<String> forwarding() throws IOException {
+    public Optional<String> forwardingProblem() throws IOException {
         var devices = new ArrayList<String>();
         existingNetworks().forEach(bridge -> devices.add(Bridge.name(bridge.id())));
-        if (devices.isEmpty() && !engineFirewall.getAsBoolean()) {
+        if (devices.isEmpty() && !engineManagesFirewall.getAsBoolean()) {
             // Without a bridge or an engine firewall, this host may not need to forward packets, so report no problem.
             return Optional.empty();
         }
@@ -57,7 +57,7 @@ public final class HostNetworkChecks {
                 .problem(devices, Underlay.defaultRouteInterface().map(NetworkInterface::getName));
     }
 
-    public Optional<String> routes() throws IOException {
+    public Optional<String> routeConflict() throws IOException {
         return new HostRoutes().conflict(existingNetworks());
     }
 

@@ -70,7 +70,7 @@ final class Ipv6Addresses {
                 .services()
                 .getOrDefault(network, Table.empty())
                 .get(address)
-                .map(tasks -> tasks.isEmpty() || !reachable(network, tasks).isEmpty())
+                .map(tasks -> tasks.isEmpty() || !tasksWithIpv6(network, tasks).isEmpty())
                 .orElseGet(() -> nodeState
                         .endpoints()
                         .getOrDefault(network, Table.empty())
@@ -80,7 +80,7 @@ final class Ipv6Addresses {
     }
 
     /** Returns the IPv4 addresses of the tasks that also have an IPv6 address. */
-    List<Ipv4Address> reachable(NetworkId network, List<Ipv4Address> tasks) {
+    List<Ipv4Address> tasksWithIpv6(NetworkId network, List<Ipv4Address> tasks) {
         var nodeByAddress = nodeState.endpoints().getOrDefault(network, Table.empty());
         return tasks.stream()
                 .filter(task -> nodeByAddress.get(task).filter(hosts::contains).isPresent())

@@ -67,7 +67,7 @@ record NodeClients(
             for (var assigned : task.addresses()) {
                 if (changed.contains(assigned)
                         && next.get(assigned.address())
-                                .map(other -> displaces(task, other.task(), assigned, index))
+                                .map(other -> ownsAddressInsteadOf(task, other.task(), assigned, index))
                                 .orElse(true)) {
                     next = next.with(
                             assigned.address(), new LocalTask(task, assigned.network(), client(nodeState, task)));
@@ -81,7 +81,7 @@ record NodeClients(
      * Whether {@code task} rather than {@code other} owns an address that both have. A task that has ended stays on the
      * node for its logs while a new task reuses its address, which always happens with a fixed address.
      */
-    private static boolean displaces(TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
+    private static boolean ownsAddressInsteadOf(TaskAssignment task, TaskAssignment other, TaskAddress address, HostIndex index) {
         return index.zone(address.network())
                 .all()
                 .get(address.address())

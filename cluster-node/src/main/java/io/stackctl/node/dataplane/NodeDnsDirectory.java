@@ -35,7 +35,7 @@ final class NodeDnsDirectory implements Directory {
     private final Table<Ipv4Address, LocalTask> localTasks;
     private final HostIndex hosts;
     private final Ipv6Addresses ipv6;
-    private final Map<String, Boolean> sharedByNetwork = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> stackScopedByNetwork = new ConcurrentHashMap<>();
 
     /** {@code clients} must be built from the same state. */
     NodeDnsDirectory(NodePicture nodeState, NodeClients clients) {
@@ -82,7 +82,7 @@ final class NodeDnsDirectory implements Directory {
         if (zone.isEmpty() || DnsZone.stack(name).isPresent()) {
             return Optional.empty();
         }
-        var scopedName = stack.filter(_ -> isShared(network, zone.get()))
+        var scopedName = stack.filter(_ -> hasStackScopedNames(network, zone.get()))
                 .map(clientStack -> DnsZone.ofStack(name, clientStack))
                 .orElse(name);
         var gate = new HealthGate(
@@ -122,8 +122,8 @@ final class NodeDnsDirectory implements Directory {
                 .map(known -> known.spec().name());
     }
 
-    private boolean isShared(String network, DnsZone zone) {
-        return sharedByNetwork.computeIfAbsent(
+    private boolean hasStackScopedNames(String network, DnsZone zone) {
+        return stackScopedByNetwork.computeIfAbsent(
                 network,
                 _ -> zone.names().keySet().stream()
                         .anyMatch(name -> DnsZone.stack(name).isPresent()));
@@ -147,7 +147,7 @@ final class NodeDnsDirectory implements Directory {
      * name.
      */
     @Override
-    public Optional<String> host(String network, InetAddress address) {
+    public Optional<String> reverseLookup(String network, InetAddress address) {
         return ipv4(network, address)
                 .flatMap(found -> containerName(new NetworkId(network), found))
                 .flatMap(container -> nameOf(network).map(domain -> container + "." + domain))

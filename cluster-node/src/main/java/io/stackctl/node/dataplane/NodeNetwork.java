@@ -72,7 +72,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private final EngineSubnets engineSubnets = new EngineSubnets();
     private final UnreachableHosts unreachableHosts;
     private final MacOverrides macOverrides;
-    private final Function<NetworkId, Optional<GatewayRank>> ranks;
+    private final Function<NetworkId, Optional<GatewayRank>> gatewayRanks;
     private Optional<NodePicture> latest = Optional.empty();
     /** Whether {@link #latest} was saved by an earlier run of the daemon. */
     private boolean fromDisk;
@@ -94,14 +94,14 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
             ClientPathFile clientPath,
             DnsServer dns,
             IngressProxy proxy,
-            Function<NetworkId, Optional<GatewayRank>> ranks,
+            Function<NetworkId, Optional<GatewayRank>> gatewayRanks,
             ScheduledExecutorService retries) {
         this.tunnels = tunnels;
         this.firewall = firewall;
         this.clientPath = clientPath;
         this.dns = dns;
         this.proxy = proxy;
-        this.ranks = ranks;
+        this.gatewayRanks = gatewayRanks;
         this.macOverrides = new MacOverrides(firewall::setMacAddresses);
         this.retries = retries;
         this.unreachableHosts = new UnreachableHosts(
@@ -118,7 +118,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         return firewall.isAvailable()
                 ? tunnels.describe()
                         .map(path -> path.with(
-                                (routesClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(), incomingFilter()))
+                                (firewallRoutesClients() ? ClientPath.NFTABLES : ClientPath.PROXY).text(), incomingFilter()))
                 : Optional.empty();
     }
 
@@ -130,7 +130,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     }
 
     /** Whether the firewall routes clients to tasks, bypassing the host's rules for incoming traffic. */
-    private boolean routesClients() {
+    private boolean firewallRoutesClients() {
         try {
             return firewall.isAvailable()
                     && clientPath.get() == ClientPath.NFTABLES
@@ -152,17 +152,17 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     public synchronized void apply(NodePicture desired) throws IOException {
         fromDisk = false;
         applyAll(desired);
-        requireRules();
+        failIfRulesAreStale();
     }
 
     @Override
     public synchronized void resume(NodePicture desired) throws IOException {
         fromDisk = true;
         applyAll(desired);
-        requireRules();
+        failIfRulesAreStale();
     }
 
-    private void requireRules() throws IOException {
+    private void failIfRulesAreStale() throws IOException {
         if (firewall.isStale()) {
             throw new IOException(firewallProblem);
         }
@@ -188,7 +188,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 : CompletableFuture.completedFuture(applyTunnels(desired));
         proxy.setTransit(ServedPorts.transit(nodeState, firewall.isAvailable()));
         macOverrides.update(desired);
-        var served = new ServedPorts(nodeState, ranks);
+        var served = new ServedPorts(nodeState, gatewayRanks);
         var failed = proxy.use(served.frontends());
         boolean firewallApplied = applyFirewall(desired, served);
         boolean tunnelsApplied = tunnelSetup.join();
@@ -206,7 +206,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         if ((!failed.isEmpty() || !dnsListening || !tunnelsApplied || !firewallApplied) && !retrying) {
             retrying = true;
             boolean urgent =
-                    !dnsListening || failed.stream().anyMatch(failure -> runsHere(nodeState, failure.service()));
+                    !dnsListening || failed.stream().anyMatch(failure -> hasLocalTask(nodeState, failure.service()));
             var delay = urgent ? BIND_RETRY_INTERVAL : tunnelsApplied ? REMOTE_RETRY_INTERVAL : TUNNEL_RETRY_INTERVAL;
             var _ = retries.schedule(this::retry, delay.toMillis(), TimeUnit.MILLISECONDS);
         }
@@ -235,11 +235,11 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
     private boolean applyFirewall(NodePicture desired, ServedPorts served) {
         try {
             var forwarding = firewall.forwarding();
-            boolean direct = routesClients();
-            var published = served.rules(proxy.listening(), direct, forwarding);
+            boolean routedByFirewall = firewallRoutesClients();
+            var published = served.rules(proxy.listening(), routedByFirewall, forwarding);
             var rules = new FirewallRuleBuilder(desired, clients.hosts());
             firewall.apply(rules.ipv4(engineSubnets.current(), resolverPort(), published, forwarding));
-            boolean routesIpv6 = direct && forwarding == Forwarding.ALL && !filtersOnlyIpv6;
+            boolean routesIpv6 = routedByFirewall && forwarding == Forwarding.ALL && !filtersOnlyIpv6;
             var ipv6 = routesIpv6 ? served.ipv6(proxy.listening(), new Ipv6Addresses(desired)) : List.<Ipv6Port>of();
             firewall.apply(rules.ipv6(engineSubnets.current(), ipv6, proxy.listening()));
             firewallProblem = "";
@@ -281,7 +281,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
         engineSubnets.invalidate();
         latest.ifPresent(unreachableHosts::probeSoon);
         var _ = latest.isEmpty()
-                || applyFirewall(latest.get(), new ServedPorts(LocalPortFilter.apply(latest.get()), ranks));
+                || applyFirewall(latest.get(), new ServedPorts(LocalPortFilter.apply(latest.get()), gatewayRanks));
     }
 
     /** When the firewall redirects port 53 to the resolver, a service can publish port 53 itself. */
@@ -299,7 +299,7 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
                 proxy.bufferedBytes());
     }
 
-    private static boolean runsHere(NodePicture nodeState, String service) {
+    private static boolean hasLocalTask(NodePicture nodeState, String service) {
         return nodeState.tasks().values().stream()
                 .anyMatch(task -> task.spec().name().equals(service));
     }
@@ -330,13 +330,13 @@ public final class NodeNetwork implements DataPlane, PortProbe, AutoCloseable {
      * would look like those of another process.
      */
     @Override
-    public synchronized Optional<String> obstacle(io.stackctl.view.Frontend frontend) {
+    public synchronized Optional<String> unavailableReason(io.stackctl.view.Frontend frontend) {
         return ServedPorts.publishedPort(frontend).flatMap(proxy::probe);
     }
 
     @Override
     public synchronized Optional<String> portOwner(PortSpec port) {
-        return ServedPorts.publishedPort(port).flatMap(proxy::holder);
+        return ServedPorts.publishedPort(port).flatMap(proxy::describePortUser);
     }
 
     @Override

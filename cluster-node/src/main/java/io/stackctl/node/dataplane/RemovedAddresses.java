@@ -95,12 +95,12 @@ final class RemovedAddresses {
         var removed = new TreeSet<>(hosts);
         var nodes = nodeState.transit().orElseThrow().nodes();
         for (var nodeAddress : hosts) {
-            var route = String.valueOf(nodes.get(nodeAddress));
+            var underlayAddress = String.valueOf(nodes.get(nodeAddress));
             nodeState
                     .endpoints()
                     .values()
                     .forEach(tasks -> tasks.forEach((address, node) -> {
-                        if (node.equals(route)) {
+                        if (node.equals(underlayAddress)) {
                             removed.add(address);
                         }
                     }));

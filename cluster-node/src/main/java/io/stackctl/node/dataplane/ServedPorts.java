@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 /** The published ports that this node serves, each with its tasks as they are reached from this node. */
 final class ServedPorts {
     private final NodePicture nodeState;
-    private final Function<NetworkId, Optional<GatewayRank>> ranks;
+    private final Function<NetworkId, Optional<GatewayRank>> gatewayRanks;
 
     /** {@code nodeState} must have been reduced by {@link LocalPortFilter}. */
     ServedPorts(NodePicture nodeState) {
@@ -41,11 +41,11 @@ final class ServedPorts {
     }
 
     /**
-     * {@code ranks} determines which network provides a container's default route. It describes the networks as they
+     * {@code gatewayRanks} determines which network provides a container's default route. It describes the networks as they
      * exist in the engine, where they may have a different name or lack IPv6.
      */
-    ServedPorts(NodePicture nodeState, Function<NetworkId, Optional<GatewayRank>> ranks) {
-        this.ranks = ranks;
+    ServedPorts(NodePicture nodeState, Function<NetworkId, Optional<GatewayRank>> gatewayRanks) {
+        this.gatewayRanks = gatewayRanks;
         this.nodeState = nodeState;
     }
 
@@ -70,14 +70,14 @@ final class ServedPorts {
      * Returns the ports that the node's firewall serves. The proxy serves the rest.
      *
      * @param bound the ports that the daemon has bound
-     * @param direct whether the firewall routes clients to tasks
+     * @param routedByFirewall whether the firewall routes clients to tasks
      * @param forwarding what the engine's firewall allows through to tasks
      */
-    List<PortRules> rules(Set<PublishedPort> bound, boolean direct, Forwarding forwarding) {
+    List<PortRules> rules(Set<PublishedPort> bound, boolean routedByFirewall, Forwarding forwarding) {
         return nodeState.frontends().stream()
                 .flatMap(frontend -> publishedPort(frontend).stream()
                         .filter(ServedPorts::isFirewallRoutable)
-                        .map(port -> rules(frontend, port, bound.contains(port), direct, forwarding)))
+                        .map(port -> rules(frontend, port, bound.contains(port), routedByFirewall, forwarding)))
                 .toList();
     }
 
@@ -134,7 +134,7 @@ final class ServedPorts {
             io.stackctl.view.Frontend frontend,
             PublishedPort port,
             boolean bound,
-            boolean direct,
+            boolean routedByFirewall,
             Forwarding forwarding) {
         var allTargets = targets(backends(frontend));
         boolean reachable = canReachLocalTasks(frontend, forwarding);
@@ -144,13 +144,13 @@ final class ServedPorts {
                 port.port(),
                 bound || nodeState.isHeldByOwnTask(frontend),
                 // The kernel cannot insert a PROXY protocol header into a stream.
-                direct && reachable && !frontend.proxyProtocol() ? allTargets : List.of(),
+                routedByFirewall && reachable && !frontend.proxyProtocol() ? allTargets : List.of(),
                 transitPort(frontend),
                 forwardedTargets(frontend, allTargets, reachable, bound),
-                bound ? waitingVips(frontend) : List.of());
+                bound ? vipsThatHoldConnections(frontend) : List.of());
     }
 
-    private static List<Target> waitingVips(io.stackctl.view.Frontend frontend) {
+    private static List<Target> vipsThatHoldConnections(io.stackctl.view.Frontend frontend) {
         return frontend.alsoHeld().stream()
                 .flatMap(port -> port.addresses().stream().map(address -> new Target(address, port.number())))
                 .toList();
@@ -298,7 +298,7 @@ final class ServedPorts {
     }
 
     private GatewayRank rank(NetworkId network) {
-        return ranks.apply(network)
+        return gatewayRanks.apply(network)
                 .or(() -> Optional.ofNullable(nodeState.networks().get(network)).map(GatewayRank::expected))
                 .orElseGet(() -> new GatewayRank(false, false, network.value()));
     }

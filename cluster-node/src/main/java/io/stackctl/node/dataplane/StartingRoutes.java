@@ -36,7 +36,7 @@ final class StartingRoutes {
         var routes = Table.<Ipv4Address, StartingTasks<Ipv4Address>>empty();
         for (var entry : targets.entrySet()) {
             var clients =
-                    peers(network, starting.get(entry.getValue().getFirst()).orElseThrow());
+                    sameStackClients(network, starting.get(entry.getValue().getFirst()).orElseThrow());
             if (!clients.isEmpty()) {
                 routes = routes.with(entry.getKey(), new StartingTasks<>(clients, entry.getValue()));
             }
@@ -54,7 +54,7 @@ final class StartingRoutes {
         var ipv4 = routesOn(network);
         for (var vip : ipv4.keys().toList()) {
             var route = ipv4.get(vip).orElseThrow();
-            var tasks = addresses.reachable(network, route.tasks()).stream()
+            var tasks = addresses.tasksWithIpv6(network, route.tasks()).stream()
                     .map(subnet.get()::beside)
                     .toList();
             if (!tasks.isEmpty()) {
@@ -69,7 +69,7 @@ final class StartingRoutes {
      * Returns the addresses of local tasks in the target's service or stack. Uses the current owner of each address: a
      * task that has ended stays assigned to the node, but its address can be reused.
      */
-    private List<Ipv4Address> peers(NetworkId network, DnsHost target) {
+    private List<Ipv4Address> sameStackClients(NetworkId network, DnsHost target) {
         var all = hosts.zone(network).all();
         return nodeState.tasks().values().stream()
                 .flatMap(task -> task.addresses().stream())

@@ -95,7 +95,7 @@ public interface ContainerRuntime extends AutoCloseable {
      * Returns the network's rank in the engine's choice of a container's default route; empty until {@link
      * #ensureNetwork} has run. Does not block.
      */
-    default Optional<GatewayRank> rank(NetworkId network) {
+    default Optional<GatewayRank> gatewayRank(NetworkId network) {
         return Optional.empty();
     }
 
@@ -145,7 +145,7 @@ public interface ContainerRuntime extends AutoCloseable {
     }
 
     /** Whether the container with this ID belongs to an open {@link Pause}. */
-    default boolean holdsPaused(String container) {
+    default boolean isPausedByDaemon(String container) {
         return false;
     }
 

@@ -13,7 +13,7 @@ import java.util.SortedMap;
  *
  * @param hostname the host's name
  * @param nanoCpus the total CPU capacity; 10^9 is one CPU
- * @param generic the generic resources in the engine's configuration, counted by kind
+ * @param genericResources the generic resources in the engine's configuration, counted by kind
  * @param swarm whether the engine is in swarm mode
  * @param rootDirectory where the engine stores images, containers and volumes; empty if it does not report that
  */
@@ -23,10 +23,10 @@ public record EngineDescription(
         Platform platform,
         long nanoCpus,
         long memoryBytes,
-        SortedMap<String, Long> generic,
+        SortedMap<String, Long> genericResources,
         boolean swarm,
         Optional<Path> rootDirectory) {
     public EngineDescription {
-        generic = Immutable.sorted((Map<String, Long>) generic);
+        genericResources = Immutable.sorted((Map<String, Long>) genericResources);
     }
 }

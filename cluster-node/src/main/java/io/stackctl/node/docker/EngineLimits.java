@@ -49,7 +49,7 @@ public final class EngineLimits {
      * The maximum length of an engine response that the daemon rewrites before passing it to a Docker API client,
      * enough for about 4,000 containers.
      */
-    public static final int MAX_EDITED_CHARS = 8 << 20;
+    public static final int MAX_REWRITTEN_RESPONSE_CHARS = 8 << 20;
 
     /** The read size for a command's output, in bytes. */
     public static final int STREAM_BYTES = 32 << 10;

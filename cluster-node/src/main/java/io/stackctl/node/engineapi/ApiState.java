@@ -67,13 +67,13 @@ public record ApiState(
         ready.await();
         return membership
                 .get()
-                .map(ApiState::member)
+                .map(ApiState::activeNode)
                 .or(() -> locked.get().map(ApiState::locked))
                 .orElseGet(() -> new LocalNode(
                         LocalNode.State.INACTIVE, "", "", false, problem.get().orElse(""), List.of()));
     }
 
-    private static LocalNode member(Membership member) {
+    private static LocalNode activeNode(Membership member) {
         return new LocalNode(
                 LocalNode.State.ACTIVE,
                 member.identity().node().value(),

@@ -53,7 +53,7 @@ public final class RemoteEngineApi {
      *
      * @param root the root certificate that it chains to
      */
-    private record ServerCertificate(DockerApiGate gate, DockerApiServerSubject server, String root, Instant renewAt) {}
+    private record ServerCertificate(DockerApiGate gate, DockerApiServerSubject subject, String root, Instant renewAt) {}
 
     private RemoteEngineApi(DockerApiAddress address, Membership member, ControlPlane manager, EngineApi api) {
         this.address = address;
@@ -124,7 +124,7 @@ public final class RemoteEngineApi {
         var server = new DockerApiServerSubject(
                 member.identity().node(), names(), member.identity().cluster());
         var root = state.trust().orElseThrow().issuingRoot();
-        var reusable = certificate.filter(now -> now.server.equals(server)
+        var reusable = certificate.filter(now -> now.subject.equals(server)
                 && now.root.equals(root)
                 && clock.instant().isBefore(now.renewAt));
         if (reusable.isPresent()) {

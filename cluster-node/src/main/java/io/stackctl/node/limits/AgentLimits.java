@@ -174,7 +174,7 @@ public final class AgentLimits {
     public static final Duration DESCRIBE_INTERVAL = Duration.ofSeconds(20);
 
     /** How long a stopping agent waits for its shutdown announcement to be sent. */
-    public static final Duration GOODBYE_TIMEOUT = Duration.ofSeconds(2);
+    public static final Duration SHUTDOWN_NOTICE_TIMEOUT = Duration.ofSeconds(2);
 
     /** Minimum interval between writes of task statuses to the node's disk. */
     public static final Duration STATUS_SAVE_INTERVAL = Duration.ofMillis(500);

@@ -10,7 +10,7 @@ public final class Limits {
     public static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
     /** How long a daemon that announced its shutdown may stay offline before its node is marked down. */
-    public static final Duration GOODBYE_GRACE = Duration.ofSeconds(60);
+    public static final Duration ANNOUNCED_SHUTDOWN_GRACE = Duration.ofSeconds(60);
 
     /** Delay before the second attempt of an engine call. It doubles with each further attempt. */
     public static final Duration MIN_ENGINE_RETRY_DELAY = Duration.ofMillis(200);
@@ -18,7 +18,7 @@ public final class Limits {
     /** Maximum delay between attempts of an engine call. */
     public static final Duration MAX_ENGINE_RETRY_DELAY = Duration.ofSeconds(5);
 
-    /** The heartbeat interval, except in large clusters ({@link NodeLimits#heartbeat}). */
+    /** The heartbeat interval, except in large clusters ({@link NodeLimits#heartbeatInterval}). */
     public static final Duration HEARTBEAT_INTERVAL = Duration.ofSeconds(1);
 
     /** How long a receiver may stop reading before its stream is abandoned. */

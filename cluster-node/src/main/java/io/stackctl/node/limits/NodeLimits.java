@@ -43,16 +43,16 @@ public final class NodeLimits {
      * Returns the heartbeat interval: {@link Limits#HEARTBEAT_INTERVAL}, plus the same again for every 500 nodes, so
      * that heartbeats do not overload the leader.
      */
-    public static Duration heartbeat(int nodes) {
+    public static Duration heartbeatInterval(int nodes) {
         return Limits.HEARTBEAT_INTERVAL.multipliedBy(Math.min(MAX_HEARTBEAT_FACTOR, 1 + nodes / 500));
     }
 
     /**
-     * The configured node-down timeout, extended in clusters that are large enough for a longer {@link #heartbeat}
+     * The configured node-down timeout, extended in clusters that are large enough for a longer {@link #heartbeatInterval}
      * interval.
      */
     public static Duration nodeDownTimeout(Duration configured, int nodes) {
-        var interval = heartbeat(nodes);
+        var interval = heartbeatInterval(nodes);
         return interval.equals(Limits.HEARTBEAT_INTERVAL)
                 ? configured
                 : atLeast(configured, interval.multipliedBy(Limits.HEARTBEATS_PER_DOWN_TIMEOUT));

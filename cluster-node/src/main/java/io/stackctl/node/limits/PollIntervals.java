@@ -7,7 +7,7 @@ public final class PollIntervals {
     private PollIntervals() {}
 
     /** How often the set of Raft voters is reconciled while the cluster state does not change. */
-    public static final Duration VOTER = Duration.ofSeconds(1);
+    public static final Duration VOTER_CHECK = Duration.ofSeconds(1);
 
     /**
      * How often a manager confirms in the background that its state is up to date with a quorum, so that it knows how
@@ -19,16 +19,16 @@ public final class PollIntervals {
     public static final Duration LONG_POLL = Duration.ofSeconds(15);
 
     /** Poll interval while waiting for a leader. */
-    public static final Duration LEADER = Duration.ofMillis(20);
+    public static final Duration LEADER_WAIT = Duration.ofMillis(20);
 
     /** Poll interval while waiting for another manager to become the leader. */
-    public static final Duration RAFT = Duration.ofMillis(10);
+    public static final Duration LEADER_CHANGE_WAIT = Duration.ofMillis(10);
 
     /** Delay before a state change is applied to the Raft voters, connections and locks. */
     public static final Duration STATE_CHANGE_DELAY = Duration.ofMillis(25);
 
     /** How long a node's session pauses after a revision with no changes for the node. */
-    public static final Duration IDLE = Duration.ofMillis(10);
+    public static final Duration IDLE_SESSION_DELAY = Duration.ofMillis(10);
 
     /**
      * How long a node's session pauses after sending an update; multiplied by the number of nodes in the cluster.
@@ -46,7 +46,7 @@ public final class PollIntervals {
      * The longest that updates to other nodes are delayed, so that the node that runs a new task is updated before the
      * nodes that will route traffic to it.
      */
-    public static final Duration HEAD_START = Duration.ofMillis(100);
+    public static final Duration TASK_NODE_HEAD_START = Duration.ofMillis(100);
 
     /** How often to check whether the kernel has gained WireGuard support. */
     public static final Duration WIREGUARD = Duration.ofMinutes(1);

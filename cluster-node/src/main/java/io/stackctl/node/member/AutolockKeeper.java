@@ -34,7 +34,7 @@ final class AutolockKeeper implements AutoCloseable {
         boolean awaitFresh() throws InterruptedException;
 
         /** Takes one of several steps to replace the data encrypted with older keys. */
-        void supersedeOlderKeys() throws IOException, InterruptedException;
+        void retireOlderKeys() throws IOException, InterruptedException;
     }
 
     private final DataKeys keys;
@@ -43,7 +43,7 @@ final class AutolockKeeper implements AutoCloseable {
     private final Store store;
     private final Runnable onLocked;
     private final Thread thread;
-    private Optional<Bytes> lastSealedKey = Optional.empty();
+    private Optional<Bytes> lastEncryptedUnlockKey = Optional.empty();
     private Optional<UnlockKey> desiredKey = Optional.empty();
     private boolean applied;
 
@@ -89,8 +89,8 @@ final class AutolockKeeper implements AutoCloseable {
             }
 
             @Override
-            public void supersedeOlderKeys() throws IOException, InterruptedException {
-                store.supersedeOlderKeys();
+            public void retireOlderKeys() throws IOException, InterruptedException {
+                store.retireOlderKeys();
             }
         };
     }
@@ -117,7 +117,7 @@ final class AutolockKeeper implements AutoCloseable {
                 if (keys.hasOlderKeys()
                         && System.nanoTime() - lastAttemptAt >= MemberLimits.KEY_CLEANUP_INTERVAL.toNanos()) {
                     lastAttemptAt = System.nanoTime();
-                    supersedeOlderKeys();
+                    retireOlderKeys();
                 }
             }
         } catch (InterruptedException _) {
@@ -131,9 +131,9 @@ final class AutolockKeeper implements AutoCloseable {
 
     private Optional<UnlockKey> desiredKey(ClusterState state) {
         var sealed = state.trust().flatMap(trust -> trust.unlockKey());
-        if (!sealed.equals(lastSealedKey)) {
+        if (!sealed.equals(lastEncryptedUnlockKey)) {
             desiredKey = UnlockKeys.of(state);
-            lastSealedKey = sealed;
+            lastEncryptedUnlockKey = sealed;
         }
         return desiredKey;
     }
@@ -163,10 +163,10 @@ final class AutolockKeeper implements AutoCloseable {
         }
     }
 
-    private void supersedeOlderKeys() throws InterruptedException {
+    private void retireOlderKeys() throws InterruptedException {
         try {
-            if (isResealed()) {
-                store.supersedeOlderKeys();
+            if (isCertificateKeyReencrypted()) {
+                store.retireOlderKeys();
             }
         } catch (IOException failure) {
             LOG.warn("cannot delete this manager's old data keys: {}", failure.getMessage());
@@ -174,7 +174,7 @@ final class AutolockKeeper implements AutoCloseable {
     }
 
     /** Whether the certificate's key is encrypted with the newest data key. Older keys must be kept until then. */
-    private synchronized boolean isResealed() {
+    private synchronized boolean isCertificateKeyReencrypted() {
         return applied;
     }
 

@@ -37,10 +37,10 @@ public final class ClusterRestore {
     /** The host must not belong to a cluster. A failed restore leaves nothing behind. */
     public RestoreResult run(Path backup, RestoreOptionsMessage options)
             throws StatusException, StoreException, InterruptedException {
-        var listen = listen(options);
-        var address = address(options, listen);
+        var listenAddress = listenAddress(options);
+        var address = address(options, listenAddress);
         try {
-            NodeEndpoint.checkAvailable(listen);
+            NodeEndpoint.checkAvailable(listenAddress);
         } catch (IOException bindFailure) {
             throw refused(String.valueOf(bindFailure.getMessage()));
         }
@@ -49,7 +49,7 @@ public final class ClusterRestore {
                     prepare(
                             content(backup, BackupMessages.passphrase(options.getPassphrase())),
                             options,
-                            listen,
+                            listenAddress,
                             address,
                             Optional.empty()),
                     Optional.empty());
@@ -57,7 +57,7 @@ public final class ClusterRestore {
         try (var recovery = new RepositoryRecovery(
                 options.getRepository(), config.dataDirectory().resolve(Membership.IMAGES))) {
             return write(
-                    prepare(recovery.download(), options, listen, address, Optional.of(recovery)),
+                    prepare(recovery.download(), options, listenAddress, address, Optional.of(recovery)),
                     Optional.of(recovery));
         } catch (IOException failure) {
             throw new StoreException("cannot download the backup: " + failure.getMessage(), failure);
@@ -67,7 +67,7 @@ public final class ClusterRestore {
     private static RestoreResult prepare(
             BackupFile.Content content,
             RestoreOptionsMessage options,
-            PeerAddress listen,
+            PeerAddress listenAddress,
             PeerAddress address,
             Optional<RepositoryRecovery> recovery)
             throws StatusException {
@@ -80,7 +80,7 @@ public final class ClusterRestore {
                 cluster = cluster.onNewHost(new NodeId(new RandomIds().next()), recovery.get()::keepsNode, Instant.now());
             }
             var self = cluster.self();
-            var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listen, address);
+            var identity = new NodeIdentity(label.cluster(), self.id(), self.incarnation(), listenAddress, address);
             return new RestoreResult(
                     identity,
                     label,
@@ -125,7 +125,7 @@ public final class ClusterRestore {
         }
     }
 
-    private static PeerAddress listen(RestoreOptionsMessage options) throws StatusException {
+    private static PeerAddress listenAddress(RestoreOptionsMessage options) throws StatusException {
         try {
             return HostAddresses.resolveListenAddress(options.getListenAddress());
         } catch (HostAddresses.InvalidAddressException failure) {
@@ -133,9 +133,9 @@ public final class ClusterRestore {
         }
     }
 
-    private static PeerAddress address(RestoreOptionsMessage options, PeerAddress listen) throws StatusException {
+    private static PeerAddress address(RestoreOptionsMessage options, PeerAddress listenAddress) throws StatusException {
         try {
-            return HostAddresses.resolveAdvertiseAddress(options.getAdvertiseAddress(), listen);
+            return HostAddresses.resolveAdvertiseAddress(options.getAdvertiseAddress(), listenAddress);
         } catch (HostAddresses.InvalidAddressException failure) {
             throw ClusterInit.invalid(String.valueOf(failure.getMessage()));
         }

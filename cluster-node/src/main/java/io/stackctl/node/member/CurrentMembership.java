@@ -39,7 +39,7 @@ public final class CurrentMembership implements AutoCloseable {
     private final Supplier<ManagedChannel> dial;
     private final Consumer<Membership> onManager;
     private final FatalExit fatal;
-    private final SwitchedServices services = new SwitchedServices();
+    private final ClusterServiceRouter services = new ClusterServiceRouter();
     /** Serializes joining and leaving, so that concurrent callers never see a half-completed membership change. */
     private final ReentrantLock membershipLock = new ReentrantLock();
     /** Released once the daemon knows which cluster it belongs to. Requests on the local socket block until then. */
@@ -143,7 +143,7 @@ public final class CurrentMembership implements AutoCloseable {
     }
 
     /** The services on the local socket that depend on the membership. */
-    public SwitchedServices services() {
+    public ClusterServiceRouter services() {
         return services;
     }
 
@@ -362,7 +362,7 @@ public final class CurrentMembership implements AutoCloseable {
         }
 
         @Override
-        public void onDuplicated(NodeId node, String reason) {
+        public void onDuplicateIdentity(NodeId node, String reason) {
             applyInBackground("suspend this node", () -> {
                 var member =
                         membership.filter(current -> current.identity().node().equals(node));

@@ -4,7 +4,7 @@ import io.grpc.StatusException;
 import io.stackctl.node.agent.thread.Threads;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.member.identity.DaemonRefusals;
 import io.stackctl.node.member.identity.NodeConfig;
@@ -31,9 +31,9 @@ public final class Departures implements AutoCloseable {
     private final NodeConfig config;
     private final Function<Owner, ContainerRuntime> engines;
     private final DataKeys keys;
-    private final SwitchedServices services;
+    private final ClusterServiceRouter services;
     private final ReentrantLock lock;
-    private volatile Optional<FormerNode> former = Optional.empty();
+    private volatile Optional<FormerNode> formerNode = Optional.empty();
     /** The resources that the last attempt could not remove. */
     private volatile List<String> leftovers = List.of();
 
@@ -43,7 +43,7 @@ public final class Departures implements AutoCloseable {
             NodeConfig config,
             Function<Owner, ContainerRuntime> engines,
             DataKeys keys,
-            SwitchedServices services,
+            ClusterServiceRouter services,
             ReentrantLock lock) {
         this.config = config;
         this.engines = engines;
@@ -54,22 +54,22 @@ public final class Departures implements AutoCloseable {
 
     /** Resumes a cleanup that an earlier run of the daemon did not finish, and returns whether there is one. */
     public boolean resume() throws StoreException {
-        former = FormerNode.find(config, engines);
-        former.ifPresent(node -> {
+        formerNode = FormerNode.find(config, engines);
+        formerNode.ifPresent(node -> {
             LOG.warn("{}", node.message());
             services.reject(node.message());
             startRetries(Duration.ZERO);
         });
-        return former.isPresent();
+        return formerNode.isPresent();
     }
 
     public boolean pending() {
-        return former.isPresent();
+        return formerNode.isPresent();
     }
 
     /** Returns a message if the node was removed or its cleanup is incomplete. */
     public Optional<String> problem() {
-        return former.filter(node -> node.wasRemoved() || !leftovers.isEmpty())
+        return formerNode.filter(node -> node.wasRemoved() || !leftovers.isEmpty())
                 .map(node ->
                         node.message() + (leftovers.isEmpty() ? "" : " Cleanup is incomplete: " + text(leftovers)));
     }
@@ -77,9 +77,9 @@ public final class Departures implements AutoCloseable {
     /** Durably records that the node has departed. Its containers may still exist. */
     public void begin(Departure.Reason reason) throws StoreException {
         new Departure(reason, InstantSource.system().instant()).write(config.dataDirectory());
-        former = FormerNode.find(config, engines);
+        formerNode = FormerNode.find(config, engines);
         leftovers = List.of();
-        services.reject(former.orElseThrow().message());
+        services.reject(formerNode.orElseThrow().message());
     }
 
     /**
@@ -92,10 +92,10 @@ public final class Departures implements AutoCloseable {
      * @throws StatusException if cleanup is incomplete
      */
     public List<String> finish(Duration grace, boolean force, boolean isRetry) throws StoreException, StatusException {
-        if (former.orElseThrow().wasRemoved()) {
+        if (formerNode.orElseThrow().wasRemoved()) {
             begin(Departure.Reason.LEFT);
         }
-        var node = former.orElseThrow();
+        var node = formerNode.orElseThrow();
         node.deleteData();
         keys.clear();
         leftovers = node.cleanUp(grace);
@@ -118,7 +118,7 @@ public final class Departures implements AutoCloseable {
 
     private void end(FormerNode node) throws StoreException {
         node.deleteIdentity();
-        former = Optional.empty();
+        formerNode = Optional.empty();
         leftovers = List.of();
         services.reject();
         LOG.info("left the cluster");
@@ -130,13 +130,13 @@ public final class Departures implements AutoCloseable {
      * @throws StatusException if the former membership cannot be cleaned up, with the reason
      */
     public void finishCleanup() throws StoreException, StatusException {
-        if (former.isEmpty()) {
+        if (formerNode.isEmpty()) {
             return;
         }
-        if (former.get().hasProtectedRaftLog()) {
-            throw DaemonRefusals.of(former.get().message());
+        if (formerNode.get().hasProtectedRaftLog()) {
+            throw DaemonRefusals.of(formerNode.get().message());
         }
-        var _ = finish(DisasterLimits.LOCKED_LEAVE_GRACE, false, true);
+        var _ = finish(DisasterRecoveryLimits.LOCKED_LEAVE_GRACE, false, true);
     }
 
     private static String text(List<String> leftovers) {
@@ -165,11 +165,11 @@ public final class Departures implements AutoCloseable {
     private boolean tryCleanup() throws InterruptedException {
         lock.lockInterruptibly();
         try {
-            if (former.isEmpty()) {
+            if (formerNode.isEmpty()) {
                 return true;
             }
-            var node = former.get();
-            leftovers = node.cleanUp(DisasterLimits.LOCKED_LEAVE_GRACE);
+            var node = formerNode.get();
+            leftovers = node.cleanUp(DisasterRecoveryLimits.LOCKED_LEAVE_GRACE);
             if (leftovers.isEmpty() && !node.wasRemoved()) {
                 node.deleteData();
                 keys.clear();

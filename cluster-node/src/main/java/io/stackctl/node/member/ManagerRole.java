@@ -16,7 +16,7 @@ import io.stackctl.node.image.manager.ImageDigests;
 import io.stackctl.node.member.identity.MemberLimits;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.member.identity.NodeIdentity;
-import io.stackctl.node.member.peer.NodeChannels;
+import io.stackctl.node.member.peer.ManagerPeerChannels;
 import io.stackctl.node.member.peer.NodeEndpoint;
 import io.stackctl.node.member.peer.OwnCertificate;
 import io.stackctl.node.store.DataKeys;
@@ -39,7 +39,7 @@ import java.util.Optional;
  */
 final class ManagerRole implements AutoCloseable {
     private final NodeIdentity identity;
-    private final NodeChannels peers;
+    private final ManagerPeerChannels peers;
     private final RaftStore store;
     private final ControlPlane control;
     private final AutolockKeeper autolock;
@@ -59,7 +59,7 @@ final class ManagerRole implements AutoCloseable {
             FatalExit fatal)
             throws IOException {
         this.identity = identity;
-        this.peers = new NodeChannels(
+        this.peers = new ManagerPeerChannels(
                 identity,
                 certificate::dialer,
                 this::address,
@@ -155,11 +155,11 @@ final class ManagerRole implements AutoCloseable {
 
     /** Continues the cluster with this node as the only manager. */
     RecoverClusterReply recover(RequestId id) throws StatusException, InterruptedException {
-        var dropped = control.recover(id);
+        var removedManagers = control.recover(id);
         // Save the state now. The managers that the recovery removed may come back before this daemon restarts, and it
         // must then know that they were removed.
         store.saveSnapshot();
-        return MembershipReplies.recovered(identity, dropped, control.state());
+        return MembershipReplies.recovered(identity, removedManagers, control.state());
     }
 
     /** Call before closing the node's endpoint, which the leadership transfer needs. */

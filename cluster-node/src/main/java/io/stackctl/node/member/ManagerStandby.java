@@ -29,11 +29,11 @@ record ManagerStandby(Path dataDirectory) {
     }
 
     /**
-     * Waits until the disk has space. Returns false if {@code waiting} turns false first, because standby has ended for
+     * Waits until the disk has space. Returns false if {@code stillOnStandby} turns false first, because standby has ended for
      * another reason.
      */
-    boolean awaitSpace(BooleanSupplier waiting) throws InterruptedException {
-        while (waiting.getAsBoolean()) {
+    boolean awaitSpace(BooleanSupplier stillOnStandby) throws InterruptedException {
+        while (stillOnStandby.getAsBoolean()) {
             Thread.sleep(MemberLimits.DISK_POLL_INTERVAL);
             if (!diskIsFull()) {
                 return true;

@@ -127,7 +127,7 @@ public final class Membership implements AutoCloseable {
         void onRemoved(NodeId node);
 
         /** Another host is connected with the node's identity. */
-        void onDuplicated(NodeId node, String reason);
+        void onDuplicateIdentity(NodeId node, String reason);
     }
 
     private Membership(
@@ -158,7 +158,7 @@ public final class Membership implements AutoCloseable {
                 new ClientPathFile(DataFiles.routingMode(config.dataDirectory())),
                 dns,
                 new IngressProxy(loops, IngressSettings.standard()),
-                runtime::rank,
+                runtime::gatewayRank,
                 retries);
         var reporter = new Reporter();
         var leases = Leases.open(DataFiles.lease(config.dataDirectory()));
@@ -190,7 +190,7 @@ public final class Membership implements AutoCloseable {
                         identity.incarnation(),
                         LogFormat.HIGHEST,
                         identity.address().toString()),
-                new GrpcManagerLink(managers, reason -> changes.onDuplicated(identity.node(), reason)),
+                new GrpcManagerLink(managers, reason -> changes.onDuplicateIdentity(identity.node(), reason)),
                 worker,
                 reporter,
                 runtime,
@@ -236,11 +236,11 @@ public final class Membership implements AutoCloseable {
 
     private void watchHostNetwork() {
         var checks = new HostNetworkChecks(network, worker::networks, runtime::managesFirewall);
-        agent.conditions().watch(NodeCondition.Kind.FIREWALL, HostNetworkChecks.INTERVAL, checks::firewall);
-        agent.conditions().watch(NodeCondition.Kind.FORWARDING, HostNetworkChecks.INTERVAL, checks::forwarding);
+        agent.conditions().watch(NodeCondition.Kind.FIREWALL, HostNetworkChecks.INTERVAL, checks::firewallProblem);
+        agent.conditions().watch(NodeCondition.Kind.FORWARDING, HostNetworkChecks.INTERVAL, checks::forwardingProblem);
         agent.conditions().watch(NodeCondition.Kind.ROUTES, HostNetworkChecks.INTERVAL, () -> {
             var lost = lostAddress.problem();
-            return lost.isPresent() ? lost : checks.routes();
+            return lost.isPresent() ? lost : checks.routeConflict();
         });
     }
 

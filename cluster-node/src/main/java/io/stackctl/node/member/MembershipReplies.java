@@ -53,7 +53,7 @@ public final class MembershipReplies {
                 .setLabel(BackupMessages.label(restored.label()))
                 .addAllWarnings(restored.warnings())
                 .addAllDropped(
-                        names(restored.cluster().dropped(), restored.cluster().state()))
+                        names(restored.cluster().removedNodes(), restored.cluster().state()))
                 .setWorkerToken(workerToken(restored.cluster().state()))
                 .setAddress(identity.address().toString())
                 .setUnlockKey(UnlockKeys.of(restored.cluster().state())
@@ -62,11 +62,11 @@ public final class MembershipReplies {
                 .build();
     }
 
-    static RecoverClusterReply recovered(NodeIdentity identity, List<Node> dropped, ClusterState state) {
+    static RecoverClusterReply recovered(NodeIdentity identity, List<Node> removedManagers, ClusterState state) {
         return RecoverClusterReply.newBuilder()
                 .setNodeId(identity.node().value())
                 .setClusterId(identity.cluster().value())
-                .addAllDropped(names(dropped, state))
+                .addAllDropped(names(removedManagers, state))
                 .setWorkerToken(workerToken(state))
                 .setAddress(address(identity, state))
                 .build();
@@ -83,12 +83,12 @@ public final class MembershipReplies {
     }
 
     /** Returns the hostnames, with the node ID and address added where a hostname is ambiguous. */
-    static List<String> names(List<Node> dropped, ClusterState state) {
-        var remaining = state.nodes().values().filter(node -> !dropped.contains(node));
-        var hosts = Stream.concat(dropped.stream(), remaining)
+    static List<String> names(List<Node> removedManagers, ClusterState state) {
+        var remaining = state.nodes().values().filter(node -> !removedManagers.contains(node));
+        var hosts = Stream.concat(removedManagers.stream(), remaining)
                 .map(node -> node.description().hostname())
                 .toList();
-        return dropped.stream()
+        return removedManagers.stream()
                 .map(node -> name(
                         node, Collections.frequency(hosts, node.description().hostname()) > 1))
                 .toList();

@@ -8,7 +8,7 @@ final class ManagerMetrics {
     private ManagerMetrics() {}
 
     static void add(ManagerMetricsSnapshot manager, MetricsBuilder metrics) {
-        metrics.flag("manager_leading", "Whether this manager is the leader.", manager.leading())
+        metrics.flag("manager_leading", "Whether this manager is the leader.", manager.isLeader())
                 .flag("manager_has_leader", "Whether this manager knows of a leader.", manager.hasLeader())
                 .gauge("manager_voters", "Number of voting managers.", manager.voters())
                 .gauge("state_revision", "Revision of the cluster state on this manager.", (double)
@@ -21,7 +21,7 @@ final class ManagerMetrics {
                         manager.writeTimes());
         addQuarantinesAndErrors(manager, metrics);
         // Only the leader reports cluster-wide metrics, so that summing over all managers gives the right result.
-        if (manager.leading()) {
+        if (manager.isLeader()) {
             var events = new HashMap<Labels, Long>();
             manager.events()
                     .forEach((key, count) -> events.put(Labels.of("type", key.type(), "action", key.action()), count));

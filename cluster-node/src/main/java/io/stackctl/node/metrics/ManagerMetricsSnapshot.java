@@ -9,7 +9,7 @@ import java.util.Map;
  * A snapshot of a manager's metrics.
  *
  * @param events event counts, by type and action
- * @param leading whether this manager is the leader
+ * @param isLeader whether this manager is the leader
  * @param hasLeader whether this manager knows of a leader
  * @param voters the number of voting managers
  * @param queued the number of messages queued for the control loop
@@ -20,7 +20,7 @@ import java.util.Map;
 public record ManagerMetricsSnapshot(
         ClusterState state,
         Map<EventKey, Long> events,
-        boolean leading,
+        boolean isLeader,
         boolean hasLeader,
         int voters,
         int queued,

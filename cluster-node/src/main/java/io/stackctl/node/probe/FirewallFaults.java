@@ -9,11 +9,11 @@ import java.util.Optional;
  * Firewall problems that only the host's operator can fix.
  *
  * @param droppingChains third-party chains that may drop DNS or tunnel traffic, one user-facing line each
- * @param closeWait the kernel's timeout for half-closed connections; empty if our own rules set the timeout
+ * @param closeWaitTimeout the kernel's timeout for half-closed connections; empty if our own rules set the timeout
  * @param conntrackError why the kernel denies the daemon access to the connection tracking table
  */
 public record FirewallFaults(
-        List<String> droppingChains, Optional<Duration> closeWait, Optional<String> conntrackError) {
+        List<String> droppingChains, Optional<Duration> closeWaitTimeout, Optional<String> conntrackError) {
     public static final FirewallFaults NONE = new FirewallFaults(List.of(), Optional.empty(), Optional.empty());
 
     /** The nftables rule that lets all stackctl traffic through a third-party chain that would otherwise drop it. */

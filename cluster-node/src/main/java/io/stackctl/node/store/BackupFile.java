@@ -2,7 +2,7 @@ package io.stackctl.node.store;
 
 import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.ClusterState;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.wire.DecodeException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
@@ -35,7 +35,7 @@ public final class BackupFile {
      */
     public static void write(OutputStream stream, ClusterState state, BackupLabel label, Passphrase passphrase)
             throws IOException {
-        write(stream, state, label, passphrase, DisasterLimits.BACKUP_KEY_ROUNDS);
+        write(stream, state, label, passphrase, DisasterRecoveryLimits.BACKUP_KEY_ROUNDS);
     }
 
     static void write(OutputStream stream, ClusterState state, BackupLabel label, Passphrase passphrase, int rounds)
@@ -47,7 +47,7 @@ public final class BackupFile {
                 .bytes();
         var output = new DataOutputStream(new BufferedOutputStream(stream));
         output.write(header);
-        new StateParts(cipher, BackupHeader.binding(header)).write(output, new SnapshotFile.Snapshot(state, NO_INDEX));
+        new StateParts(cipher, BackupHeader.headerDigest(header)).write(output, new SnapshotFile.Snapshot(state, NO_INDEX));
         output.flush();
     }
 
@@ -67,7 +67,7 @@ public final class BackupFile {
                         + header.label().cluster() + " taken at "
                         + header.label().takenAt() + ": the passphrase is wrong, or the file's header was modified");
             }
-            var state = new StateParts(cipher, BackupHeader.binding(bytes))
+            var state = new StateParts(cipher, BackupHeader.headerDigest(bytes))
                     .read(input)
                     .state();
             return new Content(header.label(), state);

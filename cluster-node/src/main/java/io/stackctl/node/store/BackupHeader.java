@@ -4,7 +4,7 @@ import io.stackctl.cluster.Bytes;
 import io.stackctl.cluster.ClusterId;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.Revision;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.wire.DecodeException;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
@@ -32,7 +32,7 @@ import java.util.regex.Pattern;
  * @param keyId distinguishes a wrong passphrase from a damaged file
  */
 record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes keyId) {
-    static final int LAYOUT = 1;
+    static final int FILE_LAYOUT_VERSION = 1;
     private static final String TITLE = "stackctl backup ";
     private static final String DERIVATION = "pbkdf2-sha256";
     private static final Pattern COUNTS = Pattern.compile(
@@ -40,7 +40,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
     private static final HexFormat HEX = HexFormat.of();
 
     byte[] bytes() {
-        var lines = TITLE + LAYOUT + "\n"
+        var lines = TITLE + FILE_LAYOUT_VERSION + "\n"
                 + "cluster " + label.cluster() + "\n"
                 + "revision " + label.revision() + "\n"
                 + "taken " + label.takenAt() + "\n"
@@ -57,7 +57,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
     /**
      * Returns the header's digest. Each encrypted part of the file authenticates it, so a modified header is detected.
      */
-    static Bytes binding(byte[] header) {
+    static Bytes headerDigest(byte[] header) {
         try {
             return Bytes.of(MessageDigest.getInstance("SHA-256").digest(header));
         } catch (GeneralSecurityException impossible) {
@@ -73,7 +73,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
     static byte[] read(InputStream input) throws IOException, DecodeException {
         var header = new ByteArrayOutputStream();
         int previous = 0;
-        while (header.size() < DisasterLimits.MAX_BACKUP_HEADER_BYTES) {
+        while (header.size() < DisasterRecoveryLimits.MAX_BACKUP_HEADER_BYTES) {
             int next = input.read();
             if (next < 0) {
                 if (header.toString(StandardCharsets.UTF_8).startsWith(TITLE)) {
@@ -102,7 +102,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
             throw notABackup();
         }
         var layout = text.substring(TITLE.length(), end);
-        if (!layout.equals(Integer.toString(LAYOUT))) {
+        if (!layout.equals(Integer.toString(FILE_LAYOUT_VERSION))) {
             throw layout.matches("[1-9]\\d{0,8}")
                     ? DecodeException.fromNewerVersion("the file (layout " + layout + ")")
                     : new DecodeException("its header is damaged");
@@ -129,7 +129,7 @@ record BackupHeader(int format, BackupLabel label, int rounds, Bytes salt, Bytes
         int format = Integer.parseInt(value(lines, "format"));
         LogFormat.check(format, "the file");
         int rounds = Integer.parseInt(key[1]);
-        if (!key[0].equals(DERIVATION) || rounds < 1 || rounds > DisasterLimits.MAX_BACKUP_KEY_ROUNDS) {
+        if (!key[0].equals(DERIVATION) || rounds < 1 || rounds > DisasterRecoveryLimits.MAX_BACKUP_KEY_ROUNDS) {
             throw new DecodeException("it uses a key derivation that this version does not support");
         }
         return new BackupHeader(

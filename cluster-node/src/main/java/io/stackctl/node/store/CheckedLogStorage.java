@@ -22,7 +22,7 @@ final class CheckedLogStorage implements LogStorage {
      * Caches the last entry written. jraft asks for its term for every heartbeat to every follower and before sending
      * the next entry, which would otherwise read and decrypt the whole entry each time.
      */
-    private volatile @Nullable LogEntry newest;
+    private volatile @Nullable LogEntry lastWrittenEntry;
 
     /** @param encryption encrypts and decrypts the entries */
     CheckedLogStorage(
@@ -70,7 +70,7 @@ final class CheckedLogStorage implements LogStorage {
 
     @Override
     public @Nullable LogEntry getEntry(long index) {
-        var cached = newest;
+        var cached = lastWrittenEntry;
         if (cached != null && cached.getId().getIndex() == index) {
             return cached;
         }
@@ -97,31 +97,31 @@ final class CheckedLogStorage implements LogStorage {
     @Override
     public int appendEntries(List<LogEntry> entries) {
         beforeWrite.run();
-        newest = null;
+        lastWrittenEntry = null;
         voters.onWritten(entries);
         int count = storage.appendEntries(entries);
         if (checkWrite(count == entries.size()) && !entries.isEmpty()) {
-            newest = entries.getLast();
+            lastWrittenEntry = entries.getLast();
         }
         return count;
     }
 
     @Override
     public boolean truncatePrefix(long firstIndexKept) {
-        newest = null;
+        lastWrittenEntry = null;
         return checkWrite(storage.truncatePrefix(firstIndexKept));
     }
 
     @Override
     public boolean truncateSuffix(long lastIndexKept) {
-        newest = null;
+        lastWrittenEntry = null;
         voters.truncateAfter(lastIndexKept);
         return checkWrite(storage.truncateSuffix(lastIndexKept));
     }
 
     @Override
     public boolean reset(long nextLogIndex) {
-        newest = null;
+        lastWrittenEntry = null;
         voters.truncateAfter(0);
         return checkWrite(storage.reset(nextLogIndex));
     }

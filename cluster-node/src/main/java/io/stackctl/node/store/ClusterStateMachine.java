@@ -31,7 +31,7 @@ import org.slf4j.LoggerFactory;
  * stops the process, because skipping it would make this manager's state diverge from the other managers'.
  */
 final class ClusterStateMachine implements StateMachine {
-    static final long NOT_LEADING = -1;
+    static final long NOT_LEADER = -1;
     private static final Logger LOG = LoggerFactory.getLogger(ClusterStateMachine.class);
 
     /** The state machine's interface to Raft. */
@@ -62,7 +62,7 @@ final class ClusterStateMachine implements StateMachine {
     private final SnapshotRule rule;
     private final Raft raft;
     private volatile ClusterState state = ClusterState.EMPTY;
-    private volatile long leaderTerm = NOT_LEADING;
+    private volatile long leaderTerm = NOT_LEADER;
     private long entriesSinceSnapshot;
     private long bytesSinceSnapshot;
 
@@ -85,7 +85,7 @@ final class ClusterStateMachine implements StateMachine {
         return state;
     }
 
-    /** Returns the term in which this manager is the leader, or {@link #NOT_LEADING}. */
+    /** Returns the term in which this manager is the leader, or {@link #NOT_LEADER}. */
     long leaderTerm() {
         return leaderTerm;
     }
@@ -115,7 +115,7 @@ final class ClusterStateMachine implements StateMachine {
         entriesSinceSnapshot++;
         bytesSinceSnapshot += entries.getData().remaining();
         if (entries.done() instanceof Proposal proposal) {
-            proposal.applied(applyOwn(proposal.dryRun(), entries.getData()));
+            proposal.applied(applyOwnProposal(proposal.dryRun(), entries.getData()));
         } else {
             applyBytes(entries.getData());
         }
@@ -126,7 +126,7 @@ final class ClusterStateMachine implements StateMachine {
      * since, as after a leader change.
      */
     @SuppressWarnings("ReferenceEquality") // The result is valid only for the very same state instance.
-    private ProposalOutcome applyOwn(TransactionDryRun.Passed dryRun, ByteBuffer data) throws DecodeException {
+    private ProposalOutcome applyOwnProposal(TransactionDryRun.Passed dryRun, ByteBuffer data) throws DecodeException {
         return dryRun.before() == state ? advance(dryRun.after(), dryRun.transaction()) : applyBytes(data);
     }
 
@@ -229,7 +229,7 @@ final class ClusterStateMachine implements StateMachine {
 
     @Override
     public void onLeaderStop(Status status) {
-        leaderTerm = NOT_LEADING;
+        leaderTerm = NOT_LEADER;
         if (status.getCode() != RaftError.ESHUTDOWN.getNumber()) {
             listener.leaderStop();
         }

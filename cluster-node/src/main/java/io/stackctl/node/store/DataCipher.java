@@ -20,7 +20,7 @@ import javax.crypto.spec.SecretKeySpec;
 /*
  * AES-GCM with random nonces is limited to 2^32 messages per key, which a store reaches after years of writing. So the
  * key at rest never encrypts directly: each process derives keys from it with HKDF and a random salt, and picks a new
- * salt after SEALS_PER_KEY messages. The salt is stored with each message.
+ * salt after MAX_MESSAGES_PER_KEY messages. The salt is stored with each message.
  */
 /** Encrypts and authenticates byte strings with AES-256-GCM. Thread-safe. */
 final class DataCipher implements DataCiphers {
@@ -30,7 +30,7 @@ final class DataCipher implements DataCiphers {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BITS = 128;
     /** The size of a key encrypted with another key. */
-    static final int SEALED_KEY_BYTES = SALT_BYTES + NONCE_BYTES + KEY_BYTES + TAG_BITS / 8;
+    static final int ENCRYPTED_KEY_BYTES = SALT_BYTES + NONCE_BYTES + KEY_BYTES + TAG_BITS / 8;
 
     private static final byte[] PURPOSE = "stackctl raft data".getBytes(StandardCharsets.US_ASCII);
 
@@ -117,7 +117,7 @@ final class DataCipher implements DataCiphers {
     }
 
     private synchronized DerivedKey encryptionKey() {
-        if (encryptionKey.isEmpty() || encryptedCount >= StoreLimits.SEALS_PER_KEY) {
+        if (encryptionKey.isEmpty() || encryptedCount >= StoreLimits.MAX_MESSAGES_PER_KEY) {
             var salt = new byte[SALT_BYTES];
             random.nextBytes(salt);
             encryptionKey = Optional.of(derive(salt));

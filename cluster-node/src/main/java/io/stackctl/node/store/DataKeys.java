@@ -29,7 +29,7 @@ public final class DataKeys implements DataCiphers {
     /** Log entries up to this index may be encrypted with older keys. */
     private long lastOldKeyIndex;
 
-    private long lastSealedIndex;
+    private long lastEncryptedIndex;
 
     /** A key and its cipher. */
     private record Key(Bytes key, DataCipher cipher) {
@@ -125,14 +125,14 @@ public final class DataKeys implements DataCiphers {
     @Override
     public synchronized byte[] seal(long index, Encoder encoder) {
         var sealed = encoder.encode(current());
-        lastSealedIndex = Math.max(lastSealedIndex, index);
+        lastEncryptedIndex = Math.max(lastEncryptedIndex, index);
         return sealed;
     }
 
     /** Records the last index of the log that was just opened. */
     synchronized void onLogOpened(long lastIndex) {
-        lastSealedIndex = Math.max(lastSealedIndex, lastIndex);
-        lastOldKeyIndex = lastSealedIndex;
+        lastEncryptedIndex = Math.max(lastEncryptedIndex, lastIndex);
+        lastOldKeyIndex = lastEncryptedIndex;
     }
 
     /**
@@ -149,7 +149,7 @@ public final class DataKeys implements DataCiphers {
         }
         nextKeys.addAll(keys);
         replace(nextKeys, next);
-        lastOldKeyIndex = lastSealedIndex;
+        lastOldKeyIndex = lastEncryptedIndex;
     }
 
     /** Whether there are older keys. */
@@ -192,7 +192,7 @@ public final class DataKeys implements DataCiphers {
         keys = List.of();
         activeUnlockKey = Optional.empty();
         lastOldKeyIndex = 0;
-        lastSealedIndex = 0;
+        lastEncryptedIndex = 0;
     }
 
     /** Encrypts data that this manager stores outside its log. The result starts with the key ID. */

@@ -31,7 +31,7 @@ final class KnownLeaders implements LeaderFilter {
 
     @Override
     public Optional<String> refusal(String from, Claim claim) throws InvalidProtocolBufferException {
-        if (isAbandoned(from)) {
+        if (wasRemovedByRecovery(from)) {
             return Optional.of("recovered the cluster without " + from);
         }
         if (!voters.isOnlyVoter()) {
@@ -39,7 +39,7 @@ final class KnownLeaders implements LeaderFilter {
         }
         long ownTerm = stateMachine.leaderTerm();
         long term = claim.term();
-        if (ownTerm == ClusterStateMachine.NOT_LEADING || term == Claim.NONE) {
+        if (ownTerm == ClusterStateMachine.NOT_LEADER || term == Claim.NONE) {
             return Optional.of("is the only voter");
         }
         if (term < ownTerm) {
@@ -51,8 +51,8 @@ final class KnownLeaders implements LeaderFilter {
         return Optional.of("has an outdated Raft log and will discard it");
     }
 
-    private boolean isAbandoned(String from) {
-        return Peer.parse(from).filter(voters::hasAbandoned).isPresent();
+    private boolean wasRemovedByRecovery(String from) {
+        return Peer.parse(from).filter(voters::wasRemovedByRecovery).isPresent();
     }
 
     private void reportOutdatedLog(String leader) {

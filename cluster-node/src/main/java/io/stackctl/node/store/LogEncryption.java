@@ -30,7 +30,7 @@ final class LogEncryption implements LogEntryCodecFactory {
     private final DataCiphers keys;
     private final FatalErrors fatalErrors;
     /** The index of the last entry with an unknown key that was read while the storage was opening. */
-    private volatile long lastWithoutKey = NOT_OPENING;
+    private volatile long lastIndexWithUnknownKey = NOT_OPENING;
 
     LogEncryption(DataCiphers keys, FatalErrors fatalErrors) {
         this.keys = keys;
@@ -44,13 +44,13 @@ final class LogEncryption implements LogEntryCodecFactory {
      * snapshot has their contents.
      */
     void beforeOpen() {
-        lastWithoutKey = 0;
+        lastIndexWithUnknownKey = 0;
     }
 
     /** Called once the storage is open. From {@code firstIndex} on, every entry must have a known key. */
     void afterOpen(long firstIndex) {
-        long last = lastWithoutKey;
-        lastWithoutKey = NOT_OPENING;
+        long last = lastIndexWithUnknownKey;
+        lastIndexWithUnknownKey = NOT_OPENING;
         if (last >= firstIndex) {
             throw fatalErrors.reportAndWrap(noKey(last));
         }
@@ -108,8 +108,8 @@ final class LogEncryption implements LogEntryCodecFactory {
         long index = buffer.getLong();
         long term = buffer.getLong();
         var cipher = keys.byId(key);
-        if (envelope == ENVELOPE_FORMAT && cipher.isEmpty() && lastWithoutKey != NOT_OPENING) {
-            lastWithoutKey = Math.max(lastWithoutKey, index);
+        if (envelope == ENVELOPE_FORMAT && cipher.isEmpty() && lastIndexWithUnknownKey != NOT_OPENING) {
+            lastIndexWithUnknownKey = Math.max(lastIndexWithUnknownKey, index);
             return new LogEntry(EntryType.ENTRY_TYPE_NO_OP);
         }
         if (envelope < ENVELOPE_FORMAT || cipher.isEmpty()) {

@@ -1,6 +1,6 @@
 package io.stackctl.node.store;
 
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import java.security.GeneralSecurityException;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
@@ -8,13 +8,13 @@ import javax.crypto.spec.PBEKeySpec;
 /** The passphrase that encrypts a backup. */
 public record Passphrase(String text) {
     public Passphrase {
-        if (text.length() < DisasterLimits.MIN_PASSPHRASE_LENGTH) {
+        if (text.length() < DisasterRecoveryLimits.MIN_PASSPHRASE_LENGTH) {
             throw new IllegalArgumentException(
-                    "the passphrase must have at least " + DisasterLimits.MIN_PASSPHRASE_LENGTH + " characters");
+                    "the passphrase must have at least " + DisasterRecoveryLimits.MIN_PASSPHRASE_LENGTH + " characters");
         }
-        if (text.length() > DisasterLimits.MAX_PASSPHRASE_LENGTH) {
+        if (text.length() > DisasterRecoveryLimits.MAX_PASSPHRASE_LENGTH) {
             throw new IllegalArgumentException(
-                    "the passphrase must have at most " + DisasterLimits.MAX_PASSPHRASE_LENGTH + " characters");
+                    "the passphrase must have at most " + DisasterRecoveryLimits.MAX_PASSPHRASE_LENGTH + " characters");
         }
     }
 

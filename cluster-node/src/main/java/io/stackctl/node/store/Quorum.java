@@ -19,7 +19,7 @@ public interface Quorum {
      * Whether this manager permanently removed the other voter when it recovered the cluster from a loss of quorum; see
      * {@link #forceSingleVoter}.
      */
-    boolean hasAbandoned(Peer other);
+    boolean wasRemovedByRecovery(Peer other);
 
     /**
      * Returns the voters that recently responded to this leader, including itself; empty if this manager is not the

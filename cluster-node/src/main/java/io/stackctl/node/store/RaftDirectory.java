@@ -134,13 +134,13 @@ final class RaftDirectory implements AutoCloseable {
     }
 
     /** Whether this voter permanently removed the other voter when it recovered the cluster from a loss of quorum. */
-    boolean hasAbandoned(Peer other) {
-        return identity.hasAbandoned(other.toString());
+    boolean wasRemovedByRecovery(Peer other) {
+        return identity.wasRemovedByRecovery(other.toString());
     }
 
-    void abandon(List<Peer> others) throws StoreException {
+    void markRemovedByRecovery(List<Peer> others) throws StoreException {
         try {
-            identity.abandon(others.stream().map(Peer::toString).toList());
+            identity.markRemovedByRecovery(others.stream().map(Peer::toString).toList());
         } catch (IOException failed) {
             throw new StoreException("cannot write to the data directory " + directory + ": " + failed, failed);
         }
@@ -168,13 +168,13 @@ final class RaftDirectory implements AutoCloseable {
      * Re-encrypts the snapshot headers with the newest key. This is needed because in an idle cluster no new snapshot
      * would replace the last one.
      */
-    void resealSnapshots() throws IOException {
+    void reencryptSnapshotHeaders() throws IOException {
         var headerCodec = new SnapshotHeader(keys, SnapshotFile.NAME);
         for (var file : snapshots()) {
             try (var channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
                 var header = ByteBuffer.allocate(SnapshotHeader.HEADER_BYTES);
                 if (channel.read(header, 0) == SnapshotHeader.HEADER_BYTES) {
-                    var resealed = headerCodec.reseal(header.array());
+                    var resealed = headerCodec.reencrypt(header.array());
                     if (resealed.isPresent()) {
                         // The header is small enough for the disk to write it atomically.
                         channel.write(ByteBuffer.wrap(resealed.get()), 0);

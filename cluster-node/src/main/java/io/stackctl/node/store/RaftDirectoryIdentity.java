@@ -16,7 +16,7 @@ final class RaftDirectoryIdentity {
 
     private final Path file;
     private final Peer peer;
-    private final SortedSet<String> abandoned = new TreeSet<>();
+    private final SortedSet<String> removedByRecovery = new TreeSet<>();
     private boolean opened;
     private boolean outdated;
 
@@ -51,7 +51,7 @@ final class RaftDirectoryIdentity {
         identity.outdated = lines.getOrDefault("overtaken", "").equals("yes");
         for (var other : lines.getOrDefault("given-up", "").split(" ", -1)) {
             if (!other.isEmpty()) {
-                identity.abandoned.add(other);
+                identity.removedByRecovery.add(other);
             }
         }
         return identity;
@@ -96,13 +96,13 @@ final class RaftDirectoryIdentity {
         write();
     }
 
-    synchronized boolean hasAbandoned(String other) {
-        return abandoned.contains(other);
+    synchronized boolean wasRemovedByRecovery(String other) {
+        return removedByRecovery.contains(other);
     }
 
     /** Records the voters that this manager permanently removed when it recovered the cluster from a loss of quorum. */
-    synchronized void abandon(Collection<String> others) throws IOException {
-        if (abandoned.addAll(others)) {
+    synchronized void markRemovedByRecovery(Collection<String> others) throws IOException {
+        if (removedByRecovery.addAll(others)) {
             write();
         }
     }
@@ -110,7 +110,7 @@ final class RaftDirectoryIdentity {
     private void write() throws IOException {
         var text = "format " + FORMAT + "\npeer " + peer + "\nopened " + (opened ? "yes" : "no") + "\n"
                 + (outdated ? "overtaken yes\n" : "")
-                + (abandoned.isEmpty() ? "" : "given-up " + String.join(" ", abandoned) + "\n");
+                + (removedByRecovery.isEmpty() ? "" : "given-up " + String.join(" ", removedByRecovery) + "\n");
         DurableFiles.replace(file, text.getBytes(StandardCharsets.UTF_8));
     }
 }

@@ -315,7 +315,7 @@ public final class RaftStore implements Store {
      *
      * @return whether only the newest key remains
      */
-    public boolean supersedeOlderKeys() throws IOException, InterruptedException {
+    public boolean retireOlderKeys() throws IOException, InterruptedException {
         var current = running;
         if (current == null) {
             return false;
@@ -326,7 +326,7 @@ public final class RaftStore implements Store {
         if (!takeSnapshot(current)) {
             return false;
         }
-        current.directory.resealSnapshots();
+        current.directory.reencryptSnapshotHeaders();
         return dropOlderKeys(current);
     }
 
@@ -378,7 +378,7 @@ public final class RaftStore implements Store {
 
     /** Transfers leadership, so that the other managers need not wait for the election timeout. */
     private static void transferLeadership(RunningState current) {
-        if (current.stateMachine.leaderTerm() == ClusterStateMachine.NOT_LEADING
+        if (current.stateMachine.leaderTerm() == ClusterStateMachine.NOT_LEADER
                 || current.voters().voters().size() < 2) {
             return;
         }

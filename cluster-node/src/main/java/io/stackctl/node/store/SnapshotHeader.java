@@ -22,7 +22,7 @@ import java.util.Optional;
  */
 /** Reads and writes a snapshot's header, which holds the snapshot's encrypted key. */
 final class SnapshotHeader implements SnapshotTransit {
-    static final int HEADER_BYTES = Short.BYTES + DataCipher.ID_BYTES + DataCipher.SEALED_KEY_BYTES;
+    static final int HEADER_BYTES = Short.BYTES + DataCipher.ID_BYTES + DataCipher.ENCRYPTED_KEY_BYTES;
     private static final int KEY_OFFSET = Short.BYTES + DataCipher.ID_BYTES;
     private static final byte[] CONTEXT = "stackctl snapshot key".getBytes(StandardCharsets.US_ASCII);
 
@@ -58,14 +58,14 @@ final class SnapshotHeader implements SnapshotTransit {
         return managerKeys
                 .byId(keyId(header))
                 .flatMap(cipher ->
-                        cipher.open(CONTEXT, ByteBuffer.wrap(header, KEY_OFFSET, DataCipher.SEALED_KEY_BYTES)));
+                        cipher.open(CONTEXT, ByteBuffer.wrap(header, KEY_OFFSET, DataCipher.ENCRYPTED_KEY_BYTES)));
     }
 
     /**
      * Returns the header re-encrypted with the manager's newest key; empty if it already uses that key or cannot be
      * decrypted.
      */
-    Optional<byte[]> reseal(byte[] header) {
+    Optional<byte[]> reencrypt(byte[] header) {
         boolean newest = Arrays.equals(keyId(header), managerKeys.current().id());
         return newest
                 ? Optional.empty()

@@ -32,18 +32,18 @@ final class StateParts {
     private static final int HEAD_BYTES = 3 * Long.BYTES + Integer.BYTES;
 
     private final DataCipher cipher;
-    private final Bytes binding;
+    private final Bytes authenticatedHeader;
     private long partCount;
 
     /**
      * Each instance writes or reads the parts of one file once.
      *
      * @param cipher the cipher with the file's own key
-     * @param binding the header data that the parts authenticate
+     * @param authenticatedHeader the header data that the parts authenticate
      */
-    StateParts(DataCipher cipher, Bytes binding) {
+    StateParts(DataCipher cipher, Bytes authenticatedHeader) {
         this.cipher = cipher;
-        this.binding = binding;
+        this.authenticatedHeader = authenticatedHeader;
     }
 
     /** Holds one part in memory at a time. */
@@ -138,8 +138,8 @@ final class StateParts {
     }
 
     private byte[] context(byte kind) {
-        return ByteBuffer.allocate(binding.size() + Long.BYTES + 1)
-                .put(binding.toArray())
+        return ByteBuffer.allocate(authenticatedHeader.size() + Long.BYTES + 1)
+                .put(authenticatedHeader.toArray())
                 .putLong(partCount++)
                 .put(kind)
                 .array();

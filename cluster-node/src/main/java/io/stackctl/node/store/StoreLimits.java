@@ -46,7 +46,7 @@ public final class StoreLimits {
     public static final int MAX_SNAPSHOT_PART_BYTES = 16 << 20;
 
     /** Maximum messages encrypted with one derived key. */
-    public static final long SEALS_PER_KEY = 1L << 24;
+    public static final long MAX_MESSAGES_PER_KEY = 1L << 24;
 
     /** A write that fails with fewer free bytes than this is reported as a full disk. */
     public static final long DISK_FULL_BYTES = 2L * MAX_TRANSACTION_BYTES;

@@ -63,8 +63,8 @@ final class Voters implements Quorum {
 
     /** Returns false while the other manager is still a voter, because the recovery then did not complete. */
     @Override
-    public boolean hasAbandoned(Peer other) {
-        return directory.hasAbandoned(other) && !voters().contains(other);
+    public boolean wasRemovedByRecovery(Peer other) {
+        return directory.wasRemovedByRecovery(other) && !voters().contains(other);
     }
 
     /** Whether this manager is the only voter. */
@@ -83,7 +83,7 @@ final class Voters implements Quorum {
 
     @Override
     public ChangeResult add(Peer voter, Duration timeout) throws InterruptedException {
-        if (hasAbandoned(voter)) {
+        if (wasRemovedByRecovery(voter)) {
             return new ChangeResult.Failed(
                     "that manager was abandoned when this manager recovered the cluster; run \"stackctl cluster "
                             + "recover\" again to remove it from the cluster");
@@ -141,7 +141,7 @@ final class Voters implements Quorum {
             if (leader != null && !leader.isEmpty() && !leader.equals(self)) {
                 return true;
             }
-            TimeUnit.NANOSECONDS.sleep(PollIntervals.RAFT.toNanos());
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER_CHANGE_WAIT.toNanos());
         }
         return false;
     }
@@ -154,7 +154,7 @@ final class Voters implements Quorum {
                     "this manager has never been a voter, so it may be missing changes that the other managers committed");
         }
         try {
-            directory.abandon(
+            directory.markRemovedByRecovery(
                     voters().stream().filter(voter -> !voter.id().equals(self)).toList());
         } catch (StoreException unwritable) {
             return new ChangeResult.Failed(String.valueOf(unwritable.getMessage()));

@@ -10,7 +10,7 @@ import java.util.concurrent.TimeUnit;
  */
 public final class HeapKeeper {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
-    private static final long SMALL_HEAP_BYTES = 48L << 20;
+    private static final long MIN_GROWTH_BYTES = 48L << 20;
 
     private final Runtime runtime = Runtime.getRuntime();
     /** The heap size after the last collection, including free space. */
@@ -24,7 +24,7 @@ public final class HeapKeeper {
         try {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
-                if (runtime.totalMemory() - baselineBytes > Math.max(SMALL_HEAP_BYTES, baselineBytes)) {
+                if (runtime.totalMemory() - baselineBytes > Math.max(MIN_GROWTH_BYTES, baselineBytes)) {
                     System.gc();
                     baselineBytes = runtime.totalMemory();
                 }

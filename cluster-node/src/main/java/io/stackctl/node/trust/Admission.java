@@ -107,8 +107,8 @@ final class Admission {
         var node = current.nodes()
                 .get(subject.node())
                 .orElseThrow(() -> isForwardedCall
-                        ? Removal.refusalOfForwardedCall(subject.node(), current)
-                        : Removal.refusal(subject.node(), current));
+                        ? UnknownNodeErrors.refusalOfForwardedCall(subject.node(), current)
+                        : UnknownNodeErrors.refusal(subject.node(), current));
         boolean manager = subject.role() == Node.Role.MANAGER && node.role() == Node.Role.MANAGER;
         if (access == Access.OPERATOR && !manager) {
             throw refused(Status.PERMISSION_DENIED, "Permission denied: node " + subject.node() + " is not a manager");
@@ -150,7 +150,7 @@ final class Admission {
     }
 
     private static Caller peer(Subject subject, ClusterState current, String host) throws StatusException {
-        if (!subject.mayManage(current)) {
+        if (!subject.mayBeManager(current)) {
             throw refused(Status.PERMISSION_DENIED, "Permission denied: node " + subject.node() + " is not a manager");
         }
         return new Caller.Member(subject.node(), Node.Role.MANAGER, host);
@@ -168,8 +168,8 @@ final class Admission {
                         action,
                         String.valueOf(refusal.getStatus().getDescription()));
             }
-        } catch (TrustException unnamed) {
-            AuditLog.refused("an unknown certificate", action, String.valueOf(unnamed.getMessage()));
+        } catch (TrustException unknownSubject) {
+            AuditLog.refused("an unknown certificate", action, String.valueOf(unknownSubject.getMessage()));
         }
     }
 

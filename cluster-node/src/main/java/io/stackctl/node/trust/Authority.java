@@ -136,7 +136,7 @@ public final class Authority implements Issuer {
 
     /** Returns the trust settings of a new cluster, with external CAs that also sign for this root. */
     public Trust trust(Duration validity, List<String> urls) throws TrustException {
-        return trust(validity).withExternals(externals(urls, root()));
+        return trust(validity).withExternals(externalCas(urls, root()));
     }
 
     /**
@@ -157,12 +157,12 @@ public final class Authority implements Issuer {
                 JoinToken.newSecret(),
                 JoinToken.newSecret(),
                 Optional.empty(),
-                externals(urls, pem),
+                externalCas(urls, pem),
                 Optional.empty(),
                 List.of());
     }
 
-    static List<Trust.External> externals(List<String> urls, String root) throws TrustException {
+    static List<Trust.External> externalCas(List<String> urls, String root) throws TrustException {
         for (var url : urls) {
             ExternalAuthority.check(url);
         }
@@ -259,7 +259,7 @@ public final class Authority implements Issuer {
     }
 
     private static GeneralNames names(CertificateHolder holder) {
-        return new GeneralNames(holder.hosts().stream()
+        return new GeneralNames(holder.subjectAlternativeNames().stream()
                 .map(name -> new GeneralName(
                         DockerApiServerSubject.isAddress(name) ? GeneralName.iPAddress : GeneralName.dNSName, name))
                 .toArray(GeneralName[]::new));

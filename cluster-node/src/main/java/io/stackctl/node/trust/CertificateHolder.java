@@ -20,7 +20,7 @@ public sealed interface CertificateHolder permits Subject, Operator, DockerApiSe
     String name();
 
     /** The subject alternative names. */
-    List<String> hosts();
+    List<String> subjectAlternativeNames();
 
     /**
      * Parses a certificate's subject.

@@ -74,7 +74,7 @@ public final class CertificateKeeper implements AutoCloseable {
         void renewed(NodeCertificate certificate);
 
         /** Called with the desired root's digest once the node trusts that root and its certificate chains to it. */
-        void certified(String root);
+        void rootAdopted(String root);
     }
 
     public CertificateKeeper(
@@ -108,7 +108,7 @@ public final class CertificateKeeper implements AutoCloseable {
         }
     }
 
-    /** Sets the root, as PEM, that the certificate must chain to. Call after {@link #trust}. */
+    /** Sets the root, as PEM, that the certificate must chain to. Call after {@link #setTrustedRoots}. */
     public void setIssuer(String root) {
         lock.lock();
         try {
@@ -117,7 +117,7 @@ public final class CertificateKeeper implements AutoCloseable {
         } finally {
             lock.unlock();
         }
-        reportCertified();
+        reportRootAdopted();
     }
 
     /** Renews the certificate with a new key now, because the current key may have been exposed. */
@@ -131,7 +131,7 @@ public final class CertificateKeeper implements AutoCloseable {
         }
     }
 
-    private void reportCertified() {
+    private void reportRootAdopted() {
         Optional<String> root;
         lock.lock();
         try {
@@ -141,18 +141,18 @@ public final class CertificateKeeper implements AutoCloseable {
         }
         root.filter(pem -> credentials.certificate().chainsTo(pem)
                         && credentials.roots().contains(pem))
-                .ifPresent(pem -> listener.certified(JoinToken.digestInHex(pem)));
+                .ifPresent(pem -> listener.rootAdopted(JoinToken.digestInHex(pem)));
     }
 
     /** Replaces the trusted roots. Does nothing if they are unchanged. */
-    public void trust(String roots) {
+    public void setTrustedRoots(String roots) {
         if (roots.equals(credentials.roots())) {
             return;
         }
         try {
             ClusterRoots.validatorFor(roots);
             files.writeRoots(roots);
-            credentials.trust(roots);
+            credentials.setTrustedRoots(roots);
             LOG.info("the cluster's root certificate is now {}", JoinToken.digestInHex(roots));
         } catch (TrustException | IOException failure) {
             LOG.warn("cannot use the cluster's new root certificate: {}", failure.getMessage());
@@ -240,7 +240,7 @@ public final class CertificateKeeper implements AutoCloseable {
                 lock.unlock();
             }
             listener.renewed(renewed);
-            reportCertified();
+            reportRootAdopted();
             return !needsRenewal();
         } catch (TrustException | IOException failure) {
             var current = credentials.certificate();

@@ -81,8 +81,8 @@ public final class DockerApiGate {
     }
 
     /** Returns the handler for the listening socket's pipeline. */
-    public ChannelHandler watcher() {
-        return connections.watcher();
+    public ChannelHandler connectionTracker() {
+        return connections.connectionTracker();
     }
 
     /** Returns the TLS handler for the start of a connection's pipeline. */
@@ -105,7 +105,7 @@ public final class DockerApiGate {
             var principal = Principal.of(admission.admit(certificate, Optional.of(connection.remoteAddress())));
             if (!principal.grant().isAdmin()) {
                 throw Status.PERMISSION_DENIED
-                        .withDescription(principal.denied("but the Docker API needs role admin"))
+                        .withDescription(principal.denialMessage("but the Docker API needs role admin"))
                         .asException();
             }
             return principal.name();

@@ -55,7 +55,7 @@ public record DockerApiServerSubject(NodeId node, List<String> names, ClusterId 
     }
 
     @Override
-    public List<String> hosts() {
+    public List<String> subjectAlternativeNames() {
         return names;
     }
 }

@@ -85,10 +85,10 @@ public final class ExternalAuthority implements Issuer {
 
     /**
      * Rejects an external CA whose {@code cacert=} option ({@code root}) differs from the root that it would sign for
-     * ({@code signedFor}). Both are PEM; nothing is compared if either is empty.
+     * ({@code signingRoot}). Both are PEM; nothing is compared if either is empty.
      */
-    public static void check(String url, String root, String signedFor) throws TrustException {
-        if (!root.isEmpty() && !signedFor.isEmpty() && !Pem.certificates(root).equals(Pem.certificates(signedFor))) {
+    public static void check(String url, String root, String signingRoot) throws TrustException {
+        if (!root.isEmpty() && !signingRoot.isEmpty() && !Pem.certificates(root).equals(Pem.certificates(signingRoot))) {
             throw new TrustException("the cacert= of external CA " + url
                     + " differs from the root certificate that it would sign for. To make it the swarm's root, run: "
                     + "swarm ca --rotate --ca-cert FILE --external-ca ...");
@@ -115,7 +115,7 @@ public final class ExternalAuthority implements Issuer {
     public String issue(byte[] request, CertificateHolder holder, Duration validity, Instant now) throws TrustException {
         Authority.verifiedPublicKey(request);
         var body = JSON.createObjectNode();
-        holder.hosts().forEach(body.putArray("hosts")::add);
+        holder.subjectAlternativeNames().forEach(body.putArray("hosts")::add);
         body.put("certificate_request", Pem.request(request));
         var subject = body.putObject("subject");
         subject.put("CN", holder.name());

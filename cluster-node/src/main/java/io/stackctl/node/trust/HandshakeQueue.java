@@ -26,8 +26,8 @@ import java.util.concurrent.TimeUnit;
  * wait, newest first.
  */
 final class HandshakeQueue extends ChannelInboundHandlerAdapter {
-    private final int slots;
-    private final Duration slotTime;
+    private final int maxPermits;
+    private final Duration permitTimeout;
 
     /** Completes when the connection from that address no longer needs its permit. */
     private final Map<SocketAddress, CompletableFuture<Void>> running = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     /** Used only on the listening socket's event loop. */
     private final Deque<QueuedConnection> waiting = new ArrayDeque<>();
 
-    private int usedSlots;
+    private int usedPermits;
 
     /** {@code queuedAt} is a {@link System#nanoTime} value. */
     private record QueuedConnection(Channel connection, long queuedAt) {
@@ -48,16 +48,16 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * A handshake that takes longer than {@code slotTime} releases its permit and continues, so that clients that send
+     * A handshake that takes longer than {@code permitTimeout} releases its permit and continues, so that clients that send
      * nothing cannot block the port.
      */
-    HandshakeQueue(int slots, Duration slotTime) {
-        this.slots = slots;
-        this.slotTime = slotTime;
+    HandshakeQueue(int maxPermits, Duration permitTimeout) {
+        this.maxPermits = maxPermits;
+        this.permitTimeout = permitTimeout;
     }
 
     /** Returns the filter through which the gRPC server reports finished handshakes. */
-    ServerTransportFilter completions() {
+    ServerTransportFilter completionFilter() {
         return new ServerTransportFilter() {
             @Override
             public Attributes transportReady(Attributes attributes) {
@@ -89,7 +89,7 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
         while (waiting.size() > TrustLimits.MAX_QUEUED_HANDSHAKES || oldestHasExpired()) {
             waiting.removeFirst().drop();
         }
-        while (usedSlots < slots && !waiting.isEmpty()) {
+        while (usedPermits < maxPermits && !waiting.isEmpty()) {
             start(context, waiting.removeLast().connection());
         }
     }
@@ -104,16 +104,16 @@ final class HandshakeQueue extends ChannelInboundHandlerAdapter {
     }
 
     private void start(ChannelHandlerContext context, Channel connection) {
-        usedSlots++;
+        usedPermits++;
         var done = new CompletableFuture<Void>();
         var address = Optional.ofNullable(connection.remoteAddress());
         address.ifPresent(from -> running.put(from, done));
-        var timeout = context.executor().schedule(() -> done.complete(null), slotTime.toNanos(), TimeUnit.NANOSECONDS);
+        var timeout = context.executor().schedule(() -> done.complete(null), permitTimeout.toNanos(), TimeUnit.NANOSECONDS);
         var _ = done.thenRunAsync(
                 () -> {
                     timeout.cancel(false);
                     address.ifPresent(from -> running.remove(from, done));
-                    usedSlots--;
+                    usedPermits--;
                     admit(context);
                 },
                 context.executor());

@@ -79,8 +79,8 @@ public final class JoinClient {
         int resets = 0;
         while (true) {
             switch (tryManagers(parameters, managers)) {
-                case JoinResponse.Done(var joined) -> {
-                    return joined;
+                case JoinResponse.Done(var outcome) -> {
+                    return outcome;
                 }
                 case JoinResponse.Redirect(var leader) ->
                     throw new TrustException("too many redirects between managers, the last to " + leader);
@@ -141,7 +141,7 @@ public final class JoinClient {
     }
 
     private sealed interface JoinResponse {
-        record Done(JoinOutcome joined) implements JoinResponse {}
+        record Done(JoinOutcome outcome) implements JoinResponse {}
 
         record Redirect(PeerAddress leader) implements JoinResponse {}
 
@@ -157,7 +157,7 @@ public final class JoinClient {
             root = root(manager);
         } catch (StatusRuntimeException failure) {
             var error = unreachable(manager, failure);
-            return wasReset(failure) || wasSlow(failure)
+            return wasReset(failure) || timedOut(failure)
                     ? new JoinResponse.RetryLater(error)
                     : new JoinResponse.Unreachable(error);
         }
@@ -200,7 +200,7 @@ public final class JoinClient {
      * Returns whether the call or its TLS handshake timed out. The manager is then reachable but slow: had it not
      * accepted the connection, the shorter {@link TrustLimits#DIAL_TIMEOUT} would have expired first.
      */
-    private static boolean wasSlow(StatusRuntimeException failure) {
+    private static boolean timedOut(StatusRuntimeException failure) {
         return failure.getStatus().getCode() == Status.Code.DEADLINE_EXCEEDED
                 || failure.getStatus().getCause() instanceof SslHandshakeTimeoutException;
     }
@@ -211,7 +211,7 @@ public final class JoinClient {
         var requestedAt = clock.instant();
         var reply = call(
                 manager,
-                NodeCredentials.anonymousClient(new TrustAnyCertificate()),
+                NodeCredentials.anonymousClientContext(new TrustAnyCertificate()),
                 stub -> stub.getRootCertificate(GetRootCertificateRequest.getDefaultInstance()));
         var remoteTime = Instant.EPOCH.plusNanos(reply.getNow());
         return new Root(reply.getRoot(), ClockSkew.between(requestedAt, remoteTime, clock.instant()));
@@ -219,7 +219,7 @@ public final class JoinClient {
 
     private IssuedCertificate issue(JoinParameters parameters, PeerAddress manager, Root root, SigningRequest request)
             throws TrustException {
-        var context = NodeCredentials.anonymousClient(ClusterRoots.validatorFor(root.pem));
+        var context = NodeCredentials.anonymousClientContext(ClusterRoots.validatorFor(root.pem));
         var message = IssueCertificateRequest.newBuilder()
                 .setRequestId(parameters.requestId)
                 .setToken(parameters.token.text())

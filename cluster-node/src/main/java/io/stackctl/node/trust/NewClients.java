@@ -11,18 +11,18 @@ import java.util.concurrent.ConcurrentMap;
  * neither is in this manager's cluster state. Only recently issued certificates are tracked.
  */
 final class NewClients {
-    private final ConcurrentMap<ClientId, Instant> knownSince = new ConcurrentHashMap<>();
+    private final ConcurrentMap<ClientId, Instant> issueTimes = new ConcurrentHashMap<>();
 
     /** Records that the certificate is in the state. */
     void recordKnown(ClientId client, Instant issued, Instant now) {
-        if (isNew(issued, now) && knownSince.putIfAbsent(client, issued) == null) {
-            knownSince.values().removeIf(other -> !isNew(other, now));
+        if (isNew(issued, now) && issueTimes.putIfAbsent(client, issued) == null) {
+            issueTimes.values().removeIf(other -> !isNew(other, now));
         }
     }
 
     /** For a certificate that is not in the state, returns whether another manager may have just issued it. */
     boolean mayBeUnreplicated(ClientId client, Instant issued, Instant now) {
-        return isNew(issued, now) && !knownSince.containsKey(client);
+        return isNew(issued, now) && !issueTimes.containsKey(client);
     }
 
     private static boolean isNew(Instant issued, Instant now) {

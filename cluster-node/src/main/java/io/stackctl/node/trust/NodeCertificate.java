@@ -17,8 +17,8 @@ import java.util.random.RandomGenerator;
  * @param chain starts with the node's own certificate
  */
 public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subject subject) {
-    private static final double RENEW_FROM = 0.5;
-    private static final double RENEW_UNTIL = 0.8;
+    private static final double MIN_RENEWAL_FRACTION = 0.5;
+    private static final double MAX_RENEWAL_FRACTION = 0.8;
 
     public NodeCertificate {
         chain = List.copyOf(chain);
@@ -81,7 +81,7 @@ public record NodeCertificate(PrivateKey key, List<X509Certificate> chain, Subje
         var issued = chain.getFirst().getNotBefore().toInstant().plus(Authority.BACKDATE);
         var from = issued.isBefore(expires()) ? issued : expires();
         var validity = Duration.between(from, expires());
-        double fraction = random.nextDouble(RENEW_FROM, RENEW_UNTIL);
+        double fraction = random.nextDouble(MIN_RENEWAL_FRACTION, MAX_RENEWAL_FRACTION);
         return from.plusMillis((long) (validity.toMillis() * fraction));
     }
 

@@ -28,7 +28,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
  */
 public final class NodeCredentials {
     private static final String[] PROTOCOLS = {"TLSv1.3"};
-    private static final int SESSION_SECONDS = 1;
+    private static final int SESSION_TIMEOUT_SECONDS = 1;
     private static final ApplicationProtocolConfig HTTP_2 = new ApplicationProtocolConfig(
             Protocol.ALPN,
             SelectorFailureBehavior.NO_ADVERTISE,
@@ -80,7 +80,7 @@ public final class NodeCredentials {
      *
      * @throws TrustException if the roots cannot be parsed; the old roots are kept
      */
-    public void trust(String pem) throws TrustException {
+    public void setTrustedRoots(String pem) throws TrustException {
         roots.replace(pem);
     }
 
@@ -94,7 +94,7 @@ public final class NodeCredentials {
         try {
             var context = SSLContext.getInstance("TLSv1.3");
             context.init(new KeyManager[] {keys}, new TrustManager[] {roots}, null);
-            context.getServerSessionContext().setSessionTimeout(SESSION_SECONDS);
+            context.getServerSessionContext().setSessionTimeout(SESSION_TIMEOUT_SECONDS);
             return new JdkSslContext(
                     context,
                     false,
@@ -116,7 +116,7 @@ public final class NodeCredentials {
                     .protocols(PROTOCOLS)
                     .keyManager(keys)
                     .trustManager(roots)
-                    .sessionTimeout(SESSION_SECONDS)
+                    .sessionTimeout(SESSION_TIMEOUT_SECONDS)
                     .build();
         } catch (SSLException e) {
             throw new IllegalStateException("cannot set up TLS", e);
@@ -124,7 +124,7 @@ public final class NodeCredentials {
     }
 
     /** Returns a context for a client without a certificate. {@code trustManager} verifies the server. */
-    static SslContext anonymousClient(X509ExtendedTrustManager trustManager) {
+    static SslContext anonymousClientContext(X509ExtendedTrustManager trustManager) {
         try {
             return GrpcSslContexts.configure(SslContextBuilder.forClient(), SslProvider.JDK)
                     .protocols(PROTOCOLS)

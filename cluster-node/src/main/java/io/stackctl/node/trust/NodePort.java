@@ -49,15 +49,15 @@ public final class NodePort implements AutoCloseable {
         this.state = state;
         this.clock = clock;
         this.executor = Executors.newVirtualThreadPerTaskExecutor();
-        var handshakes = new HandshakeQueue(TrustLimits.MAX_HANDSHAKES, TrustLimits.HANDSHAKE_SLOT_TIMEOUT);
+        var handshakes = new HandshakeQueue(TrustLimits.MAX_HANDSHAKES, TrustLimits.HANDSHAKE_PERMIT_TIMEOUT);
         try {
             this.server = NettyServerBuilder.forAddress(address)
                     .channelFactory(() -> {
                         var listening = loops.newServerSocket(Optional.ofNullable(address.getAddress()));
-                        listening.pipeline().addFirst(handshakes, connections.watcher());
+                        listening.pipeline().addFirst(handshakes, connections.connectionTracker());
                         return listening;
                     })
-                    .addTransportFilter(handshakes.completions())
+                    .addTransportFilter(handshakes.completionFilter())
                     .bossEventLoopGroup(loops.group())
                     .workerEventLoopGroup(loops.group())
                     .withOption(ChannelOption.SO_REUSEADDR, true)
@@ -105,8 +105,8 @@ public final class NodePort implements AutoCloseable {
 
     /** Adds a service. Its handlers find the {@link Caller} in the gRPC context. */
     public void serve(BindableService service, Access access) {
-        var gate = new AuthorizationInterceptor(new Admission(access, state, clock, connections));
-        services.add(ServerInterceptors.intercept(service, gate));
+        var authorization = new AuthorizationInterceptor(new Admission(access, state, clock, connections));
+        services.add(ServerInterceptors.intercept(service, authorization));
     }
 
     /** The sorted full names of all served methods. */

@@ -22,7 +22,7 @@ public record Operator(ClientId id, ClusterId cluster) implements CertificateHol
     }
 
     @Override
-    public List<String> hosts() {
+    public List<String> subjectAlternativeNames() {
         return List.of(UNIT, id.value());
     }
 }

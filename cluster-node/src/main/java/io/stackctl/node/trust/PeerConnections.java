@@ -35,7 +35,7 @@ final class PeerConnections {
             return now.isBefore(expires)
                     && switch (holder) {
                         case Subject subject ->
-                            (subject.role() == Node.Role.MANAGER && subject.mayManage(state))
+                            (subject.role() == Node.Role.MANAGER && subject.mayBeManager(state))
                                     || (!usedAsManager && state.nodes().contains(subject.node()));
                         case Operator operator ->
                             state.trust()
@@ -50,7 +50,7 @@ final class PeerConnections {
     }
 
     /** Returns the handler for the listening socket's pipeline. */
-    ChannelInboundHandlerAdapter watcher() {
+    ChannelInboundHandlerAdapter connectionTracker() {
         return new ChannelInboundHandlerAdapter() {
             @Override
             public void channelRead(ChannelHandlerContext context, Object message) {

@@ -51,13 +51,13 @@ public record Principal(String name, Grant grant) {
     }
 
     /** Returns the part of the state that this principal may list. */
-    public ClusterState visible(ClusterState state) {
+    public ClusterState visibleState(ClusterState state) {
         return VisibleState.of(state, grant);
     }
 
     /** Returns the error message for an object outside the grant. {@code stack} is empty for a standalone object. */
-    public String deniedStack(String stack) {
-        return denied(
+    public String stackDenialMessage(String stack) {
+        return denialMessage(
                 stack.isEmpty() ? "which excludes objects that belong to no stack" : "which excludes stack " + stack);
     }
 
@@ -65,7 +65,7 @@ public record Principal(String name, Grant grant) {
      * Returns an error message that states the grant, followed by {@code reason}, which explains why the grant is
      * insufficient.
      */
-    public String denied(String reason) {
+    public String denialMessage(String reason) {
         return "Permission denied: " + name + " has " + grant.text() + ", " + reason
                 + "; an admin can change this with: stackctl swarm client update";
     }

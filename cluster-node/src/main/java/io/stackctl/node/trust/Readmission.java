@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * @param proof the signature over the signing request, made with the expired certificate's key
  */
 public record Readmission(String chain, Bytes proof) {
-    private static final byte[] PURPOSE = "stackctl: another certificate for ".getBytes(StandardCharsets.US_ASCII);
+    private static final byte[] SIGNATURE_PREFIX = "stackctl: another certificate for ".getBytes(StandardCharsets.US_ASCII);
 
     static Readmission of(NodeCertificate expired, byte[] signingRequest) {
         return new Readmission(expired.chainAsPem(), Bytes.of(sign(expired.key(), signingRequest)));
@@ -75,7 +75,7 @@ public record Readmission(String chain, Bytes proof) {
         try {
             var signer = Signature.getInstance(Signing.algorithm(key));
             signer.initSign(key);
-            signer.update(PURPOSE);
+            signer.update(SIGNATURE_PREFIX);
             signer.update(signingRequest);
             return signer.sign();
         } catch (GeneralSecurityException e) {
@@ -87,7 +87,7 @@ public record Readmission(String chain, Bytes proof) {
         try {
             var verifier = Signature.getInstance(Signing.algorithm(key));
             verifier.initVerify(key);
-            verifier.update(PURPOSE);
+            verifier.update(SIGNATURE_PREFIX);
             verifier.update(signingRequest);
             return verifier.verify(proof.toArray());
         } catch (GeneralSecurityException notASignature) {

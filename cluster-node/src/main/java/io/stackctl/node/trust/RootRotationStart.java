@@ -56,7 +56,7 @@ public final class RootRotationStart {
                 ? oldAuthority().get().crossSign(next.certificate(), now)
                 : oldExternalAuthority().crossSign(next.certificate(), next.request());
         return withRotation(next.root(), Optional.of(next), crossSigned)
-                .withExternals(withCurrentExternals(Authority.externals(target.urls(), next.root())));
+                .withExternals(withCurrentExternals(Authority.externalCas(target.urls(), next.root())));
     }
 
     private Trust beginExternal(RotationTarget target) throws TrustException {
@@ -65,7 +65,7 @@ public final class RootRotationStart {
         if (target.urls().isEmpty()) {
             throw new TrustException("a root certificate without its private key requires an external CA");
         }
-        var externals = withCurrentExternals(Authority.externals(target.urls(), root));
+        var externals = withCurrentExternals(Authority.externalCas(target.urls(), root));
         if (root.equals(trust.root())) {
             return trust.with(Optional.empty()).withExternals(externals);
         }

@@ -30,7 +30,7 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
      * new, and a worker may have been promoted since. A promotion raises the certificate's incarnation, so a demoted
      * node's old certificate does not pass.
      */
-    boolean mayManage(ClusterState state) {
+    boolean mayBeManager(ClusterState state) {
         return role == Node.Role.MANAGER
                 && state.nodes()
                         .get(node)
@@ -69,13 +69,13 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
     }
 
     @Override
-    public List<String> hosts() {
+    public List<String> subjectAlternativeNames() {
         var hosts = new ArrayList<>(List.of(unit(role), node.value()));
         if (role == Node.Role.MANAGER) {
             hosts.add(Authority.JOIN_NAME);
         }
         if (incarnation > 1) {
-            hosts.add(prefix(node.value()) + incarnation);
+            hosts.add(incarnationPrefix(node.value()) + incarnation);
         }
         return hosts;
     }
@@ -89,15 +89,15 @@ public record Subject(NodeId node, Node.Role role, int incarnation, ClusterId cl
                 Optional.ofNullable(certificate.getSubjectAlternativeNames()).orElse(List.of());
         return names.stream()
                 .map(name -> String.valueOf(name.getLast()))
-                .filter(name -> name.startsWith(prefix(node)))
-                .map(name -> name.substring(prefix(node).length()))
+                .filter(name -> name.startsWith(incarnationPrefix(node)))
+                .map(name -> name.substring(incarnationPrefix(node).length()))
                 .filter(number -> number.matches("[0-9]{1,9}"))
                 .mapToInt(Integer::parseInt)
                 .max()
                 .orElse(1);
     }
 
-    private static String prefix(String node) {
+    private static String incarnationPrefix(String node) {
         return node + ".";
     }
 }

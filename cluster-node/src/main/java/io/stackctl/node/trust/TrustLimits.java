@@ -19,7 +19,7 @@ public final class TrustLimits {
     public static final int MAX_HANDSHAKES = 16;
 
     /** How long a handshake counts towards {@link #MAX_HANDSHAKES}. */
-    public static final Duration HANDSHAKE_SLOT_TIMEOUT = Duration.ofSeconds(1);
+    public static final Duration HANDSHAKE_PERMIT_TIMEOUT = Duration.ofSeconds(1);
 
     /** The maximum number of connections that wait for their handshake. The oldest is closed to make room. */
     public static final int MAX_QUEUED_HANDSHAKES = 4096;

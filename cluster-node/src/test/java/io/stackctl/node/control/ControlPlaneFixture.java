@@ -187,7 +187,7 @@ public final class ControlPlaneFixture implements AutoCloseable {
 
     public AgentSession session(Outbox<ManagerMessage> outbox, boolean takesPieces, UpdatePermits slots) {
         return new AgentSession(
-                new AgentSession.Peer(NODE, true, "192.0.2.1", takesPieces, true, true, LogFormat.HIGHEST),
+                new AgentSession.ConnectedNode(NODE, true, "192.0.2.1", takesPieces, true, true, LogFormat.HIGHEST),
                 1,
                 publisher,
                 loop,

@@ -138,9 +138,9 @@ class Ipv6NamesTest {
     @Test
     void anAddressHasTheNameOfItsTask() {
         var names = names(true, "fd00:7::/64");
-        assertThat(names.host("shop", InetAddress.ofLiteral("fd00:7::a01:1")))
-                .isEqualTo(names.host("shop", InetAddress.ofLiteral("10.1.0.1")))
+        assertThat(names.reverseLookup("shop", InetAddress.ofLiteral("fd00:7::a01:1")))
+                .isEqualTo(names.reverseLookup("shop", InetAddress.ofLiteral("10.1.0.1")))
                 .isPresent();
-        assertThat(names.host("shop", InetAddress.ofLiteral("fd00:8::a01:1"))).isEmpty();
+        assertThat(names.reverseLookup("shop", InetAddress.ofLiteral("fd00:8::a01:1"))).isEmpty();
     }
 }

@@ -198,8 +198,8 @@ class ServedPortsTest {
                 false,
                 Optional.of(new Frontend.ServicePort(List.of(service), 80)));
         var holding = nodeState.with(nodeState.zones(), List.of(reported));
-        assertThat(rules(holding, true, true).waitingVips()).containsExactly(new Target(service, 80));
-        assertThat(rules(holding, false, true).waitingVips())
+        assertThat(rules(holding, true, true).vipsThatHoldConnections()).containsExactly(new Target(service, 80));
+        assertThat(rules(holding, false, true).vipsThatHoldConnections())
                 .as("another program owns the socket")
                 .isEmpty();
     }

@@ -177,7 +177,7 @@ final class SharedNetwork {
     }
 
     Optional<String> reverse(Task task) {
-        return names().host(NETWORK.value(), Inet.of(address(task)));
+        return names().reverseLookup(NETWORK.value(), Inet.of(address(task)));
     }
 
     List<StartingTasks<Ipv4Address>> startingRoutes() {

@@ -68,7 +68,7 @@ class KeyRotationTest {
 
     private static boolean superseded(RaftStore store) {
         try {
-            return store.supersedeOlderKeys();
+            return store.retireOlderKeys();
         } catch (IOException | InterruptedException e) {
             throw new AssertionError(e);
         }
@@ -140,7 +140,7 @@ class KeyRotationTest {
             kills.add(killed(store, "locked", Optional.of(first)));
             write(store, term, 5);
             kills.add(killed(store, "locked-and-written", Optional.of(first)));
-            store.supersedeOlderKeys();
+            store.retireOlderKeys();
             kills.add(killed(store, "first-snapshot", Optional.of(first)));
             Await.until("no older key is left", Recorder.TIMEOUT, () -> superseded(store));
             kills.add(killed(store, "superseded", Optional.of(first)));

@@ -152,9 +152,9 @@ class SoleManagerRecoveryTest {
                     "the survivor has stepped down",
                     LIMIT,
                     () -> survivor.leads().isEmpty());
-            assertThat(survivor.quorum().hasAbandoned(group.peer(1, 1))).isFalse();
+            assertThat(survivor.quorum().wasRemovedByRecovery(group.peer(1, 1))).isFalse();
             assertThat(survivor.quorum().forceSingleVoter()).isEqualTo(new Quorum.ChangeResult.Done());
-            assertThat(survivor.quorum().hasAbandoned(group.peer(1, 1))).isTrue();
+            assertThat(survivor.quorum().wasRemovedByRecovery(group.peer(1, 1))).isTrue();
             Await.until(
                     "the survivor is the leader", LIMIT, () -> survivor.leads().isPresent());
             long term = survivor.leads().orElseThrow();

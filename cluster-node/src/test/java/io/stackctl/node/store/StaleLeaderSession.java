@@ -123,7 +123,7 @@ final class StaleLeaderSession implements AutoCloseable, StreamObserver<ManagerM
         }
 
         @Override
-        public boolean hasAbandoned(Peer other) {
+        public boolean wasRemovedByRecovery(Peer other) {
             return false;
         }
 

@@ -54,7 +54,7 @@ class CertificateKeeperTest {
                     public void renewed(NodeCertificate certificate) {}
 
                     @Override
-                    public void certified(String root) {
+                    public void rootAdopted(String root) {
                         certified.add(root);
                     }
                 });
@@ -75,7 +75,7 @@ class CertificateKeeperTest {
                     "the certificate chains to the new root",
                     () -> credentials.certificate().chainsTo(next.root()));
             assertThat(certified).isEmpty();
-            keeper.trust(authority.root() + next.root());
+            keeper.setTrustedRoots(authority.root() + next.root());
             keeper.setIssuer(next.root());
             assertThat(certified).containsExactly(JoinToken.digestInHex(next.root()));
         }
@@ -147,9 +147,9 @@ class CertificateKeeperTest {
         new CertificateFiles(directory).write(credentials);
         var next = Authority.create(Instant.now());
         try (var keeper = keeper(credentials)) {
-            keeper.trust("nonsense");
+            keeper.setTrustedRoots("nonsense");
             assertThat(credentials.roots()).isEqualTo(authority.root());
-            keeper.trust(next.root());
+            keeper.setTrustedRoots(next.root());
             assertThat(credentials.roots()).isEqualTo(next.root());
             assertThat(new CertificateFiles(directory).read().orElseThrow().roots())
                     .isEqualTo(next.root());

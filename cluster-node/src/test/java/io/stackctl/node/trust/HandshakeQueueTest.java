@@ -48,7 +48,7 @@ class HandshakeQueueTest {
         var newest = accept(3);
         assertThat(admitted()).containsExactly(first);
 
-        queue.completions()
+        queue.completionFilter()
                 .transportReady(Attributes.newBuilder()
                         .set(Grpc.TRANSPORT_ATTR_REMOTE_ADDR, first.remoteAddress())
                         .build());

@@ -211,9 +211,9 @@ class NodePortTest {
         };
         if (credentials.isEmpty()) {
             var trusted = ClusterRoots.validatorFor(authority.root());
-            return Dialer.open(address, Subject.MANAGER, loops, NodeCredentials.anonymousClient(trusted));
+            return Dialer.open(address, Subject.MANAGER, loops, NodeCredentials.anonymousClientContext(trusted));
         }
-        credentials.get().trust(authority.root());
+        credentials.get().setTrustedRoots(authority.root());
         return new Dialer(loops, credentials.get()).dial(address);
     }
 

@@ -101,11 +101,11 @@ public final class ArchiveConfigs {
     }
 
     /**
-     * Whether {@code mounting} mounts a {@linkplain #isProjectVolume project volume} at a path where {@code copying}
+     * Whether {@code withVolume} mounts a {@linkplain #isProjectVolume project volume} at a path where {@code withCopy}
      * has a writable copy of an archive.
      */
-    public static boolean mountsVolumeOverWritableCopy(ContainerSpec mounting, ContainerSpec copying) {
-        return projectVolumes(mounting).stream().anyMatch(volume -> hasWritableCopy(copying, volume.target()));
+    public static boolean mountsVolumeOverWritableCopy(ContainerSpec withVolume, ContainerSpec withCopy) {
+        return projectVolumes(withVolume).stream().anyMatch(volume -> hasWritableCopy(withCopy, volume.target()));
     }
 
     /** Whether the volume replaces a bind-mounted directory of the project. */

@@ -25,7 +25,7 @@ public final class Colocation {
      * Host paths that do not tie a service to a node, because they describe whichever node reads them, or are the same
      * on all nodes.
      */
-    private static final List<String> ON_EVERY_NODE = List.of(
+    private static final List<String> NODE_INDEPENDENT_PATHS = List.of(
             "/etc/localtime",
             "/etc/timezone",
             "/etc/machine-id",
@@ -71,17 +71,17 @@ public final class Colocation {
     public static Optional<String> hostPath(MountSpec mount) {
         var path = switch (mount) {
             case MountSpec.Bind bind -> bind.source();
-            case MountSpec.Volume volume -> boundDevice(volume.maker());
+            case MountSpec.Volume volume -> bindMountSource(volume.maker());
             case MountSpec.Tmpfs _, MountSpec.NamedPipe _ -> "";
         };
         return Optional.of(path)
                 .filter(source -> source.startsWith("/") && !DockerSocket.isEnginePath(source))
                 .map(AnonymousVolumes::normalizePath)
                 .filter(clean -> !(clean.equals("/") && mount.readOnly()))
-                .filter(clean -> ON_EVERY_NODE.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));
+                .filter(clean -> NODE_INDEPENDENT_PATHS.stream().noneMatch(common -> (clean + "/").startsWith(common + "/")));
     }
 
-    private static String boundDevice(MountSpec.Driver driver) {
+    private static String bindMountSource(MountSpec.Driver driver) {
         return driver.name().equals(MountSpec.LOCAL)
                         && driver.options().getOrDefault("o", "").contains("bind")
                 ? driver.options().getOrDefault("device", "")

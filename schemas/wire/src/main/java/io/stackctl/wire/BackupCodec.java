@@ -22,7 +22,7 @@ public final class BackupCodec {
                 .setName(repository.name())
                 .setId(repository.id())
                 .setLocation(repository.location())
-                .setSealedAccess(Scalars.toMessage(repository.sealedAccess()))
+                .setSealedAccess(Scalars.toMessage(repository.encryptedCredentials()))
                 .setMode(toMessage(repository.mode()));
         repository.defaultPolicy().ifPresent(message::setDefaultPolicy);
         return message.build();

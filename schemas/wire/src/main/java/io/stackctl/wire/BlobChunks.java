@@ -8,7 +8,7 @@ import java.util.zip.Inflater;
 
 /** Converts the bytes of one blob to chunks and back. Chunks are compressed separately, so a transfer can resume at any offset. */
 public final class BlobChunks {
-    public static final int BYTES = 256 << 10;
+    public static final int MAX_CHUNK_BYTES = 256 << 10;
 
     /** How many chunks are sent uncompressed after a chunk that did not compress well. */
     private static final int CHUNKS_TO_SKIP = 15;
@@ -20,7 +20,7 @@ public final class BlobChunks {
         this.compress = compress;
     }
 
-    /** Returns the next chunk. {@code length} is at most {@link #BYTES}. */
+    /** Returns the next chunk. {@code length} is at most {@link #MAX_CHUNK_BYTES}. */
     public BlobChunk next(byte[] bytes, int length) {
         if (compress && skip-- <= 0) {
             var compressed = new byte[length - length / 10];
@@ -45,8 +45,8 @@ public final class BlobChunks {
 
     public static byte[] bytes(BlobChunk chunk) throws DecodeException {
         int size = chunk.getInflatedSize();
-        if (size < 0 || size > BYTES || chunk.getData().size() > BYTES) {
-            throw new DecodeException("a chunk of a layer exceeds " + BYTES + " bytes");
+        if (size < 0 || size > MAX_CHUNK_BYTES || chunk.getData().size() > MAX_CHUNK_BYTES) {
+            throw new DecodeException("a chunk of a layer exceeds " + MAX_CHUNK_BYTES + " bytes");
         }
         if (size == 0) {
             return chunk.getData().toByteArray();

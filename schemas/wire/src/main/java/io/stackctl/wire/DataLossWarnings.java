@@ -11,21 +11,21 @@ import java.util.List;
  * Copies a deploy plan's data loss entries into its warnings, for a client that is too old to read the data loss field.
  */
 public final class DataLossWarnings {
-    private static final int FORMAT = 8;
+    private static final int DATA_LOSS_FIELD_FORMAT = 8;
 
     private DataLossWarnings() {}
 
     /**
-     * {@code format} is the highest log format version that the client supports. For format 1, a plan gets no warnings,
+     * {@code clientFormat} is the highest log format version that the client supports. For format 1, a plan gets no warnings,
      * because such a client may reject them.
      */
-    public static Message addTo(Message response, int format) {
-        if (format < FORMAT && response instanceof DeployReply reply) {
+    public static Message addTo(Message response, int clientFormat) {
+        if (clientFormat < DATA_LOSS_FIELD_FORMAT && response instanceof DeployReply reply) {
             return reply.toBuilder()
                     .addAllWarnings(warnings(reply.getDataLossList()))
                     .build();
         }
-        if (format < FORMAT && format > 1 && response instanceof PlanMessage plan) {
+        if (clientFormat < DATA_LOSS_FIELD_FORMAT && clientFormat > 1 && response instanceof PlanMessage plan) {
             return plan.toBuilder()
                     .addAllWarnings(warnings(plan.getDataLossList()))
                     .build();

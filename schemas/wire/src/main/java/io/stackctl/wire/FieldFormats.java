@@ -32,25 +32,25 @@ public final class FieldFormats {
     /** Returns the name of a set field that readers of {@code format} do not know, or empty if there is none. */
     public static Optional<String> newerField(Message message, int format) {
         return find(message, format, "")
-                .map(Found::field)
+                .map(NewerField::field)
                 .map(field -> field.getContainingType().getName().replace("Message", "") + "." + field.getName());
     }
 
     /** Like {@link #newerField}, but returns where the field is, such as {@code stack.services[shop_web].schedule}. */
-    public static Optional<String> pathOfNewer(Message message, int format) {
-        return find(message, format, "").map(Found::path);
+    public static Optional<String> pathOfNewerField(Message message, int format) {
+        return find(message, format, "").map(NewerField::path);
     }
 
-    private record Found(FieldDescriptor field, String path) {}
+    private record NewerField(FieldDescriptor field, String path) {}
 
-    private static Optional<Found> find(Message message, int format, String prefix) {
+    private static Optional<NewerField> find(Message message, int format, String prefix) {
         if (newest(message.getDescriptorForType()) <= format) {
             return Optional.empty();
         }
         for (var entry : message.getAllFields().entrySet()) {
             var field = entry.getKey();
             if (since(field) > format) {
-                return Optional.of(new Found(field, prefix + field.getName()));
+                return Optional.of(new NewerField(field, prefix + field.getName()));
             }
             var children = children(field, entry.getValue());
             for (int index = 0; index < children.size(); index++) {
@@ -75,7 +75,7 @@ public final class FieldFormats {
 
     /** Returns the message without the fields that readers of {@code format} do not know. */
     @SuppressWarnings("unchecked") // A message's builder builds a message of the same type.
-    public static <M extends Message> M without(M message, int format) {
+    public static <M extends Message> M withoutNewerFields(M message, int format) {
         return newerField(message, format).isEmpty()
                 ? message
                 : (M) strip(message.toBuilder(), format).build();
@@ -91,9 +91,9 @@ public final class FieldFormats {
                 if (field.isRepeated()) {
                     builder.clearField(field);
                     children(field, entry.getValue())
-                            .forEach(child -> builder.addRepeatedField(field, without(child, format)));
+                            .forEach(child -> builder.addRepeatedField(field, withoutNewerFields(child, format)));
                 } else {
-                    builder.setField(field, without((Message) entry.getValue(), format));
+                    builder.setField(field, withoutNewerFields((Message) entry.getValue(), format));
                 }
             }
         }

@@ -37,13 +37,13 @@ public final class StoredArchive {
      * A file of at least this size gets its own layer, so that it is not uploaded again when another file changes. The
      * threshold also bounds the number of layers.
      */
-    private static final int OWN_LAYER_BYTES = 4 << 20;
+    private static final int SEPARATE_LAYER_MIN_BYTES = 4 << 20;
 
     private static final Platform PLATFORM = new Platform("any", "any");
     private static final int NONCE_BYTES = 12;
 
     private final Manifest manifest;
-    private final List<List<ArchiveEntry.Regular>> groups;
+    private final List<List<ArchiveEntry.Regular>> filesByLayer;
     private final List<String> layers;
 
     /** Opens encrypted layers. */
@@ -62,14 +62,14 @@ public final class StoredArchive {
 
     private StoredArchive(Manifest manifest, List<String> layers) {
         this.manifest = manifest;
-        this.groups = groups(manifest);
+        this.filesByLayer = filesByLayer(manifest);
         this.layers = List.copyOf(layers);
     }
 
     /** Reads every file once, and fails if one no longer matches the manifest. */
     public static StoredArchive of(Manifest manifest, Sources sources) throws IOException {
         var layers = new ArrayList<String>();
-        for (var files : groups(manifest)) {
+        for (var files : filesByLayer(manifest)) {
             var hash = ImageConfig.newDigest();
             try (var layer = encrypted(files, sources);
                     var sink = new DigestOutputStream(OutputStream.nullOutputStream(), hash)) {
@@ -92,7 +92,7 @@ public final class StoredArchive {
         var json = Arrays.copyOfRange(archive, start, archive.length);
         try {
             var stored = new StoredArchive(manifest, ImageConfig.parse(json).layers());
-            if (stored.layers.size() == stored.groups.size() && Arrays.equals(stored.json(), json)) {
+            if (stored.layers.size() == stored.filesByLayer.size() && Arrays.equals(stored.json(), json)) {
                 return Optional.of(stored);
             }
         } catch (DecodeException _) {
@@ -101,19 +101,19 @@ public final class StoredArchive {
         throw new InvalidArchive("its list of layers is damaged");
     }
 
-    private static List<List<ArchiveEntry.Regular>> groups(Manifest manifest) {
-        var groups = new ArrayList<List<ArchiveEntry.Regular>>();
-        boolean open = false;
+    private static List<List<ArchiveEntry.Regular>> filesByLayer(Manifest manifest) {
+        var filesByLayer = new ArrayList<List<ArchiveEntry.Regular>>();
+        boolean lastGroupHasRoom = false;
         for (var file : manifest.files()) {
             if (file.size() > 0) {
-                if (!open || file.size() >= OWN_LAYER_BYTES) {
-                    groups.add(new ArrayList<>());
+                if (!lastGroupHasRoom || file.size() >= SEPARATE_LAYER_MIN_BYTES) {
+                    filesByLayer.add(new ArrayList<>());
                 }
-                groups.getLast().add(file);
-                open = file.size() < OWN_LAYER_BYTES;
+                filesByLayer.getLast().add(file);
+                lastGroupHasRoom = file.size() < SEPARATE_LAYER_MIN_BYTES;
             }
         }
-        return groups;
+        return filesByLayer;
     }
 
     /** Returns the content of the config object that represents this archive in the cluster. */
@@ -146,17 +146,17 @@ public final class StoredArchive {
 
     /** The size of the layer at this position. */
     public long size(int layer) {
-        return groups.get(layer).stream().mapToLong(ArchiveEntry.Regular::size).sum();
+        return filesByLayer.get(layer).stream().mapToLong(ArchiveEntry.Regular::size).sum();
     }
 
     /** Produces the layer at this position from the client's files. */
     public InputStream layer(int layer, Sources sources) {
-        return encrypted(groups.get(layer), sources);
+        return encrypted(filesByLayer.get(layer), sources);
     }
 
     /** Returns the contents of all files, in the order of the manifest. */
     InputStream open(Layers stored) {
-        return new ConcatenatedInputStream(layers.size(), index -> applyCipher(groups.get(index), stored.open(layers.get(index))));
+        return new ConcatenatedInputStream(layers.size(), index -> applyCipher(filesByLayer.get(index), stored.open(layers.get(index))));
     }
 
     private static InputStream encrypted(List<ArchiveEntry.Regular> files, Sources sources) {

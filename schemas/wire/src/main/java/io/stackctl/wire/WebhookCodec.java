@@ -21,7 +21,7 @@ public final class WebhookCodec {
                 .setFailures(deliveries.failures())
                 .setDropped(deliveries.dropped());
         deliveries.lastAttempt().ifPresent(at -> message.setLastAttempt(Scalars.toMessage(at)));
-        webhook.open().forEach(problem -> message.addOpen(toMessage(problem)));
+        webhook.openProblems().forEach(problem -> message.addOpen(toMessage(problem)));
         webhook.queue()
                 .forEach(notification -> message.addQueue(NotificationMessage.newBuilder()
                         .setId(notification.id())

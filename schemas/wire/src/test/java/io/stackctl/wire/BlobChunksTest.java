@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 class BlobChunksTest {
     @Test
     void onlyChunksThatShrinkAreCompressed() throws DecodeException {
-        var zeros = new byte[BlobChunks.BYTES];
-        var noise = new byte[BlobChunks.BYTES];
+        var zeros = new byte[BlobChunks.MAX_CHUNK_BYTES];
+        var noise = new byte[BlobChunks.MAX_CHUNK_BYTES];
         new Random(1).nextBytes(noise);
         var chunks = new BlobChunks(true);
 

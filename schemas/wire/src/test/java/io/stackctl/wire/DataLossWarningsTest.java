@@ -18,7 +18,7 @@ class DataLossWarningsTest {
         var reply =
                 DeployReply.newBuilder().addDataLoss(PlanCodec.toMessage(LOSS)).build();
 
-        assertThat(FieldFormats.without(DataLossWarnings.addTo(reply, 7), 7))
+        assertThat(FieldFormats.withoutNewerFields(DataLossWarnings.addTo(reply, 7), 7))
                 .isEqualTo(DeployReply.newBuilder().addWarnings(WARNING).build());
         assertThat(DataLossWarnings.addTo(reply, 8)).isSameAs(reply);
     }

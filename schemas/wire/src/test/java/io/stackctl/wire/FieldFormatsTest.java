@@ -17,7 +17,7 @@ class FieldFormatsTest {
 
     @BeforeEach
     void keepWhatTheFirstFormatHas() throws DecodeException {
-        var message = FieldFormats.without(ChangeCodec.toMessage(new Change.PutTask(task)), 1);
+        var message = FieldFormats.withoutNewerFields(ChangeCodec.toMessage(new Change.PutTask(task)), 1);
         task = ((Change.PutTask) ChangeCodec.fromMessage(message)).task();
     }
 
@@ -30,12 +30,12 @@ class FieldFormatsTest {
         var message = ChangeCodec.toMessage(put(List.of("no memory controller")));
         assertThat(FieldFormats.newerField(message, 1)).contains("Status.warnings");
         assertThat(FieldFormats.newerField(message, 2)).isEmpty();
-        assertThat(FieldFormats.without(message, 2)).isSameAs(message);
+        assertThat(FieldFormats.withoutNewerFields(message, 2)).isSameAs(message);
     }
 
     @Test
     void withoutItTheRestIsAsItWas() throws DecodeException {
-        var message = FieldFormats.without(ChangeCodec.toMessage(put(List.of("no memory controller"))), 1);
+        var message = FieldFormats.withoutNewerFields(ChangeCodec.toMessage(put(List.of("no memory controller"))), 1);
         assertThat(FieldFormats.newerField(message, 1)).isEmpty();
         assertThat(ChangeCodec.fromMessage(message)).isEqualTo(put(List.of()));
     }

@@ -33,7 +33,7 @@ final class BindClassifier {
      * upload leaves out a nested path that became a volume.
      */
     Outcome classify(BindSource source) throws BindProblem {
-        var choice = source.choice();
+        var choice = source.explicitBindMode();
         var outcome = choice.isPresent() ? classifyExplicit(source, choice.get()) : infer(source);
         if (outcome instanceof Outcome.Volume || outcome instanceof Outcome.NodeDirectory) {
             volumes.add(realPath(source.path()));
@@ -63,7 +63,7 @@ final class BindClassifier {
                     "`" + source.name() + "` is a file here, but an earlier deploy made it a volume",
                     "bind the file with `x-bind: upload`, or delete the volume with `stackctl volume rm`");
         }
-        var choice = source.choice().filter(value -> history.boundDirectly() || value.equals("data"));
+        var choice = source.explicitBindMode().filter(value -> history.boundDirectly() || value.equals("data"));
         var outcome = choice.isPresent()
                 ? classifyExplicit(source, choice.get())
                 : classifyExisting(source, history, isVolumeRoot);
@@ -75,13 +75,13 @@ final class BindClassifier {
 
     private Outcome classifyExisting(BindSource source, History history, boolean isVolumeRoot) throws BindProblem {
         var git = workTree(source);
-        boolean inData = isMissing(history.volumeRoot()) || isIgnored(history.volumeRoot(), git);
+        boolean volumeIsMissingOrIgnored = isMissing(history.volumeRoot()) || isIgnored(history.volumeRoot(), git);
         if (isMissing(source)) {
-            boolean needed = !source.isCreatedIfMissing() || PathHints.isNamedLikeFile(source.path());
-            if (needed
+            boolean mustExist = !source.isCreatedIfMissing() || PathHints.isNamedLikeFile(source.path());
+            if (mustExist
                     && !isVolumeRoot
                     && !history.pathMounted()
-                    && !inData
+                    && !volumeIsMissingOrIgnored
                     && !isMissingOrEmpty(history.volumeRoot().path())) {
                 throw missing(source);
             }
@@ -93,19 +93,19 @@ final class BindClassifier {
         }
         // After `stackctl rm`, nothing records that the path was an upload, so files that would not be synced to the
         // volume become an upload again.
-        boolean readOnlyPart = !isVolumeRoot && !source.writable() && !history.pathMounted();
-        if (readOnlyPart && !directory && (!inData || !history.volumeInUse())) {
+        boolean unmountedReadOnlySubpath = !isVolumeRoot && !source.writable() && !history.pathMounted();
+        if (unmountedReadOnlySubpath && !directory && (!volumeIsMissingOrIgnored || !history.volumeInUse())) {
             return upload(source);
         }
         boolean ignored = isIgnored(source, git);
         var tree = scan(source, git, directory);
-        if (inData
+        if (volumeIsMissingOrIgnored
                 || (directory && (ignored || (tree.isEmpty() && !tree.ignored().isEmpty())))) {
-            boolean hasFiles = readOnlyPart && !isMissingOrEmpty(source.path());
+            boolean hasFiles = unmountedReadOnlySubpath && !isMissingOrEmpty(source.path());
             if (hasFiles && !history.volumeInUse()) {
                 return upload(source);
             }
-            if (hasFiles && !inData) {
+            if (hasFiles && !volumeIsMissingOrIgnored) {
                 throw BindProblem.ambiguous(
                         source.name(),
                         "git ignores its files, and it is part of the volume for `"
@@ -116,7 +116,7 @@ final class BindClassifier {
         }
         if (tree.isEmpty()) {
             // If the volume is synced, send an empty archive, which deletes the project files that remain in it.
-            return history.synced() ? Outcome.Volume.with(tree) : new Outcome.Volume("empty here");
+            return history.synced() ? Outcome.Volume.synced(tree) : new Outcome.Volume("empty here");
         }
         var warning = directory ? dataWarning(source, git, tree) : fileDataWarning(source);
         if (warning.isPresent() && isVolumeRoot && history.synced() && history.boundDirectly()) {
@@ -124,7 +124,7 @@ final class BindClassifier {
         }
         return warning.isPresent() || !canSync
                 ? new Outcome.Volume("as in an earlier deploy")
-                : Outcome.Volume.with(tree);
+                : Outcome.Volume.synced(tree);
     }
 
     /** Returns the outcome of a path that must stay an upload. Fails if the local path is missing or ambiguous. */
@@ -174,7 +174,7 @@ final class BindClassifier {
             case "node" -> new Outcome.NodePath(true);
             case "data" ->
                 source.origin() == Origin.ABSOLUTE ? new Outcome.NodeDirectory() : new Outcome.Volume("x-bind: data");
-            case "sync" -> Outcome.Volume.with(uploadTree(source, workTree(source)));
+            case "sync" -> Outcome.Volume.synced(uploadTree(source, workTree(source)));
             default -> new Outcome.Upload(uploadTree(source, workTree(source)));
         };
     }
@@ -208,7 +208,7 @@ final class BindClassifier {
         if (warning.isPresent()) {
             throw BindProblem.ambiguous(source.name(), warning.get(), directory);
         }
-        return directory && source.writable() && canSync ? Outcome.Volume.with(tree) : new Outcome.Upload(tree);
+        return directory && source.writable() && canSync ? Outcome.Volume.synced(tree) : new Outcome.Upload(tree);
     }
 
     /**
@@ -232,7 +232,7 @@ final class BindClassifier {
     }
 
     private static Optional<String> fileDataWarning(BindSource source) {
-        boolean state = PathHints.isState(source.path())
+        boolean state = PathHints.isStateFile(source.path())
                 || PathHints.name(source.path()).endsWith(".log");
         return source.writable() && state
                 ? Optional.of("it is writable and looks like a program's state")
@@ -242,7 +242,7 @@ final class BindClassifier {
     private static Optional<String> dataWarning(BindSource source, WorkTree git, BoundTree tree) {
         var state = tree.files().stream()
                 .filter(file -> source.writable() || !git.tracks(file))
-                .filter(PathHints::isState)
+                .filter(PathHints::isStateFile)
                 .findFirst();
         if (state.isPresent()) {
             return Optional.of("it contains `" + PathHints.name(state.get()) + "`, which looks like a program's state");
@@ -289,10 +289,10 @@ final class BindClassifier {
                 ? List.of(project.root())
                 : List.of(project.root(), realPath(source.path()));
         Predicate<Path> ignores = skipIgnored ? git::ignores : _ -> false;
-        var inner = volumes.stream()
+        var nestedVolumes = volumes.stream()
                 .filter(volume -> !realPath(source.path()).startsWith(volume))
                 .toList();
-        return BoundTree.scan(source, new BoundTree.Rules(allowedRoots, ignores, git::tracks, inner));
+        return BoundTree.scan(source, new BoundTree.Rules(allowedRoots, ignores, git::tracks, nestedVolumes));
     }
 
     private static boolean isIgnored(BindSource source, WorkTree git) {

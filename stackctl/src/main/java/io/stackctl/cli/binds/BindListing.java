@@ -9,13 +9,13 @@ import java.util.stream.Collectors;
 /** Describes how a bind mount is deployed, as one line of the deploy plan. */
 final class BindListing {
     private static final int MAX_LISTED = 3;
-    private static final String CARRIED_OVER =
+    private static final String CARRIED_OVER_WRITES_NOTE =
             "; the writes of current tasks are carried over on the volume's node, and lost on other nodes";
 
     private BindListing() {}
 
-    /** {@code replacesCopies} is true if each current task has its own writable copy of the uploaded files. */
-    static String line(String service, Mount mount, Resolved bind, BindNames names, boolean replacesCopies) {
+    /** {@code replacesWritableCopies} is true if each current task has its own writable copy of the uploaded files. */
+    static String line(String service, Mount mount, Resolved bind, BindNames names, boolean replacesWritableCopies) {
         var text = switch (bind.outcome()) {
             case Outcome.Upload(var tree) ->
                 upload(
@@ -28,7 +28,7 @@ final class BindListing {
                         + " ("
                         + reason + ")"
                         + files.map(tree -> "; " + upload(tree, "")).orElse("")
-                        + (replacesCopies ? CARRIED_OVER : "");
+                        + (replacesWritableCopies ? CARRIED_OVER_WRITES_NOTE : "");
             case Outcome.NodeDirectory() -> "data directory on the node, created if missing; tasks stay with it";
             case Outcome.NodePath _ -> "path on the node";
         };

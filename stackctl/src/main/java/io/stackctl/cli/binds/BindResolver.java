@@ -49,14 +49,14 @@ final class BindResolver {
     SortedMap<Path, Resolved> resolve(List<BindSource> bound, Diagnostics.Collector diagnostics) {
         for (var name : deployed.pathsWithVolume(
                 names, bound.stream().map(BindSource::name).toList())) {
-            paths.named(name, bound).ifPresent(source -> existingVolumes.put(source.path(), source));
+            paths.findByName(name, bound).ifPresent(source -> existingVolumes.put(source.path(), source));
         }
         var all = new TreeMap<Path, BindSource>(Comparator.reverseOrder());
         for (var volume : existingVolumes.values()) {
             bound.stream()
                     .filter(outer -> outer.origin() != Origin.ABSOLUTE && outer.contains(volume))
                     .max(Comparator.comparing(BindSource::path))
-                    .filter(outer -> exposes(outer, volume))
+                    .filter(outer -> shouldMountInside(outer, volume))
                     .ifPresent(outer -> all.put(volume.path(), volume.withMounts(outer.mounts())));
         }
         bound.forEach(source -> all.put(source.path(), source));
@@ -78,9 +78,9 @@ final class BindResolver {
      * Whether to mount the volume inside the bind mount of its parent directory, {@code outer}. If that directory is an
      * upload, the volume is mounted only if a task already mounts it.
      */
-    private boolean exposes(BindSource outer, BindSource volume) {
+    private boolean shouldMountInside(BindSource outer, BindSource volume) {
         return deployed.isMounted(names.volume(volume))
-                || !(deployed.isUploaded(names.config(outer)) || outer.hasChoice("upload"));
+                || !(deployed.isUploaded(names.config(outer)) || outer.hasExplicitBindMode("upload"));
     }
 
     /**
@@ -89,7 +89,7 @@ final class BindResolver {
      */
     private Resolved resolve(BindSource source, boolean bound) throws BindProblem {
         var config = names.config(source);
-        boolean inferred = source.choice().isEmpty() && source.origin() != Origin.ABSOLUTE;
+        boolean inferred = source.explicitBindMode().isEmpty() && source.origin() != Origin.ABSOLUTE;
         if (bound
                 && inferred
                 && deployed.isUploaded(config)
@@ -100,7 +100,7 @@ final class BindResolver {
                 .filter(volume ->
                         source.origin() != Origin.ABSOLUTE && source.path().startsWith(volume.path()))
                 .max(Comparator.comparing(BindSource::path));
-        if (volumeRoot.isEmpty() || (bound && (source.hasChoice("upload") || source.hasChoice("node")))) {
+        if (volumeRoot.isEmpty() || (bound && (source.hasExplicitBindMode("upload") || source.hasExplicitBindMode("node")))) {
             return new Resolved(source, classifier.classify(source), source);
         }
         var volume = volumeRoot.get();
@@ -140,7 +140,7 @@ final class BindResolver {
     private void shareOuterVolume(Resolved bind, SortedMap<Path, Resolved> resolved) {
         var source = bind.source();
         var files =
-                bind.outcome() instanceof Outcome.Upload(var tree) && source.writable() && !source.hasChoice("upload")
+                bind.outcome() instanceof Outcome.Upload(var tree) && source.writable() && !source.hasExplicitBindMode("upload")
                         ? Optional.of(tree)
                         : bind.syncedFiles();
         if (files.isPresent() && !existingVolumes.containsKey(bind.volumeRoot().path())) {
@@ -149,7 +149,7 @@ final class BindResolver {
                             && outer.source().contains(source))
                     .max(Comparator.comparing(outer -> outer.source().path()))
                     .ifPresent(outer -> resolved.put(
-                            source.path(), new Resolved(source, Outcome.Volume.with(files.get()), outer.volumeRoot())));
+                            source.path(), new Resolved(source, Outcome.Volume.synced(files.get()), outer.volumeRoot())));
         }
     }
 
@@ -161,7 +161,7 @@ final class BindResolver {
             if (bind.outcome() instanceof Outcome.Upload(var tree)
                     && tree.isDirectory()
                     && source.writable()
-                    && !source.hasChoice("upload")) {
+                    && !source.hasExplicitBindMode("upload")) {
                 warnings.add("until every manager is upgraded, writes to " + source.name()
                         + " are lost when a task is replaced");
             }

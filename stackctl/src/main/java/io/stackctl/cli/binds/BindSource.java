@@ -47,14 +47,14 @@ record BindSource(Path path, String name, Origin origin, List<Mount> mounts) {
     }
 
     /** Whether any mount has this value of {@code x-bind}. */
-    boolean hasChoice(String value) {
+    boolean hasExplicitBindMode(String value) {
         return mounts.stream()
                 .flatMap(mount -> mount.project().flatMap(Mount.ProjectBind::choice).stream())
                 .anyMatch(choice -> choice.value().equals(value));
     }
 
     /** The value of {@code x-bind}. */
-    Optional<String> choice() throws BindProblem {
+    Optional<String> explicitBindMode() throws BindProblem {
         var choices = mounts.stream()
                 .flatMap(mount -> mount.project().flatMap(Mount.ProjectBind::choice).stream())
                 .map(choice -> choice.value())

@@ -22,7 +22,7 @@ record BindSources(Path directory, Path realDirectory) {
         var mounts = new TreeMap<Path, List<Mount>>(Comparator.reverseOrder());
         file.services().values().stream()
                 .flatMap(service -> service.mounts().stream())
-                .filter(mount -> mount.project().isPresent() && isPath(source(mount)) && isPath(mount.target()))
+                .filter(mount -> mount.project().isPresent() && isAbsoluteUnixPath(source(mount)) && isAbsoluteUnixPath(mount.target()))
                 .forEach(mount -> mounts.computeIfAbsent(path(source(mount)), _ -> new ArrayList<>())
                         .add(mount));
         var sources = new ArrayList<BindSource>();
@@ -34,8 +34,8 @@ record BindSources(Path directory, Path realDirectory) {
      * Returns the source with this {@link BindSource#name} and an empty list of mounts. The location of the home
      * directory is derived from a bound path that starts with {@code ~}.
      */
-    Optional<BindSource> named(String name, List<BindSource> bound) {
-        if (!isPath("/" + name) || name.startsWith("/")) {
+    Optional<BindSource> findByName(String name, List<BindSource> bound) {
+        if (!isAbsoluteUnixPath("/" + name) || name.startsWith("/")) {
             return Optional.empty();
         }
         if (!name.startsWith("~")) {
@@ -56,7 +56,7 @@ record BindSources(Path directory, Path realDirectory) {
     }
 
     /** Returns false for Windows paths and invalid paths, which are left for the node to validate. */
-    static boolean isPath(String text) {
+    static boolean isAbsoluteUnixPath(String text) {
         return text.startsWith("/") && text.indexOf(0) < 0;
     }
 

@@ -40,7 +40,7 @@ final class BoundTree {
     /** Permissions and the sticky bit. Nodes would ignore set-user-ID and set-group-ID bits. */
     private static final int MODE_BITS = 01777;
 
-    private static final int SHARED_WRITE_BITS = 0022;
+    private static final int GROUP_AND_OTHER_WRITE_BITS = 0022;
 
     private static final int MOUNT_POINT_MODE = 0755;
 
@@ -116,10 +116,10 @@ final class BoundTree {
     }
 
     /**
-     * {@code keepsLinks} is false inside a symlink that was replaced with its target, because relative symlinks there
+     * {@code preserveSymlinks} is false inside a symlink that was replaced with its target, because relative symlinks there
      * would resolve to different paths.
      */
-    private void add(String name, Path path, boolean keepsLinks) throws BindProblem {
+    private void add(String name, Path path, boolean preserveSymlinks) throws BindProblem {
         if (entries.size() + files.size() >= ArchiveLimits.ENTRIES) {
             throw BindProblem.invalid(
                     "`" + source.name() + "` has more than " + ArchiveLimits.ENTRIES + " files", TOO_LARGE_HINT);
@@ -132,9 +132,9 @@ final class BoundTree {
         try {
             var attributes = Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
             if (attributes.isSymbolicLink()) {
-                addLink(name, path, keepsLinks);
+                addLink(name, path, preserveSymlinks);
             } else if (attributes.isDirectory()) {
-                addDirectory(name, path, keepsLinks);
+                addDirectory(name, path, preserveSymlinks);
             } else if (attributes.isRegularFile()) {
                 files.put(name, path);
                 bytes += attributes.size();
@@ -148,13 +148,13 @@ final class BoundTree {
         }
     }
 
-    private void addDirectory(String name, Path directory, boolean keepsLinks) throws IOException, BindProblem {
+    private void addDirectory(String name, Path directory, boolean preserveSymlinks) throws IOException, BindProblem {
         entries.put(name, new ArchiveEntry.Directory(name, mode(directory)));
         try (var children = Files.newDirectoryStream(directory)) {
             for (var child : children) {
                 var childName = name + "/" + PathHints.name(child);
                 if (isIncluded(childName, child)) {
-                    add(childName, child, keepsLinks);
+                    add(childName, child, preserveSymlinks);
                 }
             }
         } catch (DirectoryIteratorException failure) {
@@ -179,9 +179,9 @@ final class BoundTree {
     }
 
     /** A link to another part of the project is replaced with its target, because only the bound path reaches the node. */
-    private void addLink(String name, Path path, boolean keepsLinks) throws IOException, BindProblem {
+    private void addLink(String name, Path path, boolean preserveSymlinks) throws IOException, BindProblem {
         var link = new ArchiveEntry.Link(name, Files.readSymbolicLink(path).toString());
-        if (keepsLinks && link.staysInside() && link.target().length() <= ArchiveLimits.PATH_LENGTH) {
+        if (preserveSymlinks && link.staysInside() && link.target().length() <= ArchiveLimits.PATH_LENGTH) {
             entries.put(name, link);
             return;
         }
@@ -329,7 +329,7 @@ final class BoundTree {
      */
     private int mode(Path path) throws IOException {
         int mode = (int) Files.getAttribute(path, "unix:mode", LinkOption.NOFOLLOW_LINKS) & MODE_BITS;
-        return rules.tracks().test(path) ? mode & ~SHARED_WRITE_BITS : mode;
+        return rules.tracks().test(path) ? mode & ~GROUP_AND_OTHER_WRITE_BITS : mode;
     }
 
     private String displayName(String name) {

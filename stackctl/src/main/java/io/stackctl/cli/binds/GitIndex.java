@@ -15,7 +15,7 @@ final class GitIndex {
     private static final int SIGNATURE = 0x44495243;
     private static final int STAT_BYTES = 40;
     private static final int EXTENDED = 0x4000;
-    private static final int COMPRESSED_NAMES = 4;
+    private static final int PREFIX_COMPRESSED_VERSION = 4;
     private static final int MAX_ENTRIES = 1_000_000;
     private static final int MAX_NAME_LENGTH = 4096;
 
@@ -32,7 +32,7 @@ final class GitIndex {
             if (in.readInt() != SIGNATURE) {
                 return paths;
             }
-            boolean compressed = in.readInt() == COMPRESSED_NAMES;
+            boolean compressed = in.readInt() == PREFIX_COMPRESSED_VERSION;
             int count = Math.min(in.readInt(), MAX_ENTRIES);
             var previous = new byte[0];
             for (int i = 0; i < count; i++) {
@@ -52,12 +52,12 @@ final class GitIndex {
         return paths;
     }
 
-    private static byte[] readName(DataInputStream in, byte[] previous, int shared) throws IOException {
-        if (shared < 0 || shared > previous.length) {
+    private static byte[] readName(DataInputStream in, byte[] previous, int sharedPrefixLength) throws IOException {
+        if (sharedPrefixLength < 0 || sharedPrefixLength > previous.length) {
             throw new IOException("invalid prefix length");
         }
         var name = new ByteArrayOutputStream();
-        name.write(previous, 0, shared);
+        name.write(previous, 0, sharedPrefixLength);
         for (int next = in.readUnsignedByte(); next != 0; next = in.readUnsignedByte()) {
             if (name.size() == MAX_NAME_LENGTH) {
                 throw new IOException("name too long");

@@ -39,12 +39,12 @@ public record LargeUpload(String name, StoredArchive archive, StoredArchive.Sour
         var layers = archive.image().layers();
         return new ImageClient.Source() {
             private long total;
-            private long opened;
+            private long openedBytes;
 
             @Override
             public void prepare(List<String> digests) {
                 total = digests.stream().mapToLong(this::minSize).sum();
-                opened = 0;
+                openedBytes = 0;
                 progress.step("Uploading the files of " + name);
             }
 
@@ -56,15 +56,15 @@ public record LargeUpload(String name, StoredArchive archive, StoredArchive.Sour
 
             @Override
             public InputStream open(String digest) {
-                progress.copied(opened, total);
-                opened += minSize(digest);
+                progress.reportBytesCopied(openedBytes, total);
+                openedBytes += minSize(digest);
                 int layer = layers.indexOf(digest);
                 return layer < 0 ? new ByteArrayInputStream(archive.json()) : archive.layer(layer, sources);
             }
 
             @Override
-            public void replicated(long bytes, long size) {
-                progress.copied(bytes, size);
+            public void onReplicationProgress(long bytes, long size) {
+                progress.reportBytesCopied(bytes, size);
             }
         };
     }

@@ -13,7 +13,7 @@ sealed interface Outcome {
             this(reason, Optional.empty());
         }
 
-        static Volume with(BoundTree files) {
+        static Volume synced(BoundTree files) {
             return new Volume("keeps what tasks write", Optional.of(files));
         }
     }

@@ -62,7 +62,7 @@ final class PathHints {
     }
 
     /** Whether the regular file is one that a database or server maintains. */
-    static boolean isState(Path file) {
+    static boolean isStateFile(Path file) {
         if (!DATABASE.matcher(name(file)).matches()) {
             return STATE_FILES.contains(name(file));
         }

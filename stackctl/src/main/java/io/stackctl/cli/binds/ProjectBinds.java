@@ -89,12 +89,12 @@ public final class ProjectBinds {
         var resolver = new BindResolver(paths, names, deployed, project);
         var bound = paths.of(file, project.root());
         resolved.putAll(resolver.resolve(bound, diagnostics));
-        var syncedOwners = new TreeMap<Path, String>();
+        var ownerBySyncedVolume = new TreeMap<Path, String>();
         for (var bind : resolved.values()) {
-            bind.syncedFiles().ifPresent(_ -> syncedOwners.put(bind.volumeRoot().path(), ""));
+            bind.syncedFiles().ifPresent(_ -> ownerBySyncedVolume.put(bind.volumeRoot().path(), ""));
         }
         for (var bind : resolved.values()) {
-            boolean synced = syncedOwners.containsKey(bind.volumeRoot().path());
+            boolean synced = ownerBySyncedVolume.containsKey(bind.volumeRoot().path());
             if (bind.outcome() instanceof Outcome.Volume(var reason, var files) && files.isEmpty()) {
                 if (!synced && !resolver.hasVolume(bind.volumeRoot())) {
                     checkInnerVolumes(bind.source());
@@ -106,9 +106,9 @@ public final class ProjectBinds {
         }
         var mountPoints = new TreeMap<Path, Map<String, Boolean>>();
         var binds = stack.services().stream()
-                .map(spec -> new ServiceBinds(spec, declaredMounts(spec), paths, resolved, names, syncedOwners))
+                .map(spec -> new ServiceBinds(spec, declaredMounts(spec), paths, resolved, names, ownerBySyncedVolume))
                 .toList();
-        binds.forEach(ServiceBinds::claimSyncedFiles);
+        binds.forEach(ServiceBinds::recordSyncedFileOwners);
         var services =
                 binds.stream().map(service -> service.rewrite(mountPoints)).toList();
         var rewritten = stack.withServices(services).withContents(stack.secrets(), configs(mountPoints));
@@ -122,7 +122,7 @@ public final class ProjectBinds {
 
     private void warnOfLocalFiles(Resolved bind, String reason) {
         var source = bind.source();
-        if (!source.hasChoice("data") && !BindClassifier.isMissingOrEmpty(source.path())) {
+        if (!source.hasExplicitBindMode("data") && !BindClassifier.isMissingOrEmpty(source.path())) {
             diagnostics.add(Diagnostic.at(
                             source.span(),
                             Code.FILES_NOT_UPLOADED,
@@ -218,7 +218,7 @@ public final class ProjectBinds {
         var lines = new ArrayList<String>();
         file.services().forEach((service, declared) -> {
             for (var mount : declared.mounts()) {
-                if (mount.project().isPresent() && BindSources.isPath(BindSources.source(mount))) {
+                if (mount.project().isPresent() && BindSources.isAbsoluteUnixPath(BindSources.source(mount))) {
                     Optional.ofNullable(resolved.get(paths.path(BindSources.source(mount))))
                             .ifPresent(bind -> lines.add(BindListing.line(
                                     service,

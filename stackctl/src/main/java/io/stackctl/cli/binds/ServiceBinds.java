@@ -37,7 +37,7 @@ final class ServiceBinds {
      * For each volume that receives project files, the USER[:GROUP] that owns those files, keyed by the volume's source
      * path. All services must use the same owner.
      */
-    private final Map<Path, String> syncedOwners;
+    private final Map<Path, String> ownerBySyncedVolume;
 
     /** {@code declaredMounts} are the service's mounts in the compose file. */
     ServiceBinds(
@@ -46,8 +46,8 @@ final class ServiceBinds {
             BindSources paths,
             SortedMap<Path, Resolved> resolved,
             BindNames names,
-            Map<Path, String> syncedOwners) {
-        this.syncedOwners = syncedOwners;
+            Map<Path, String> ownerBySyncedVolume) {
+        this.ownerBySyncedVolume = ownerBySyncedVolume;
         this.spec = spec;
         this.declaredMounts = declaredMounts;
         this.paths = paths;
@@ -56,14 +56,14 @@ final class ServiceBinds {
         this.configs = new ArrayList<>(spec.container().configs());
         this.labels = new TreeMap<>(spec.container().labels());
         for (var mount : spec.container().mounts()) {
-            if (BindSources.isPath(mount.target())) {
+            if (BindSources.isAbsoluteUnixPath(mount.target())) {
                 targets.put(
                         target(mount),
                         find(mount).map(ServiceBinds::isDirectory).orElse(true));
             }
         }
         configs.stream()
-                .filter(config -> BindSources.isPath(config.target()))
+                .filter(config -> BindSources.isAbsoluteUnixPath(config.target()))
                 .forEach(config -> targets.put(Path.of(config.target()).normalize(), false));
     }
 
@@ -79,8 +79,8 @@ final class ServiceBinds {
 
     private Optional<Resolved> find(MountSpec mount) {
         return mount instanceof MountSpec.Bind bind
-                        && BindSources.isPath(bind.source())
-                        && BindSources.isPath(bind.target())
+                        && BindSources.isAbsoluteUnixPath(bind.source())
+                        && BindSources.isAbsoluteUnixPath(bind.target())
                 ? Optional.ofNullable(resolved.get(paths.path(bind.source())))
                 : Optional.empty();
     }
@@ -93,13 +93,13 @@ final class ServiceBinds {
      * Records this service's user as the owner of the project files in the volumes that it writes to. The first
      * non-root user wins. Call this for every service before {@link #rewrite}.
      */
-    void claimSyncedFiles() {
+    void recordSyncedFileOwners() {
         for (var mount : spec.container().mounts()) {
             find(mount)
                     .filter(_ -> !mount.readOnly()
                             && !numericId(owner(mount).split(":", -1)[0]).equals(Defaults.FILE_OWNER))
                     .ifPresent(bind ->
-                            volumesOf(bind).forEach(volumeRoot -> syncedOwners.replace(volumeRoot, "", owner(mount))));
+                            volumesOf(bind).forEach(volumeRoot -> ownerBySyncedVolume.replace(volumeRoot, "", owner(mount))));
         }
     }
 
@@ -122,7 +122,7 @@ final class ServiceBinds {
             find(mount)
                     .filter(bind -> mount.readOnly()
                             && (bind.outcome() instanceof Outcome.Upload
-                                    || syncedOwners.containsKey(
+                                    || ownerBySyncedVolume.containsKey(
                                             bind.volumeRoot().path())))
                     .ifPresent(bind -> targetsBelow(target(mount))
                             .forEach((inner, directory) -> mountPoints
@@ -221,7 +221,7 @@ final class ServiceBinds {
      */
     private void addVolume(Resolved bind, String target, boolean readOnly) {
         var source = bind.volumeRoot();
-        var owner = syncedOwners.get(source.path());
+        var owner = ownerBySyncedVolume.get(source.path());
         if (owner != null) {
             configs.add(reference(source, target, owner, ArchiveConfigs.SYNCED));
         }

@@ -24,14 +24,14 @@ final class WorkTree {
 
     private final Path root;
     private final NavigableSet<String> tracked;
-    private final List<IgnorePattern> excluded;
+    private final List<IgnorePattern> infoExcludePatterns;
     private final Map<Path, List<IgnorePattern>> patterns = new HashMap<>();
     private final Map<Path, Boolean> ignoredDirectories = new HashMap<>();
 
-    private WorkTree(Path root, NavigableSet<String> tracked, List<IgnorePattern> excluded) {
+    private WorkTree(Path root, NavigableSet<String> tracked, List<IgnorePattern> infoExcludePatterns) {
         this.root = root;
         this.tracked = tracked;
-        this.excluded = excluded;
+        this.infoExcludePatterns = infoExcludePatterns;
     }
 
     /**
@@ -113,7 +113,7 @@ final class WorkTree {
     }
 
     private List<IgnorePattern> patternsOf(Path directory) {
-        var all = new ArrayList<>(directory.equals(root) ? excluded : List.of());
+        var all = new ArrayList<>(directory.equals(root) ? infoExcludePatterns : List.of());
         all.addAll(patterns(directory.resolve(".gitignore")));
         return all;
     }

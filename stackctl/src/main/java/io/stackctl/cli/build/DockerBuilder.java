@@ -24,7 +24,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** Builds and pushes images with {@code docker buildx}, or with {@code docker build} if that plugin is missing. */
 final class DockerBuilder {
-    private static final Pattern PUSHED = Pattern.compile("digest: (sha256:[0-9a-f]{64})");
+    private static final Pattern PUSHED_DIGEST = Pattern.compile("digest: (sha256:[0-9a-f]{64})");
     private static final Pattern TERMINAL_CODES = Pattern.compile("\\e\\[[0-9;]*[A-Za-z]|\\r");
     private static final Pattern ENGINE_DRIVER = Pattern.compile("(?m)^Driver:\\s+docker\\s*$");
     private static final int CHUNK_CHARACTERS = 8 << 10;
@@ -62,11 +62,11 @@ final class DockerBuilder {
      * Fails if a build could not access its base image, because one of the two images is in the user's engine and the
      * other only in a registry.
      */
-    void checkBases(Predicate<BuildTarget> pushed) throws CommandException {
+    void checkBaseImages(Predicate<BuildTarget> pushed) throws CommandException {
         Predicate<BuildTarget> inRegistryOnly =
                 target -> pushed.test(target) && target.platforms().size() > 1;
         for (var target : targets) {
-            for (var service : bases(target.build())) {
+            for (var service : baseImageServices(target.build())) {
                 if (target(service)
                         .filter(base -> inRegistryOnly.test(base) != inRegistryOnly.test(target))
                         .isPresent()) {
@@ -81,7 +81,7 @@ final class DockerBuilder {
         }
     }
 
-    private static List<String> bases(Build build) {
+    private static List<String> baseImageServices(Build build) {
         return build.contexts().values().stream()
                 .filter(location -> location.startsWith(Build.SERVICE_CONTEXT))
                 .map(location -> location.substring(Build.SERVICE_CONTEXT.length()))
@@ -127,7 +127,7 @@ final class DockerBuilder {
         for (var tag : target.build().tags()) {
             run(target, "push", List.of("push", "--", tag), Map.of(), "");
         }
-        return PUSHED.matcher(run(target, "push", List.of("push", target.image()), Map.of(), ""))
+        return PUSHED_DIGEST.matcher(run(target, "push", List.of("push", target.image()), Map.of(), ""))
                 .results()
                 .reduce((_, last) -> last)
                 .orElseThrow(() -> failure(target, "push", "docker did not report a digest"))
@@ -176,7 +176,7 @@ final class DockerBuilder {
         }
         arguments.addAll(output);
         arguments.addAll(buildArguments.options());
-        if (output.contains("--load") && !bases(build).isEmpty()) {
+        if (output.contains("--load") && !baseImageServices(build).isEmpty()) {
             useEngineImages(target, arguments);
         }
         var variables = new HashMap<>(buildArguments.variables());

@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 /** Finds the images that {@code docker compose} would take from the user's engine and that the nodes cannot pull. */
 final class LocalOnlyImages {
     /** Failures that say nothing about whether the registry has the image. */
-    private static final Pattern TEMPORARY = Pattern.compile(
+    private static final Pattern TEMPORARY_FAILURE = Pattern.compile(
             "(?i)toomanyrequests|too many requests|rate limit|\\btimeout\\b|timed out"
                     + "|deadline exceeded|not respond|interrupted|internal server error|bad gateway|service unavailable");
 
@@ -60,8 +60,8 @@ final class LocalOnlyImages {
      * Returns the platforms for which the engine has the image. By default the engine reports the image for the
      * client's platform, but it may have the image for the nodes' platforms as well.
      */
-    private List<Platform> platforms(LocalEngine engine, String image, String preferred) throws InterruptedException {
-        var platforms = new ArrayList<>(List.of(NodePlatforms.parse(preferred)));
+    private List<Platform> platforms(LocalEngine engine, String image, String defaultPlatform) throws InterruptedException {
+        var platforms = new ArrayList<>(List.of(NodePlatforms.parse(defaultPlatform)));
         for (var name : nodes.names()) {
             if (!platforms.contains(NodePlatforms.parse(name))) {
                 inspect(engine, image, List.of("--platform=" + name))
@@ -116,7 +116,7 @@ final class LocalOnlyImages {
             }
             if (!nodes.canRun(platforms)) {
                 notices.accept("The local copy of image " + image + " is not used: it " + nodes.mismatch(platforms));
-            } else if (TEMPORARY
+            } else if (TEMPORARY_FAILURE
                     .matcher(reason.get().replace(image.replaceFirst(":[^:/]*$", ""), ""))
                     .find()) {
                 notices.accept("The local copy of image " + image + " is not used, because its registry may only be"

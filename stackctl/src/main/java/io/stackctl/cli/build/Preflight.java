@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** Asks the managers whether they would refuse a deploy whose images are not built or uploaded yet. */
 final class Preflight {
-    private static final String UNKNOWN_ID = "0".repeat(64);
+    private static final String PLACEHOLDER_IMAGE_ID = "0".repeat(64);
 
     private final ClusterClient client;
     private final boolean deploying;
@@ -77,7 +77,7 @@ final class Preflight {
         var assumed = request.withStack(request.stack().withServices(services));
         // If the request must match a reviewed plan, skip that comparison here: the plan names the real images, not the
         // assumed ones.
-        return request.settings().plan().isEmpty() ? assumed : assumed.asProbe();
+        return request.settings().plan().isEmpty() ? assumed : assumed.forPreliminaryPlan();
     }
 
     private static ServiceSpec withAssumedImages(
@@ -89,7 +89,7 @@ final class Preflight {
                 .findFirst()
                 .map(live -> ImageCatalog.pinned(
                         service, live.container().image(), live.placement().imagePlatforms()))
-                .or(() -> StoredReference.of(service.container().image(), UNKNOWN_ID)
+                .or(() -> StoredReference.of(service.container().image(), PLACEHOLDER_IMAGE_ID)
                         .map(reference -> ImageCatalog.pinned(service, reference.text(), platforms)))
                 .orElse(service);
     }

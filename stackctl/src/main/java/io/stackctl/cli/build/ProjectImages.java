@@ -99,10 +99,10 @@ public final class ProjectImages {
 
         var built = targets.isEmpty() ? request : build(file, targets, request);
         if (shouldUpload && !(preflight.isConclusive() && request.settings().plan().isEmpty())) {
-            var _ = preflight.check(pinned(built, uploads, false));
+            var _ = preflight.check(pinToUploadedImages(built, uploads, false));
         }
         // Uploads come last, because managers delete an uploaded image if no deploy uses it soon.
-        return pinned(built, uploads, shouldUpload);
+        return pinToUploadedImages(built, uploads, shouldUpload);
     }
 
     /** The arguments for uploading an image from the local Docker Engine with {@link ImagePush}. */
@@ -122,7 +122,7 @@ public final class ProjectImages {
     private Requests.Deploy build(ComposeFile file, List<BuildTarget> targets, Requests.Deploy request)
             throws CommandException, InterruptedException {
         var builder = new DockerBuilder(context, file, targets, quiet);
-        builder.checkBases(this::isPushed);
+        builder.checkBaseImages(this::isPushed);
         var pinned = request;
         for (var target : targets) {
             if (isPushed(target)) {
@@ -138,7 +138,7 @@ public final class ProjectImages {
         return pinned;
     }
 
-    private Requests.Deploy pinned(Requests.Deploy request, List<Upload> uploads, boolean send)
+    private Requests.Deploy pinToUploadedImages(Requests.Deploy request, List<Upload> uploads, boolean send)
             throws CommandException, ClusterException, InterruptedException {
         var pinned = request;
         for (var upload : uploads) {

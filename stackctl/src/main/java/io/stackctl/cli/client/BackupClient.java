@@ -198,7 +198,7 @@ public final class BackupClient {
     }
 
     /** Returns the backup's ID, or empty if the stack has nothing to save. */
-    public Optional<String> createIfAny(String stack, Progress progress) throws ClusterException, InterruptedException {
+    public Optional<String> createUnlessEmpty(String stack, Progress progress) throws ClusterException, InterruptedException {
         return result(
                 streamingStub()
                         .createBackup(CreateBackupRequest.newBuilder()

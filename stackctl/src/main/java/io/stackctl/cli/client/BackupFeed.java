@@ -17,7 +17,7 @@ public final class BackupFeed implements AutoCloseable {
     }
 
     /** Returns the metadata that describes the backup's contents. Call it once, before reading the content. */
-    public DisasterRecoveryClient.Label label() throws ClusterException, InterruptedException {
+    public DisasterRecoveryClient.BackupMetadata metadata() throws ClusterException, InterruptedException {
         try {
             var first = call.read();
             if (first == null || !first.hasLabel()) {
@@ -25,7 +25,7 @@ public final class BackupFeed implements AutoCloseable {
                         ClusterException.Reason.OTHER,
                         "the manager did not send the description of the backup's contents");
             }
-            return DisasterRecoveryClient.label(first.getLabel());
+            return DisasterRecoveryClient.metadata(first.getLabel());
         } catch (StatusException failure) {
             throw Calls.toClusterException(failure);
         }

@@ -75,7 +75,7 @@ public final class CertificateClient {
                     .setRequestId(UUID.randomUUID().toString())
                     .setName(name)
                     .setLifeSeconds(lifetime.toSeconds())
-                    .setSigningRequest(ByteString.copyFrom(key.request()))
+                    .setSigningRequest(ByteString.copyFrom(key.signingRequest()))
                     .build();
         }
 

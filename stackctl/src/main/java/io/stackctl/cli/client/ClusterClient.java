@@ -95,7 +95,7 @@ public final class ClusterClient implements AutoCloseable {
                         ManagerFailover.firstReachable(ManagerAddressCache.candidates(remote), TcpConnection::probe);
                 var thread = new ConnectionThread();
                 var connection = TcpConnection.open(first, certificate, thread);
-                Channel channel = remote.managers()
+                Channel channel = remote.managersFile()
                         .map(cacheFile -> ClientInterceptors.intercept(connection, new ManagerAddressCache(cacheFile)))
                         .orElse(connection);
                 yield new ClusterClient(connection, channel, thread::close);
@@ -177,7 +177,7 @@ public final class ClusterClient implements AutoCloseable {
         return Calls.withRetries(() -> {
             var control = control(Limits.DEPLOY_TIMEOUT);
             var message = request.setLockToken(lock.token()).build();
-            return ResponseMessages.deployed(
+            return ResponseMessages.deployResult(
                     message.getCanary() > 0 ? control.deployCanary(message) : control.deploy(message));
         });
     }
@@ -204,7 +204,7 @@ public final class ClusterClient implements AutoCloseable {
                 .setAllowPending(allowPending)
                 .setAuthor(author)
                 .setMessage(message);
-        return Calls.withRetries(() -> ResponseMessages.deployed(control(Limits.CALL_TIMEOUT)
+        return Calls.withRetries(() -> ResponseMessages.deployResult(control(Limits.CALL_TIMEOUT)
                 .rollbackStack(request.setLockToken(lock.token()).build())));
     }
 
@@ -225,7 +225,7 @@ public final class ClusterClient implements AutoCloseable {
             throws ClusterException, InterruptedException {
         var request =
                 RemoveStacksRequest.newBuilder().setRequestId(newRequestId()).addAllNames(names);
-        return Calls.withRetries(() -> ResponseMessages.removed(control(Limits.CALL_TIMEOUT)
+        return Calls.withRetries(() -> ResponseMessages.removeStacksResult(control(Limits.CALL_TIMEOUT)
                 .removeStacks(request.setLockToken(lock.token()).build())));
     }
 
@@ -316,7 +316,7 @@ public final class ClusterClient implements AutoCloseable {
     }
 
     /** Returns why nodes cannot take another task of the service. An older manager returns no reasons. */
-    public List<Capacity.NodeReason> rejections(String service) throws ClusterException, InterruptedException {
+    public List<Capacity.NodeReason> placementRejections(String service) throws ClusterException, InterruptedException {
         var request = ListTasksRequest.newBuilder()
                 .addServices(service)
                 .setExplainPlacement(true)

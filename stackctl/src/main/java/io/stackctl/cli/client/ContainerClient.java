@@ -86,15 +86,15 @@ public final class ContainerClient {
     /**
      * The resource usage of a node's tasks.
      *
-     * @param nanos the time of the measurement, by the node's clock
+     * @param timestampNanos the time of the measurement, by the node's clock
      */
-    public record Usage(long nanos, Map<TaskId, TaskUsage> tasks) {}
+    public record Usage(long timestampNanos, Map<TaskId, TaskUsage> tasks) {}
 
     /**
      * The resource usage of one task. {@code cpuNanos} is CPU time in nanoseconds since the task started; the other
      * values are bytes.
      */
-    public record TaskUsage(long cpuNanos, long memory, long limit) {}
+    public record TaskUsage(long cpuNanos, long memory, long memoryLimit) {}
 
     /** Decodes one chunk of the output of {@link #watchUsage}. */
     public static Usage usage(Output.Text output) throws ClusterException {

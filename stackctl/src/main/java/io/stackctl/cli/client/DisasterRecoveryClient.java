@@ -35,7 +35,7 @@ public final class DisasterRecoveryClient {
     }
 
     /** Describes the contents of a backup. {@code manager} is the hostname of the node that created it. */
-    public record Label(
+    public record BackupMetadata(
             String cluster,
             long revision,
             Instant takenAt,
@@ -63,7 +63,7 @@ public final class DisasterRecoveryClient {
      */
     public record RestoreResult(
             String node,
-            Label label,
+            BackupMetadata metadata,
             List<String> removedManagers,
             SwarmClient.Token workerToken,
             String unlockKey,
@@ -71,19 +71,19 @@ public final class DisasterRecoveryClient {
         /** Omits the secret key. */
         @Override
         public String toString() {
-            return "RestoreResult[" + node + ", " + label + "]";
+            return "RestoreResult[" + node + ", " + metadata + "]";
         }
     }
 
     /**
-     * Selects the backup to restore from a repository, and the restore options. {@code nodes} is how many nodes must be
+     * Selects the backup to restore from a repository, and the restore options. {@code requiredNodes} is how many nodes must be
      * ready before a volume is restored.
      */
     public record RepositorySource(
             BackupClient.Access access,
             String cluster,
             Optional<Instant> at,
-            int nodes,
+            int requiredNodes,
             boolean keepWorkers,
             boolean readOnly) {}
 
@@ -114,7 +114,7 @@ public final class DisasterRecoveryClient {
         var repository = RepositoryRestoreMessage.newBuilder()
                 .setAccess(source.access().toMessage())
                 .setCluster(source.cluster())
-                .setNodes(source.nodes())
+                .setNodes(source.requiredNodes())
                 .setKeepWorkers(source.keepWorkers())
                 .setReadOnly(source.readOnly());
         source.at().ifPresent(time -> repository.setAt(BackupCodec.toMessage(time)));
@@ -146,7 +146,7 @@ public final class DisasterRecoveryClient {
             if (open) {
                 call.halfClose();
             }
-            return restored(readReply(call));
+            return toRestoreResult(readReply(call));
         } catch (StatusException failure) {
             throw Calls.toClusterException(failure);
         } catch (IOException | InterruptedException aborted) {
@@ -170,27 +170,27 @@ public final class DisasterRecoveryClient {
         return reply;
     }
 
-    private static RestoreResult restored(RestoreClusterReply reply) {
+    private static RestoreResult toRestoreResult(RestoreClusterReply reply) {
         return new RestoreResult(
                 reply.getNodeId(),
-                label(reply.getLabel()),
+                metadata(reply.getLabel()),
                 List.copyOf(reply.getDroppedList()),
                 new SwarmClient.Token(reply.getWorkerToken(), reply.getAddress()),
                 reply.getUnlockKey(),
                 List.copyOf(reply.getWarningsList()));
     }
 
-    static Label label(BackupLabelMessage label) {
-        return new Label(
-                label.getClusterId(),
-                label.getRevision(),
-                Nanos.instant(label.getTakenAt()),
-                label.getManagerName(),
-                label.getNodes(),
-                label.getStacks(),
-                label.getServices(),
-                label.getSecrets(),
-                label.getConfigs());
+    static BackupMetadata metadata(BackupLabelMessage metadata) {
+        return new BackupMetadata(
+                metadata.getClusterId(),
+                metadata.getRevision(),
+                Nanos.instant(metadata.getTakenAt()),
+                metadata.getManagerName(),
+                metadata.getNodes(),
+                metadata.getStacks(),
+                metadata.getServices(),
+                metadata.getSecrets(),
+                metadata.getConfigs());
     }
 
     /** Makes the connected manager the only manager of its cluster. */

@@ -22,7 +22,7 @@ import java.util.function.LongConsumer;
  */
 public final class EventFeed implements AutoCloseable {
     private final EventsGrpc.EventsBlockingV2Stub stub;
-    private final LongConsumer missed;
+    private final LongConsumer onMissedEvents;
     private final Instant requestedAt = Instant.now();
     private WatchEventsRequest request;
     private BlockingClientCall<?, EventMessage> call;
@@ -34,10 +34,10 @@ public final class EventFeed implements AutoCloseable {
      */
     public record Query(Optional<Instant> since, Optional<Instant> until, boolean follow) {}
 
-    /** {@code missed} receives the number of events that were discarded before they could be delivered. */
-    EventFeed(EventsGrpc.EventsBlockingV2Stub stub, Query query, LongConsumer missed) {
+    /** {@code onMissedEvents} receives the number of events that were discarded before they could be delivered. */
+    EventFeed(EventsGrpc.EventsBlockingV2Stub stub, Query query, LongConsumer onMissedEvents) {
         this.stub = stub;
-        this.missed = missed;
+        this.onMissedEvents = onMissedEvents;
         this.request = WatchEventsRequest.newBuilder()
                 .setSince(query.since().map(Nanos::of).orElse(0L))
                 .setUntil(query.until().map(Nanos::of).orElse(0L))
@@ -57,7 +57,7 @@ public final class EventFeed implements AutoCloseable {
                 }
                 reconnection.succeeded();
                 if (message.get().getMissed() > 0) {
-                    missed.accept(message.get().getMissed());
+                    onMissedEvents.accept(message.get().getMissed());
                     continue;
                 }
                 var event = EventCodec.fromMessage(message.get());
@@ -76,7 +76,7 @@ public final class EventFeed implements AutoCloseable {
     }
 
     private void reconnect(ClusterException failure) throws ClusterException, InterruptedException {
-        reconnection.pauseAfter(failure);
+        reconnection.backOffOrThrow(failure);
         if (request.getOnlyNew()) {
             // No event has arrived yet, but some may have occurred since the first request, so ask for all events since
             // that time.

@@ -44,7 +44,7 @@ public final class ImageClient {
         InputStream open(String digest) throws IOException;
 
         /** Reports how many bytes a majority of managers has. */
-        void replicated(long bytes, long total);
+        void onReplicationProgress(long bytes, long total);
     }
 
     /** The result of an upload. {@code layers} and {@code bytes} count only what had to be sent. */

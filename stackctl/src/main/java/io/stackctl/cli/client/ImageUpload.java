@@ -53,7 +53,7 @@ final class ImageUpload {
     private final Set<String> sent = new HashSet<>();
     private long bytes;
     private long minRemaining = Long.MAX_VALUE;
-    private Optional<RetryWindow> window = Optional.empty();
+    private Optional<RetryWindow> retryWindow = Optional.empty();
 
     ImageUpload(Channel channel, ImageClient.Upload image, ImageClient.Source source) {
         this.channel = channel;
@@ -82,9 +82,9 @@ final class ImageUpload {
                 if (failure.reason() != Reason.TRY_AGAIN) {
                     throw failure;
                 }
-                var retries = window.orElseGet(() -> new RetryWindow(Limits.RETRY_TIMEOUT));
-                window = Optional.of(retries);
-                if (!retries.pause()) {
+                var retries = retryWindow.orElseGet(() -> new RetryWindow(Limits.RETRY_TIMEOUT));
+                retryWindow = Optional.of(retries);
+                if (!retries.sleepBeforeRetry()) {
                     throw new ClusterException(
                             failure.reason(),
                             "cannot upload image " + image.name() + ": " + failure.getMessage()
@@ -108,7 +108,7 @@ final class ImageUpload {
                 missing.stream().mapToLong(blob -> BLOB_WEIGHT - blob.getSize()).sum();
         if (remaining < minRemaining) {
             minRemaining = remaining;
-            window = Optional.empty();
+            retryWindow = Optional.empty();
         }
         if (!missing.isEmpty()) {
             source.prepare(missing.stream().map(BlobMessage::getDigest).toList());
@@ -130,7 +130,7 @@ final class ImageUpload {
         try (var content = source.open(digest)) {
             boolean open =
                     call.write(UploadBlobPart.newBuilder().setStart(start).build(), timeoutNanos, TimeUnit.NANOSECONDS);
-            var buffer = new byte[BlobChunks.BYTES];
+            var buffer = new byte[BlobChunks.MAX_CHUNK_BYTES];
             // Skip the bytes that the manager already has. If it has more than the blob's size, nothing is sent, which
             // makes it verify and discard its partial copy.
             for (long toSkip = offset, length = 1; open && toSkip > 0 && length > 0; toSkip -= length) {
@@ -171,12 +171,12 @@ final class ImageUpload {
             if (reply.getMissingCount() > 0) {
                 throw new ClusterException(Reason.TRY_AGAIN, "the manager that had received its layers is unreachable");
             }
-            source.replicated(reply.getCopied(), reply.getTotal());
+            source.onReplicationProgress(reply.getCopied(), reply.getTotal());
             if (reply.getCopied() > copied) {
                 copied = reply.getCopied();
                 retries = new RetryWindow(REPLICATION_STALL_TIMEOUT);
             }
-            if (!retries.pause()) {
+            if (!retries.sleepBeforeRetry()) {
                 throw new ClusterException(
                         Reason.TIMEOUT,
                         "image " + image.name() + " did not reach a majority of managers; check them with"

@@ -25,7 +25,7 @@ public final class LogFeed implements AutoCloseable {
     private final ControlGrpc.ControlBlockingV2Stub stub;
     private final LogsRequest request;
     private final Consumer<String> warnings;
-    private final LogMarks marks = new LogMarks(List.of());
+    private final LogMarks readPositions = new LogMarks(List.of());
     private final Instant requestedAt = Instant.now();
     private BlockingClientCall<?, LogLine> call;
     private final Reconnection reconnection = new Reconnection();
@@ -79,7 +79,7 @@ public final class LogFeed implements AutoCloseable {
         call = stub.logs(request.toBuilder()
                 .setOptions(LogMarks.resumeOptions(request.getOptions(), requestedAt).toBuilder()
                         .setFollow(false))
-                .addAllRead(marks.all())
+                .addAllRead(readPositions.all())
                 .build());
     }
 
@@ -90,14 +90,14 @@ public final class LogFeed implements AutoCloseable {
             warnings.accept(line.getWarning());
             return false;
         }
-        return marks.accept(line);
+        return readPositions.accept(line);
     }
 
     private void reconnect(ClusterException failure) throws ClusterException, InterruptedException {
-        reconnection.pauseAfter(failure);
+        reconnection.backOffOrThrow(failure);
         call = stub.logs(request.toBuilder()
                 .setOptions(LogMarks.resumeOptions(request.getOptions(), requestedAt))
-                .addAllRead(marks.all())
+                .addAllRead(readPositions.all())
                 .build());
     }
 

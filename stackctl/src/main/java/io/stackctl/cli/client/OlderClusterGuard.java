@@ -28,7 +28,7 @@ import java.util.Optional;
  */
 final class OlderClusterGuard implements ClientInterceptor {
     /** The name prefixes of read-only calls. */
-    private static final List<String> READS = List.of("List", "Describe", "Await", "Diagnose", "Get", "Inspect");
+    private static final List<String> READ_ONLY_PREFIXES = List.of("List", "Describe", "Await", "Diagnose", "Get", "Inspect");
 
     private volatile boolean upToDate;
 
@@ -42,7 +42,7 @@ final class OlderClusterGuard implements ClientInterceptor {
         if (oldest.isEmpty()) {
             return call;
         }
-        if (format(oldest.get()) >= ReaderFormat.NEWEST) {
+        if (maxLogFormat(oldest.get()) >= ReaderFormat.NEWEST) {
             upToDate = true;
             return call;
         }
@@ -61,7 +61,7 @@ final class OlderClusterGuard implements ClientInterceptor {
         var name = String.valueOf(method.getBareMethodName());
         return method.getType() == MethodDescriptor.MethodType.UNARY
                 && !DaemonGrpc.SERVICE_NAME.equals(method.getServiceName())
-                && READS.stream().noneMatch(name::startsWith);
+                && READ_ONLY_PREFIXES.stream().noneMatch(name::startsWith);
     }
 
     /**
@@ -78,19 +78,19 @@ final class OlderClusterGuard implements ClientInterceptor {
             return ResponseMessages.nodes(reply.getNodesList()).stream()
                     .filter(node -> node.role() == Node.Role.MANAGER)
                     // The Raft log format is 0 until a manager has reported its node description.
-                    .filter(node -> format(node) > 0)
-                    .min(Comparator.comparingInt(OlderClusterGuard::format));
+                    .filter(node -> maxLogFormat(node) > 0)
+                    .min(Comparator.comparingInt(OlderClusterGuard::maxLogFormat));
         } catch (StatusRuntimeException | DecodeException unknown) {
             return Optional.empty();
         }
     }
 
-    private static int format(Node manager) {
+    private static int maxLogFormat(Node manager) {
         return manager.description().formats();
     }
 
     private static void check(Message request, Node manager) {
-        var field = FieldFormats.pathOfNewer(request, format(manager));
+        var field = FieldFormats.pathOfNewerField(request, maxLogFormat(manager));
         if (field.isPresent()) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("manager " + manager.description().hostname()

@@ -48,7 +48,7 @@ final class RequestMessages {
                 .setMessage(deploy.message())
                 .setPlanId(deploy.settings().plan())
                 .setOnFailure(StackCodec.toMessage(deploy.settings().onFailure()))
-                .setKeep(deploy.settings().keep())
+                .setKeep(deploy.settings().revisionsToKeep())
                 .setInheritsPorts(deploy.settings().inheritsPorts())
                 .setRenewAnonymousVolumes(deploy.settings().renewAnonymousVolumes())
                 .addAllRegistryAuth(Pairs.toMessages(deploy.registryAuth()));

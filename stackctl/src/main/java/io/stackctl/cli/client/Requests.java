@@ -69,7 +69,7 @@ public final class Requests {
          * Returns a copy for a preliminary plan, used to find the images that the managers cannot resolve. The copy
          * allows pending tasks and resets the settings, including the reviewed plan's ID.
          */
-        public Deploy asProbe() {
+        public Deploy forPreliminaryPlan() {
             return new Deploy(
                     stack,
                     secrets,
@@ -96,7 +96,7 @@ public final class Requests {
      *
      * @param plan the ID of the reviewed plan; empty to accept any plan
      * @param onFailure overrides each service's failure action
-     * @param keep the number of revisions to retain; 0 for the default
+     * @param revisionsToKeep the number of revisions to retain; 0 for the default
      * @param canary how many tasks of each changed service get the new spec first; empty for all
      * @param inheritsPorts whether the deploy takes over published ports that their current owner is about to free, so
      *     that they may still be in use
@@ -107,7 +107,7 @@ public final class Requests {
     public record DeploySettings(
             String plan,
             Optional<StackRevision.OnFailure> onFailure,
-            int keep,
+            int revisionsToKeep,
             Optional<CanarySize> canary,
             boolean inheritsPorts,
             boolean renewAnonymousVolumes,
@@ -115,27 +115,27 @@ public final class Requests {
         public DeploySettings(
                 String plan,
                 Optional<StackRevision.OnFailure> onFailure,
-                int keep,
+                int revisionsToKeep,
                 Optional<CanarySize> canary,
                 boolean inheritsPorts) {
-            this(plan, onFailure, keep, canary, inheritsPorts, false, Optional.empty());
+            this(plan, onFailure, revisionsToKeep, canary, inheritsPorts, false, Optional.empty());
         }
 
         public DeploySettings renewingAnonymousVolumes(boolean renew) {
-            return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renew, timeout);
+            return new DeploySettings(plan, onFailure, revisionsToKeep, canary, inheritsPorts, renew, timeout);
         }
 
         public DeploySettings withTimeout(Optional<Duration> limit) {
-            return new DeploySettings(plan, onFailure, keep, canary, inheritsPorts, renewAnonymousVolumes, limit);
+            return new DeploySettings(plan, onFailure, revisionsToKeep, canary, inheritsPorts, renewAnonymousVolumes, limit);
         }
 
         public DeploySettings(
-                String plan, Optional<StackRevision.OnFailure> onFailure, int keep, Optional<CanarySize> canary) {
-            this(plan, onFailure, keep, canary, false);
+                String plan, Optional<StackRevision.OnFailure> onFailure, int revisionsToKeep, Optional<CanarySize> canary) {
+            this(plan, onFailure, revisionsToKeep, canary, false);
         }
 
-        public DeploySettings(String plan, Optional<StackRevision.OnFailure> onFailure, int keep) {
-            this(plan, onFailure, keep, Optional.empty());
+        public DeploySettings(String plan, Optional<StackRevision.OnFailure> onFailure, int revisionsToKeep) {
+            this(plan, onFailure, revisionsToKeep, Optional.empty());
         }
     }
 

@@ -91,7 +91,7 @@ public final class ResponseMessages {
         return nodes;
     }
 
-    static Responses.DeployResult deployed(DeployReply reply) throws DecodeException {
+    static Responses.DeployResult deployResult(DeployReply reply) throws DecodeException {
         var losses = new ArrayList<DataLoss>();
         for (var message : reply.getDataLossList()) {
             losses.add(ResponseCodec.dataLoss(message));
@@ -138,7 +138,7 @@ public final class ResponseMessages {
                 .toList();
     }
 
-    static Responses.RemoveStacksResult removed(RemoveStacksReply reply) {
+    static Responses.RemoveStacksResult removeStacksResult(RemoveStacksReply reply) {
         return new Responses.RemoveStacksResult(
                 new Revision(reply.getRevision()),
                 List.copyOf(reply.getNotFoundList()),

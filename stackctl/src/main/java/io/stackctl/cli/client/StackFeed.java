@@ -57,7 +57,7 @@ public final class StackFeed implements AutoCloseable {
     }
 
     private void reconnect(ClusterException failure) throws ClusterException, InterruptedException {
-        reconnection.pauseAfter(failure);
+        reconnection.backOffOrThrow(failure);
         call = stub.watchStack(request);
     }
 

@@ -128,7 +128,7 @@ public final class StackLock implements AutoCloseable {
 
     private void reconnect(ClusterException failure, RetryWindow retries)
             throws ClusterException, InterruptedException {
-        if (failure.reason() != Reason.TRY_AGAIN || !retries.pause()) {
+        if (failure.reason() != Reason.TRY_AGAIN || !retries.sleepBeforeRetry()) {
             throw failure;
         }
         call = stub.lockStacks(request);

@@ -154,13 +154,13 @@ public final class SwarmClient {
      * Applies the changes and returns the node's new HOST:PORT. The host is omitted if other nodes use the source
      * address of this node's connections.
      */
-    public String updateLocalNode(LocalNodeUpdate move) throws ClusterException {
+    public String updateLocalNode(LocalNodeUpdate localUpdate) throws ClusterException {
         var request = MoveNodeRequest.newBuilder()
-                .setAdvertiseAddress(move.advertiseAddress())
-                .setListenAddress(move.listenAddress())
-                .setManager(move.manager())
-                .setPublishedPorts(move.publishedPorts())
-                .setDataPathAddress(move.dataPathAddress())
+                .setAdvertiseAddress(localUpdate.advertiseAddress())
+                .setListenAddress(localUpdate.listenAddress())
+                .setManager(localUpdate.manager())
+                .setPublishedPorts(localUpdate.publishedPorts())
+                .setDataPathAddress(localUpdate.dataPathAddress())
                 .build();
         return Calls.once(() -> DaemonGrpc.newBlockingStub(channel)
                 .withDeadlineAfter(Limits.JOIN_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)

@@ -58,7 +58,7 @@ public final class TokenLogin {
             var request = ExchangeTokenRequest.newBuilder()
                     .setToken(token)
                     .setRule(rule)
-                    .setSigningRequest(ByteString.copyFrom(key.request()))
+                    .setSigningRequest(ByteString.copyFrom(key.signingRequest()))
                     .build();
             var channel = TcpConnection.open(host, SslContextBuilder.forClient().trustManager(trust), thread);
             return call(

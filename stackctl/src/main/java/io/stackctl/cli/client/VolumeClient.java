@@ -70,10 +70,10 @@ public final class VolumeClient {
     }
 
     /** An empty {@code names} lists all volumes. */
-    public Listing list(List<String> names, boolean sizes) throws ClusterException, InterruptedException {
+    public Listing list(List<String> names, boolean includeSizes) throws ClusterException, InterruptedException {
         var request = ListVolumesRequest.newBuilder()
                 .addAllNames(names)
-                .setSizes(sizes)
+                .setSizes(includeSizes)
                 .build();
         var reply = Calls.withRetries(() -> stub(Limits.CALL_TIMEOUT).listVolumes(request));
         return new Listing(

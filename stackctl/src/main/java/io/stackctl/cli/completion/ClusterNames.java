@@ -41,9 +41,9 @@ public final class ClusterNames {
                     .map(BackupRepository::name)
                     .toList(),
             "SECRET",
-            client -> contents(client, ContentKind.SECRET),
+            client -> secretOrConfigNames(client, ContentKind.SECRET),
             "CONFIG",
-            client -> contents(client, ContentKind.CONFIG));
+            client -> secretOrConfigNames(client, ContentKind.CONFIG));
 
     private final CommandContext context;
 
@@ -55,7 +55,7 @@ public final class ClusterNames {
         this.context = context;
     }
 
-    private static List<String> contents(ClusterClient client, ContentKind kind)
+    private static List<String> secretOrConfigNames(ClusterClient client, ContentKind kind)
             throws ClusterException, InterruptedException {
         return client.contents(kind, List.of()).contents().stream()
                 .map(StoredContent::name)

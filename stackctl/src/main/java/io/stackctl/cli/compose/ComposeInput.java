@@ -39,7 +39,7 @@ final class ComposeInput {
      * The placeholder when no stack name is given. It is as short as possible, so that validation rejects only object
      * names that would be invalid in every stack.
      */
-    private static final String ANY_STACK = "s";
+    private static final String PLACEHOLDER_STACK = "s";
 
     private final CommandContext context;
     private final List<String> fileNames;
@@ -92,7 +92,7 @@ final class ComposeInput {
     private Environment withProjectName(Environment base, Optional<String> stack) {
         var variables = new TreeMap<>(base.variables());
         var name = stack.or(() -> base.get(PROJECT_NAME_VARIABLE))
-                .or(() -> nameInFiles(base))
+                .or(() -> declaredProjectName(base))
                 .orElseGet(() -> String.valueOf(directory().getFileName())
                         .toLowerCase(Locale.ROOT)
                         .replaceAll("[^a-z0-9_-]", ""));
@@ -108,7 +108,7 @@ final class ComposeInput {
         return Optional.of(baseEnvironment
                 .get(PROJECT_NAME_VARIABLE)
                 .filter(name -> !name.isEmpty())
-                .or(() -> nameInFiles(baseEnvironment))
+                .or(() -> declaredProjectName(baseEnvironment))
                 .filter(_ -> !environmentDiagnostics.hasErrors())
                 .orElseThrow(() ->
                         CommandException.error("cannot read the project's name from " + String.join(", ", fileNames)
@@ -119,7 +119,7 @@ final class ComposeInput {
      * Returns the project name that the compose files declare. Returns empty for standard input and pipes, which can be
      * read only once.
      */
-    private Optional<String> nameInFiles(Environment variables) {
+    private Optional<String> declaredProjectName(Environment variables) {
         boolean regular = fileNames.stream()
                 .flatMap(name -> Arrays.stream(name.split(",", -1)))
                 .allMatch(name -> Files.isRegularFile(Path.of(name)));
@@ -217,7 +217,7 @@ final class ComposeInput {
     }
 
     private static String declaredName(ComposeFile file) {
-        return file.name().map(Located::value).orElse(ANY_STACK);
+        return file.name().map(Located::value).orElse(PLACEHOLDER_STACK);
     }
 
     /** Returns the merged files as one tree, for {@code config}. */

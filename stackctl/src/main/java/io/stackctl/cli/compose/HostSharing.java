@@ -26,7 +26,7 @@ final class HostSharing {
      * Prefixes of labels that stackctl sets or that only describe a container. They cause no colocation, because no
      * program uses them for service discovery.
      */
-    private static final List<String> PASSIVE_LABELS =
+    private static final List<String> NON_DISCOVERY_LABEL_PREFIXES =
             List.of("com.docker.", "io.stackctl.", "org.opencontainers.", "org.label-schema.");
 
     /** {@code service} must run on the same node as {@code others}. */
@@ -43,7 +43,7 @@ final class HostSharing {
     private final List<Link> links = new ArrayList<>();
 
     /** Maps each service to the services that it is directly linked to. The names have no stack prefix. */
-    private final SortedMap<String, SortedSet<String>> peers = new TreeMap<>();
+    private final SortedMap<String, SortedSet<String>> colocatedServices = new TreeMap<>();
 
     private HostSharing(StackSpec stack) {
         this.stack = stack;
@@ -72,26 +72,26 @@ final class HostSharing {
     StackSpec apply(boolean supported, Consumer<String> report) throws CommandException {
         if (supported) {
             notes().forEach(report);
-            return withPeerLabels();
+            return withColocationLabels();
         }
         for (var service : stack.services()) {
             if (!SharedNamespaces.of(service).isEmpty()) {
                 throw CommandException.error(
-                        "service " + name(service)
+                        "service " + shortName(service)
                                 + " joins the namespace of another service, which an earlier version of stackd cannot do; upgrade every manager first");
             }
         }
         if (!links.isEmpty()) {
-            report.accept("WARNING: services " + String.join(", ", peers.keySet())
+            report.accept("WARNING: services " + String.join(", ", colocatedServices.keySet())
                     + " depend on a common host, but are not placed together until every manager is upgraded");
         }
         return stack;
     }
 
     /** Returns the stack with a label on each linked service that lists the services it must share a node with. */
-    StackSpec withPeerLabels() {
+    StackSpec withColocationLabels() {
         return stack.withServices(stack.services().stream()
-                .map(service -> Optional.ofNullable(peers.get(name(service)))
+                .map(service -> Optional.ofNullable(colocatedServices.get(shortName(service)))
                         .filter(_ -> !service.mode().onEachNode())
                         .map(others -> Colocation.withPeers(service, others))
                         .orElse(service))
@@ -101,9 +101,9 @@ final class HostSharing {
     /** The lines of a plan that state which services are placed together, and why. */
     List<String> notes() {
         return links.stream()
-                .map(link -> "Same node: " + name(link.service()) + " with "
+                .map(link -> "Same node: " + shortName(link.service()) + " with "
                         + String.join(
-                                ", ", link.others().stream().map(this::name).toList()) + " (" + link.reason()
+                                ", ", link.others().stream().map(this::shortName).toList()) + " (" + link.reason()
                         + ")")
                 .toList();
     }
@@ -177,7 +177,7 @@ final class HostSharing {
     }
 
     private static boolean enablesDiscovery(Map.Entry<String, String> label) {
-        return PASSIVE_LABELS.stream().noneMatch(label.getKey()::startsWith)
+        return NON_DISCOVERY_LABEL_PREFIXES.stream().noneMatch(label.getKey()::startsWith)
                 && !(label.getKey().endsWith(".enable") && label.getValue().equals("false"));
     }
 
@@ -224,7 +224,7 @@ final class HostSharing {
         while (linkCount < links.size()) {
             linkCount = links.size();
             users.forEach((volume, services) -> services.stream()
-                    .filter(service -> peers.containsKey(name(service)))
+                    .filter(service -> colocatedServices.containsKey(shortName(service)))
                     .findFirst()
                     .ifPresent(member -> link(member, services.stream(), "volume " + volume)));
         }
@@ -235,21 +235,21 @@ final class HostSharing {
      * reported.
      */
     private void link(ServiceSpec service, Stream<ServiceSpec> related, String reason) {
-        var existingPeers = peers.getOrDefault(name(service), new TreeSet<>());
+        var alreadyLinked = colocatedServices.getOrDefault(shortName(service), new TreeSet<>());
         var others = related.filter(
-                        other -> !other.name().equals(service.name()) && !existingPeers.contains(name(other)))
+                        other -> !other.name().equals(service.name()) && !alreadyLinked.contains(shortName(other)))
                 .distinct()
                 .toList();
         for (var other : others) {
-            peers.computeIfAbsent(name(service), _ -> new TreeSet<>()).add(name(other));
-            peers.computeIfAbsent(name(other), _ -> new TreeSet<>()).add(name(service));
+            colocatedServices.computeIfAbsent(shortName(service), _ -> new TreeSet<>()).add(shortName(other));
+            colocatedServices.computeIfAbsent(shortName(other), _ -> new TreeSet<>()).add(shortName(service));
         }
         if (!others.isEmpty()) {
             links.add(new Link(service, others, reason));
         }
     }
 
-    private String name(ServiceSpec service) {
+    private String shortName(ServiceSpec service) {
         return service.name().substring(stack.name().length() + 1);
     }
 }

@@ -119,7 +119,7 @@ public final class StackInput {
         largeUploads = binds.largeUploads();
         var spec = binds.stack().orElseThrow();
         if (reading == Reading.PROJECT && deployed.supportsSync()) {
-            spec = ProjectLifecycle.withLifecycleLabel(keepingAnonymousVolumes(spec));
+            spec = ProjectLifecycle.withLifecycleLabel(withPersistentAnonymousVolumes(spec));
         } else if (reading == Reading.PROJECT
                 && spec.services().stream()
                         .anyMatch(service -> !AnonymousVolumes.declaredPaths(service).isEmpty())) {
@@ -145,7 +145,7 @@ public final class StackInput {
      * Marks services so that their anonymous volumes survive task replacement. It marks every service except jobs,
      * because an image can declare anonymous volumes that only the nodes can see.
      */
-    private static StackSpec keepingAnonymousVolumes(StackSpec stack) {
+    private static StackSpec withPersistentAnonymousVolumes(StackSpec stack) {
         return stack.withServices(stack.services().stream()
                 .map(service -> service.mode().job()
                         ? service
@@ -229,7 +229,7 @@ public final class StackInput {
             var span = locator.flatMap(files -> files.locate(violation));
             var text = violation.text();
             span.ifPresent(location -> details.replaceAll(line -> line.equals(text) ? location + ": " + text : line));
-            context.workflow()
+            context.ciWorkflowCommands()
                     .ifPresent(commands -> commands.annotate(
                             "error", span.map(DiagnosticAnnotations::location), "not permitted", text));
         }

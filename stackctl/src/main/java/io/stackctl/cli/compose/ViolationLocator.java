@@ -27,24 +27,24 @@ record ViolationLocator(String stack, Yaml.Mapping tree) {
 
     private Optional<Span> setting(Yaml object, Violation violation) {
         var key = violation.key();
-        var mode = key.equals("networks") ? entry(object, "network_mode") : Optional.<Yaml.Entry>empty();
+        var networkMode = key.equals("networks") ? entry(object, "network_mode") : Optional.<Yaml.Entry>empty();
         // A service refers to a network, secret or config by its key, which may differ from its name in the cluster.
         var names = Stream.concat(
                         Stream.of(violation.item()),
                         objects(key, violation.item())
                                 .map(definition -> definition.key().name()))
                 .toList();
-        return mode.or(() -> entry(object, key))
+        return networkMode.or(() -> entry(object, key))
                 .or(() -> key.equals("gpus") ? entry(object, "deploy") : Optional.empty())
                 .map(setting -> item(setting.value(), key.equals("volumes") ? "target" : "source", names)
                         .orElse(setting.key().span()));
     }
 
-    private static Optional<Span> item(Yaml setting, String identifier, List<String> names) {
+    private static Optional<Span> item(Yaml setting, String identifyingKey, List<String> names) {
         return switch (setting) {
             case Yaml.Sequence sequence ->
                 sequence.items().stream()
-                        .filter(item -> text(entry(item, identifier)
+                        .filter(item -> text(entry(item, identifyingKey)
                                         .map(Yaml.Entry::value)
                                         .orElse(item))
                                 .filter(text -> names.stream().anyMatch(name -> matchesName(text, name)))

@@ -33,7 +33,7 @@ final class ContainerDraft {
     final HealthDraft health;
     Optional<String> stopSignal;
     Duration stopGrace;
-    final NamingDraft naming;
+    final HostnameAndDnsDraft hostnameAndDns;
     final PrivilegeDraft privileges;
     String logDriver;
     final TreeMap<String, String> logOptions;
@@ -58,7 +58,7 @@ final class ContainerDraft {
         health = new HealthDraft(spec.healthcheck());
         stopSignal = spec.stopSignal();
         stopGrace = spec.stopGrace();
-        naming = new NamingDraft(spec.naming());
+        hostnameAndDns = new HostnameAndDnsDraft(spec.naming());
         privileges = new PrivilegeDraft(spec.privileges());
         logDriver = spec.logDriver().map(LogDriver::name).orElse("");
         logOptions = new TreeMap<>(spec.logDriver().map(LogDriver::options).orElse(new TreeMap<>()));
@@ -87,7 +87,7 @@ final class ContainerDraft {
                         original.command().openStdin(),
                         init,
                         original.command().hooks()),
-                naming.naming(),
+                hostnameAndDns.naming(),
                 labels,
                 mounts(),
                 secrets,

@@ -25,7 +25,7 @@ final class NetworkFlags {
                         "--hostname",
                         "NAME",
                         "Container hostname",
-                        (draft, value) -> draft.container.naming.hostname = ProcessFlags.nonEmpty(value)),
+                        (draft, value) -> draft.container.hostnameAndDns.hostname = ProcessFlags.nonEmpty(value)),
                 single(
                         "--endpoint-mode",
                         "MODE",

@@ -14,9 +14,9 @@ final class PrivilegeDraft {
     private static final String RESET = "CAP_RESET";
 
     /** The capabilities as given on the command line. */
-    final List<String> toAdd = new ArrayList<>();
+    final List<String> capabilitiesToAdd = new ArrayList<>();
 
-    final List<String> toDrop = new ArrayList<>();
+    final List<String> capabilitiesToDrop = new ArrayList<>();
     final TreeMap<String, String> sysctls;
     final TreeMap<String, Privileges.Ulimit> ulimits = new TreeMap<>();
     boolean readOnlyRoot;
@@ -38,7 +38,7 @@ final class PrivilegeDraft {
      * it; adding works the same way in reverse. {@code RESET} clears the previous list.
      */
     private Capabilities capabilities() {
-        var requested = Capabilities.of(toAdd, toDrop);
+        var requested = Capabilities.of(capabilitiesToAdd, capabilitiesToDrop);
         var added = new TreeSet<>(requested.added().contains(RESET) ? List.of() : original.capabilitiesAdded());
         var dropped = new TreeSet<>(requested.dropped().contains(RESET) ? List.of() : original.capabilitiesDropped());
         move(requested.dropped(), dropped, added);

@@ -24,17 +24,17 @@ final class PrivilegeFlags {
                         "--cap-add",
                         "CAPABILITY",
                         "Add Linux capabilities",
-                        (draft, value) -> draft.container.privileges.toAdd.add(value)),
+                        (draft, value) -> draft.container.privileges.capabilitiesToAdd.add(value)),
                 list(
                         "--cap-drop",
                         "CAPABILITY",
                         "Drop Linux capabilities",
-                        (draft, value) -> draft.container.privileges.toDrop.add(value)),
+                        (draft, value) -> draft.container.privileges.capabilitiesToDrop.add(value)),
                 single(
                         "--oom-score-adj",
                         "N",
                         "Tune host's OOM preferences (-1000 to 1000)",
-                        (draft, value) -> draft.container.privileges.oomScoreAdjustment = score(value)),
+                        (draft, value) -> draft.container.privileges.oomScoreAdjustment = parseOomScore(value)),
                 single(
                         "--isolation",
                         "ISOLATION",
@@ -70,7 +70,7 @@ final class PrivilegeFlags {
     }
 
     /** Zero is the engine's default, so it is stored as absent. */
-    private static Optional<Integer> score(String text) throws FlagException {
+    private static Optional<Integer> parseOomScore(String text) throws FlagException {
         if (!text.matches("-?\\d{1,4}") || Math.abs(Integer.parseInt(text)) > MAX_OOM_SCORE) {
             throw new FlagException("expected a whole number from -1000 to 1000");
         }

@@ -46,7 +46,7 @@ public final class ServiceFlags {
     private static Stream<ListSetting> listSettings() {
         return Stream.of(
                         ProcessFlags.listSettings(),
-                        NamingFlags.listSettings(),
+                        DnsFlags.listSettings(),
                         FileFlags.listSettings(),
                         PlacementFlags.listSettings(),
                         ResourceFlags.listSettings(),

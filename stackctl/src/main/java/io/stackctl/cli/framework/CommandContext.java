@@ -56,7 +56,7 @@ public record CommandContext(
     }
 
     /** Returns a writer for workflow commands if the CLI runs under a CI runner that reads them. */
-    public Optional<WorkflowCommands> workflow() {
+    public Optional<WorkflowCommands> ciWorkflowCommands() {
         return WorkflowCommands.isGitHubActions(environment)
                 ? Optional.of(new WorkflowCommands(
                         terminal.err(), environment, () -> UUID.randomUUID().toString()))

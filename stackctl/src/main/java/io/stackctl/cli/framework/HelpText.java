@@ -32,7 +32,7 @@ public final class HelpText {
         }
         options.stream()
                 .filter(OptionSpec::required)
-                .forEach(option -> words.add(option.longestName() + value(option)));
+                .forEach(option -> words.add(option.longestName() + valuePlaceholder(option)));
         for (var argument : arguments(spec)) {
             var label = argument.paramLabel() + (argument.isMultiValue() ? "..." : "");
             words.add(argument.arity().min() == 0 ? "[" + label + "]" : label);
@@ -79,11 +79,11 @@ public final class HelpText {
         return Arrays.stream(option.names())
                         .sorted(Comparator.comparingInt(String::length))
                         .collect(Collectors.joining(", "))
-                + value(option);
+                + valuePlaceholder(option);
     }
 
     /** Returns the placeholder that follows an option's name; empty for a boolean flag. */
-    public static String value(OptionSpec option) {
+    public static String valuePlaceholder(OptionSpec option) {
         if (option.typeInfo().isBoolean()) {
             return "";
         }

@@ -75,7 +75,7 @@ public final class NamedContexts {
         if (!(host instanceof HostAddress.Tcp tcp)) {
             return host;
         }
-        var withManagers = tcp.withManagers(managersFile(name));
+        var withManagers = tcp.withManagersFile(managersFile(name));
         return Files.exists(certificateFile(name)) ? withManagers.withCertificate(certificateFile(name)) : withManagers;
     }
 

@@ -6,10 +6,10 @@ package io.stackctl.cli.framework;
  */
 public interface ProjectCommand {
     /** Called if the argument was omitted, to set it to the project's stack. Returns false if there is no project. */
-    boolean useProject() throws CommandException;
+    boolean defaultToProjectStack() throws CommandException;
 
     /** Returns the help text that describes the argument's default value. */
-    default String defaultText() {
+    default String argumentDefaultHelp() {
         return "the stack of the Compose project in this directory";
     }
 }

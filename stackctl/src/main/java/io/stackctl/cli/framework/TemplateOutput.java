@@ -13,12 +13,12 @@ public final class TemplateOutput {
      * Turns escaping off if a script reads {@code inspect --format}, because it needs the exact value. Lets color
      * sequences through if the template itself contains them.
      */
-    public static CommandContext adjust(CommandContext context, List<String> arguments) {
+    public static CommandContext withRelaxedEscaping(CommandContext context, List<String> arguments) {
         boolean inspect = arguments.contains("inspect");
         var template = template(arguments, inspect);
-        boolean script =
+        boolean readByScript =
                 !context.terminal().outIsTerminal() && !WorkflowCommands.isGitHubActions(context.environment());
-        if (inspect && script && template.contains("{{")) {
+        if (inspect && readByScript && template.contains("{{")) {
             return withEscape(context, UnaryOperator.identity());
         }
         return template.indexOf(0x1b) >= 0 ? withEscape(context, TerminalText::escapeKeepingColours) : context;

@@ -21,7 +21,7 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
     private final TransferLine progress;
     private final List<LocalImage> images = new ArrayList<>();
     private final List<ImageConfig> configs = new ArrayList<>();
-    private final Map<String, LocalImage> owners = new HashMap<>();
+    private final Map<String, LocalImage> imagesByDigest = new HashMap<>();
     private final Map<String, SavedImage> prepared = new HashMap<>();
     private long totalBytes;
     private long bytesRead;
@@ -42,8 +42,8 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
             // apart.
             if (platforms.add(config.platform())) {
                 configs.add(config);
-                owners.put(config.digest(), image);
-                config.layers().forEach(layer -> owners.putIfAbsent(layer, image));
+                imagesByDigest.put(config.digest(), image);
+                config.layers().forEach(layer -> imagesByDigest.putIfAbsent(layer, image));
             }
         }
     }
@@ -57,7 +57,7 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
         totalBytes = 0;
         bytesRead = 0;
         for (var digest : digests) {
-            var saved = find(owners, digest).savedImage();
+            var saved = find(imagesByDigest, digest).savedImage();
             prepared.put(digest, saved);
             totalBytes += saved.size(digest);
         }
@@ -74,17 +74,17 @@ final class LocalBlobs implements ImageClient.Source, Closeable {
     public InputStream open(String digest) throws IOException {
         return find(prepared, digest).open(digest, bytes -> {
             bytesRead += bytes;
-            progress.copied(bytesRead, totalBytes);
+            progress.reportBytesCopied(bytesRead, totalBytes);
         });
     }
 
     @Override
-    public void replicated(long bytes, long size) {
+    public void onReplicationProgress(long bytes, long size) {
         if (!replicating) {
             replicating = true;
             progress.step("Waiting for a majority of managers to store image " + name);
         }
-        progress.copied(bytes, size);
+        progress.reportBytesCopied(bytes, size);
     }
 
     private static <T> T find(Map<String, T> byDigest, String digest) throws IOException {

@@ -29,7 +29,7 @@ final class LocalImage implements Closeable {
 
     private final LocalEngine engine;
     private final String name;
-    private final JsonNode description;
+    private final JsonNode inspectJson;
     private final TransferLine progress;
     /** The options of {@code docker save} that select one platform of the image. */
     private final List<String> platformFlags;
@@ -37,11 +37,11 @@ final class LocalImage implements Closeable {
     private Optional<SavedImage> savedImage = Optional.empty();
 
     private LocalImage(
-            LocalEngine engine, String name, TransferLine progress, JsonNode description, List<String> platformFlags) {
+            LocalEngine engine, String name, TransferLine progress, JsonNode inspectJson, List<String> platformFlags) {
         this.engine = engine;
         this.name = name;
         this.progress = progress;
-        this.description = description;
+        this.inspectJson = inspectJson;
         this.platformFlags = platformFlags;
     }
 
@@ -53,10 +53,10 @@ final class LocalImage implements Closeable {
     static void find(
             LocalEngine engine, String name, NodePlatforms nodes, TransferLine progress, List<LocalImage> images)
             throws IOException, InterruptedException {
-        var description = inspect(engine, name);
+        var inspectJson = inspect(engine, name);
         int initialCount = images.size();
-        for (var platform : description.has("Descriptor") ? nodes.names() : List.<String>of()) {
-            var image = new LocalImage(engine, name, progress, description, List.of("--platform=" + platform));
+        for (var platform : inspectJson.has("Descriptor") ? nodes.names() : List.<String>of()) {
+            var image = new LocalImage(engine, name, progress, inspectJson, List.of("--platform=" + platform));
             try {
                 image.savedImage();
                 images.add(image);
@@ -66,7 +66,7 @@ final class LocalImage implements Closeable {
             }
         }
         if (images.size() == initialCount) {
-            images.add(new LocalImage(engine, name, progress, description, List.of()));
+            images.add(new LocalImage(engine, name, progress, inspectJson, List.of()));
         }
     }
 
@@ -86,18 +86,18 @@ final class LocalImage implements Closeable {
     }
 
     ImageConfig config() throws IOException, InterruptedException {
-        if (description.has("Descriptor")
+        if (inspectJson.has("Descriptor")
                 || !CLASSIC_DRIVERS.contains(
-                        description.path("GraphDriver").path("Name").asString(""))) {
+                        inspectJson.path("GraphDriver").path("Name").asString(""))) {
             return savedImage().config();
         }
         var layers = new ArrayList<String>();
-        description.path("RootFS").path("Layers").forEach(layer -> layers.add(digest(layer)));
+        inspectJson.path("RootFS").path("Layers").forEach(layer -> layers.add(digest(layer)));
         return new ImageConfig(
-                digest(description.path("Id")),
+                digest(inspectJson.path("Id")),
                 new Platform(
-                        description.path("Os").asString(""),
-                        description.path("Architecture").asString("")),
+                        inspectJson.path("Os").asString(""),
+                        inspectJson.path("Architecture").asString("")),
                 layers);
     }
 
@@ -119,7 +119,7 @@ final class LocalImage implements Closeable {
             // Save by ID, because a concurrent build may move the tag to another image.
             var arguments = new ArrayList<>(List.of("image", "save"));
             arguments.addAll(platformFlags);
-            arguments.addAll(List.of("--", description.path("Id").asString("")));
+            arguments.addAll(List.of("--", inspectJson.path("Id").asString("")));
             var _ = engine.run(arguments, output -> copy(output, file));
             return new SavedImage(file.position(0));
         } catch (IOException | InterruptedException failure) {
@@ -145,7 +145,7 @@ final class LocalImage implements Closeable {
     }
 
     private long copy(InputStream output, FileChannel file) throws IOException {
-        var buffer = new byte[BlobChunks.BYTES];
+        var buffer = new byte[BlobChunks.MAX_CHUNK_BYTES];
         long size = 0;
         for (int length = output.readNBytes(buffer, 0, buffer.length);
                 length > 0;
@@ -157,7 +157,7 @@ final class LocalImage implements Closeable {
             } catch (IOException failure) {
                 throw unwritable(failure);
             }
-            progress.copied(size, description.path("Size").asLong(0));
+            progress.reportBytesCopied(size, inspectJson.path("Size").asLong(0));
         }
         return size;
     }

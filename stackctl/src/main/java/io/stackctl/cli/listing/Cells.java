@@ -39,7 +39,7 @@ public final class Cells {
     }
 
     /** Returns the image without its digest if it has a tag. */
-    public static String image(String image) {
+    public static String withoutDigestIfTagged(String image) {
         var name = ImageName.parse(image);
         return name.tag().isPresent() ? name.withoutDigest() : image;
     }
@@ -54,7 +54,7 @@ public final class Cells {
                                 .toList()));
     }
 
-    public static Value label(Map<String, String> labels) {
+    public static Value labelLookup(Map<String, String> labels) {
         return new Value.Method(name -> Value.of(labels.getOrDefault(name, "")));
     }
 

@@ -69,7 +69,7 @@ public final class ContentRows {
                 .put("CreatedAt", Cells.ago(content.createdAt(), now))
                 .put("UpdatedAt", Cells.ago(content.createdAt(), now))
                 .put("Labels", Cells.labels(content.labels()))
-                .put("Label", Cells.label(content.labels()));
+                .put("Label", Cells.labelLookup(content.labels()));
         return (kind == ContentKind.SECRET ? row.put("Driver", "") : row).row();
     }
 }

@@ -92,7 +92,7 @@ public final class Filters {
      *
      * @throws FilterException with Docker's message
      */
-    public void check(String name, List<String> allowed) {
+    public void requireOneOf(String name, List<String> allowed) {
         for (String value : values.getOrDefault(name, List.of())) {
             if (!allowed.contains(value.toLowerCase(Locale.ROOT))) {
                 throw new FilterException(

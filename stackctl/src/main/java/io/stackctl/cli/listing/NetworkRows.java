@@ -50,9 +50,9 @@ public final class NetworkRows {
     /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "dangling", "driver", "id", "label", "name", "scope", "type");
-        filters.check("dangling", BOOLEANS);
-        filters.check("scope", List.of("swarm", "global", "local"));
-        filters.check("type", List.of("builtin", "custom"));
+        filters.requireOneOf("dangling", BOOLEANS);
+        filters.requireOneOf("scope", List.of("swarm", "global", "local"));
+        filters.requireOneOf("type", List.of("builtin", "custom"));
         return filters;
     }
 
@@ -86,7 +86,7 @@ public final class NetworkRows {
                 .put("Internal", Boolean.toString(network.internal()))
                 .put("CreatedAt", CREATED.format(network.createdAt().atOffset(ZoneOffset.UTC)))
                 .put("Labels", Cells.labels(network.labels()))
-                .put("Label", Cells.label(network.labels()))
+                .put("Label", Cells.labelLookup(network.labels()))
                 .row();
     }
 }

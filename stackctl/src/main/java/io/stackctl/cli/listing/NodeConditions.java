@@ -63,15 +63,15 @@ public final class NodeConditions {
                 .flatMap(service -> service.tasks().stream())
                 .filter(Task::staying)
                 .toList();
-        var used = tasks.stream()
+        var nodesWithTasks = tasks.stream()
                 .filter(Task::alive)
                 .flatMap(task -> task.node().stream())
                 .collect(Collectors.toSet());
-        boolean mayLackTasks = tasks.stream()
+        boolean mayHaveUnscheduledTasks = tasks.stream()
                         .anyMatch(task -> task.alive() && task.node().isEmpty())
                 || services.stream().anyMatch(service -> service.spec().mode().onEachNode());
         return warnings(nodes.stream()
-                .filter(node -> used.contains(node.id()) || (mayLackTasks && node.has(NodeCondition.Kind.DISK_FULL)))
+                .filter(node -> nodesWithTasks.contains(node.id()) || (mayHaveUnscheduledTasks && node.has(NodeCondition.Kind.DISK_FULL)))
                 .toList());
     }
 }

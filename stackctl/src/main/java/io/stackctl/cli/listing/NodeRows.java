@@ -50,8 +50,8 @@ public final class NodeRows {
     /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "id", "label", "node.label", "membership", "name", "role");
-        filters.check("membership", List.of("accepted", "pending"));
-        filters.check("role", List.of("manager", "worker"));
+        filters.requireOneOf("membership", List.of("accepted", "pending"));
+        filters.requireOneOf("role", List.of("manager", "worker"));
         return filters;
     }
 

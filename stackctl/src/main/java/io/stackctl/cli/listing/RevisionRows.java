@@ -105,9 +105,9 @@ public final class RevisionRows {
         }
         var changed = new ArrayList<String>();
         revision.services().forEach((name, key) -> {
-            boolean asDeployed = services.stream()
+            boolean matchesRevision = services.stream()
                     .anyMatch(service -> service.service().spec().equals(key));
-            if (!asDeployed) {
+            if (!matchesRevision) {
                 changed.add(name);
             }
         });

@@ -14,8 +14,8 @@ public final class ServiceDetails {
         return Shapes.SERVICE.of(io.stackctl.inspect.ServiceDetails.of(
                         state.service(),
                         state.spec(),
-                        state.previous(),
-                        state.addresses(),
+                        state.previousSpec(),
+                        state.virtualIps(),
                         spec -> SubmittedJson.of(spec, KnownObjects.NONE, DefaultValues.SHOWN))
                 .value());
     }

@@ -40,8 +40,8 @@ public final class ServiceRows {
     /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "id", "label", "mode", "name", "runtime");
-        filters.check("mode", MODES);
-        filters.check("runtime", List.of("container"));
+        filters.requireOneOf("mode", MODES);
+        filters.requireOneOf("runtime", List.of("container"));
         return filters;
     }
 
@@ -70,7 +70,7 @@ public final class ServiceRows {
                 .put("Name", service.name())
                 .put("Mode", ReplicasCell.mode(service.spec().mode()))
                 .put("Replicas", ReplicasCell.replicas(service, services.nodes()))
-                .put("Image", Cells.image(service.spec().container().image()))
+                .put("Image", Cells.withoutDigestIfTagged(service.spec().container().image()))
                 .put("Ports", PortsCell.ofService(service.service().ports()))
                 .row();
     }

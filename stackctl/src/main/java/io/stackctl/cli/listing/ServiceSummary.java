@@ -32,7 +32,7 @@ public final class ServiceSummary {
 
     public static String of(ServiceState state, Instant now) {
         var summary = new ServiceSummary(state);
-        summary.head();
+        summary.header();
         summary.status(now);
         summary.placement();
         summary.rollout("UpdateConfig:", " Update order:      ", state.spec().update());
@@ -49,7 +49,7 @@ public final class ServiceSummary {
         text.append(line).append('\n');
     }
 
-    private void head() {
+    private void header() {
         line("ID:\t\t" + state.service().id().value());
         line("Name:\t\t" + state.name());
         pairs("Labels:", " ", "=", state.spec().labels());
@@ -192,19 +192,19 @@ public final class ServiceSummary {
         var reservation = resources.reservation();
         if (reservation.nanoCpus() > 0 || reservation.memoryBytes() > 0) {
             line(" Reservations:");
-            amounts(reservation.nanoCpus(), reservation.memoryBytes());
+            cpuAndMemory(reservation.nanoCpus(), reservation.memoryBytes());
         }
         var limit = resources.limit();
         if (limit.nanoCpus() > 0 || limit.memoryBytes() > 0 || limit.pids() > 0) {
             line(" Limits:");
-            amounts(limit.nanoCpus(), limit.memoryBytes());
+            cpuAndMemory(limit.nanoCpus(), limit.memoryBytes());
         }
         if (limit.pids() > 0) {
             line("  Pids:\t\t" + limit.pids());
         }
     }
 
-    private void amounts(long nanoCpus, long memory) {
+    private void cpuAndMemory(long nanoCpus, long memory) {
         if (nanoCpus > 0) {
             line("  CPU:\t\t"
                     + BigDecimal.valueOf(nanoCpus)

@@ -87,7 +87,7 @@ public final class TaskRows {
     /** Parses the {@code --filter} flags of this list. */
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "id", "name", "node", "desired-state");
-        filters.check("desired-state", DESIRED_STATES);
+        filters.requireOneOf("desired-state", DESIRED_STATES);
         return filters;
     }
 
@@ -199,7 +199,7 @@ public final class TaskRows {
         return new RowBuilder()
                 .put("ID", Cells.id(task.id().value(), options.truncateIds()))
                 .put("Name", name)
-                .put("Image", options.showDigests() ? image : Cells.image(image))
+                .put("Image", options.showDigests() ? image : Cells.withoutDigestIfTagged(image))
                 .put("Node", task.node().map(this::node).orElse(""))
                 .put("DesiredState", Cells.capitalize(task.desired()))
                 .put("CurrentState", state(task))

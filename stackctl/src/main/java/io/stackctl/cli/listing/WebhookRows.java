@@ -36,7 +36,7 @@ public final class WebhookRows {
                 .map(webhook -> new RowBuilder()
                         .put("Name", webhook.name())
                         .put("Type", webhook.type().text())
-                        .put("Problems", Integer.toString(webhook.open().size()))
+                        .put("Problems", Integer.toString(webhook.openProblems().size()))
                         .put("Queued", Integer.toString(webhook.queue().size()))
                         .put("Dropped", Long.toString(webhook.deliveries().dropped()))
                         .put(

@@ -13,7 +13,7 @@ import java.util.List;
  * @param stackRevision the stack revision that the deploy created, or the existing one if nothing changed
  * @param changed whether the deploy changed anything
  * @param steps the steps of the deploy's plan
- * @param unchecked services whose registry could not be checked for a newer image
+ * @param uncheckedServices services whose registry could not be checked for a newer image
  * @param rollback whether a rollback was requested, so that having rolled back counts as success
  */
 public record Expectation(
@@ -21,7 +21,7 @@ public record Expectation(
         long stackRevision,
         boolean changed,
         List<PlanStep> steps,
-        List<String> unchecked,
+        List<String> uncheckedServices,
         boolean rollback) {
     public Expectation(Revision revision, long stackRevision, boolean changed, List<PlanStep> steps) {
         this(revision, stackRevision, changed, steps, List.of(), false);
@@ -29,7 +29,7 @@ public record Expectation(
 
     /** Returns a copy for a requested rollback. */
     public Expectation forRollback() {
-        return new Expectation(revision, stackRevision, changed, steps, unchecked, true);
+        return new Expectation(revision, stackRevision, changed, steps, uncheckedServices, true);
     }
 
     /** Returns the expectation for a single service, whose version takes the place of the stack revision. */
@@ -52,9 +52,9 @@ public record Expectation(
      * Returns the message for a deploy that changes nothing. It mentions images that could not be checked, because they
      * may have changed.
      */
-    public static String unchangedMessage(List<String> unchecked) {
-        return unchecked.isEmpty()
+    public static String unchangedMessage(List<String> uncheckedServices) {
+        return uncheckedServices.isEmpty()
                 ? "nothing to change"
-                : "no known changes: could not check the image of " + TaskDescriptions.joinNames(unchecked);
+                : "no known changes: could not check the image of " + TaskDescriptions.joinNames(uncheckedServices);
     }
 }

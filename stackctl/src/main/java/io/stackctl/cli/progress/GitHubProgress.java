@@ -58,7 +58,7 @@ final class GitHubProgress implements ProgressPrinter {
     }
 
     @Override
-    public void failed(ProgressEvent failure, List<String> log, Instant now) {
+    public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         closeGroup();
         String title = failure.service().isEmpty() ? subject : subject + "/" + failure.service();
         commands.annotate("error", Optional.ofNullable(locations.get(failure.service())), title, failure.text());
@@ -68,9 +68,9 @@ final class GitHubProgress implements ProgressPrinter {
     }
 
     @Override
-    public void remark(String text, Instant now) {
+    public void showMessage(String text, Instant now) {
         closeGroup();
-        printer.remark(text, now);
+        printer.showMessage(text, now);
     }
 
     @Override

@@ -25,7 +25,7 @@ final class JsonProgress implements ProgressPrinter {
     @Override
     public void show(StackView view, List<ProgressEvent> events, Instant now, Optional<Duration> timeLeft) {
         events.stream()
-                .filter(event -> event.failed().isEmpty())
+                .filter(event -> event.failedTask().isEmpty())
                 .forEach(event -> event(event.service(), event.text(), now));
         if (!last.equals(Optional.of(view))) {
             var fields = commonFields(now, "state");
@@ -46,7 +46,7 @@ final class JsonProgress implements ProgressPrinter {
         fields.put("wanted", Value.of(service.desired()));
         fields.put("state", Value.of(service.state()));
         fields.put("detail", Value.of(service.detail()));
-        fields.put("replicas", Value.of(service.count()));
+        fields.put("replicas", Value.of(service.replicaCount()));
         return new Value.Struct(fields);
     }
 
@@ -54,13 +54,13 @@ final class JsonProgress implements ProgressPrinter {
     public void tick(Instant now, Optional<Duration> timeLeft) {}
 
     @Override
-    public void failed(ProgressEvent failure, List<String> log, Instant now) {
+    public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         event(failure.service(), failure.text(), now);
         log.forEach(line -> event(failure.service(), line, now));
     }
 
     @Override
-    public void remark(String text, Instant now) {
+    public void showMessage(String text, Instant now) {
         event("", text, now);
     }
 

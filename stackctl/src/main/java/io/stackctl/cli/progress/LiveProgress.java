@@ -50,7 +50,7 @@ final class LiveProgress implements ProgressPrinter {
     }
 
     @Override
-    public void failed(ProgressEvent failure, List<String> log, Instant now) {
+    public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         writeRaw(erase());
         err.println(failure.subject(subject) + "  " + failure.text());
         log.forEach(err::println);
@@ -58,7 +58,7 @@ final class LiveProgress implements ProgressPrinter {
     }
 
     @Override
-    public void remark(String text, Instant now) {
+    public void showMessage(String text, Instant now) {
         err.println(text);
     }
 

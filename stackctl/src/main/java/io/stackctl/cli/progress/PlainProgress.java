@@ -50,8 +50,8 @@ final class PlainProgress implements ProgressPrinter {
         }
         last = Optional.of(view);
         events.stream()
-                .filter(event -> event.failed().isEmpty())
-                .forEach(event -> print(event.service(), List.of(event.brief()), now));
+                .filter(event -> event.failedTask().isEmpty())
+                .forEach(event -> print(event.service(), List.of(event.textWithoutReason()), now));
     }
 
     @Override
@@ -71,13 +71,13 @@ final class PlainProgress implements ProgressPrinter {
     }
 
     @Override
-    public void failed(ProgressEvent failure, List<String> log, Instant now) {
+    public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         print(failure.service(), List.of(failure.text()), now);
         print(failure.service(), log, now);
     }
 
     @Override
-    public void remark(String text, Instant now) {
+    public void showMessage(String text, Instant now) {
         print("", List.of(text), now);
     }
 

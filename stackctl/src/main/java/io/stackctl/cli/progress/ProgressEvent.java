@@ -7,10 +7,10 @@ import java.util.Optional;
  * Something that happened between two status updates of a stack. Each event is printed on its own line.
  *
  * @param service the service's short name; empty if the event concerns the whole stack
- * @param brief the text without the failure reason, if the command's final message will report that reason
- * @param failed the task that failed, if the event is a failure
+ * @param textWithoutReason the text without the failure reason, if the command's final message will report that reason
+ * @param failedTask the task that failed, if the event is a failure
  */
-public record ProgressEvent(String service, String text, String brief, Optional<Task> failed) {
+public record ProgressEvent(String service, String text, String textWithoutReason, Optional<Task> failedTask) {
     /** Returns the service's name, or {@code fallback} if the event concerns the whole stack. */
     String subject(String fallback) {
         return service.isEmpty() ? fallback : service;
@@ -21,11 +21,11 @@ public record ProgressEvent(String service, String text, String brief, Optional<
     }
 
     /** An event about a rollout that has failed. */
-    static ProgressEvent outcome(String service, String state, String reason) {
+    static ProgressEvent rolloutFailure(String service, String state, String reason) {
         return new ProgressEvent(service, state + ": " + TaskDescriptions.oneLine(reason), state, Optional.empty());
     }
 
-    static ProgressEvent failed(String service, String text, Task task) {
+    static ProgressEvent failedTask(String service, String text, Task task) {
         return new ProgressEvent(service, text, text, Optional.of(task));
     }
 }

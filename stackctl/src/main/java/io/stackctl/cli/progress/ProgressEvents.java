@@ -66,7 +66,7 @@ public final class ProgressEvents {
         }
         String name = service.shortName();
         if (task.phase().failure() && earlier.map(Task::alive).orElse(true)) {
-            collected.add(ProgressEvent.failed(
+            collected.add(ProgressEvent.failedTask(
                     name, "FAILED " + label(task, after.nodes()) + ": " + TaskDescriptions.failure(task), task));
         } else if (isServing(task) && !earlier.map(ProgressEvents::isServing).orElse(false)) {
             String from = earlier.map(previous -> TaskDescriptions.state(previous, service) + " -> ")
@@ -110,16 +110,16 @@ public final class ProgressEvents {
             case Progress.Rolling rolling
             when rolling.direction() == Progress.Direction.BACK ->
                 collected.add(rolling.why()
-                        .map(reason -> ProgressEvent.outcome(service.shortName(), "rolling back", reason))
+                        .map(reason -> ProgressEvent.rolloutFailure(service.shortName(), "rolling back", reason))
                         .orElseGet(() -> ProgressEvent.of(service.shortName(), "rolling back")));
             case Progress.Paused paused
             when paused.asked() ->
                 collected.add(
                         ProgressEvent.of(service.shortName(), "paused: " + TaskDescriptions.oneLine(paused.why())));
             case Progress.Paused paused ->
-                collected.add(ProgressEvent.outcome(service.shortName(), "paused", paused.why()));
+                collected.add(ProgressEvent.rolloutFailure(service.shortName(), "paused", paused.why()));
             case Progress.RolledBack rolledBack ->
-                collected.add(ProgressEvent.outcome(service.shortName(), "rolled back", rolledBack.why()));
+                collected.add(ProgressEvent.rolloutFailure(service.shortName(), "rolled back", rolledBack.why()));
             case Progress.Rolling _, Progress.Settled _ -> {}
         }
     }

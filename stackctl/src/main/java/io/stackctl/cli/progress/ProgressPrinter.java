@@ -15,10 +15,10 @@ public sealed interface ProgressPrinter
     void tick(Instant now, Optional<Duration> timeLeft);
 
     /** Shows a task failure followed by the tail of the task's log. Every output mode shows it. */
-    void failed(ProgressEvent failure, List<String> log, Instant now);
+    void showFailure(ProgressEvent failure, List<String> log, Instant now);
 
     /** Shows an informational message about the whole stack. */
-    void remark(String text, Instant now);
+    void showMessage(String text, Instant now);
 
     /** How often the output must be refreshed when nothing changes. */
     Duration interval();

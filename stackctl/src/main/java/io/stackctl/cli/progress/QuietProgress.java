@@ -24,13 +24,13 @@ final class QuietProgress implements ProgressPrinter {
     public void tick(Instant now, Optional<Duration> timeLeft) {}
 
     @Override
-    public void failed(ProgressEvent failure, List<String> log, Instant now) {
+    public void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         err.println(failure.subject(subject) + ": " + failure.text());
         log.forEach(err::println);
     }
 
     @Override
-    public void remark(String text, Instant now) {}
+    public void showMessage(String text, Instant now) {}
 
     @Override
     public Duration interval() {

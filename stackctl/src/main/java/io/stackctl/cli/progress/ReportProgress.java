@@ -47,16 +47,16 @@ final class ReportProgress implements ProgressPrinter {
     }
 
     @Override
-    public synchronized void failed(ProgressEvent failure, List<String> log, Instant now) {
+    public synchronized void showFailure(ProgressEvent failure, List<String> log, Instant now) {
         var lines = failures.computeIfAbsent(failure.service(), _ -> new ArrayList<>());
         lines.add(failure.text());
         lines.addAll(log);
-        printer.failed(failure, log, now);
+        printer.showFailure(failure, log, now);
     }
 
     @Override
-    public void remark(String text, Instant now) {
-        printer.remark(text, now);
+    public void showMessage(String text, Instant now) {
+        printer.showMessage(text, now);
     }
 
     /** Writes the report only once, because the interrupt handler may also call this method, from another thread. */

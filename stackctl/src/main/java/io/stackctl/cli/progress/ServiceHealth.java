@@ -24,10 +24,10 @@ import java.util.regex.Pattern;
  *
  * @param state the state in a few words, such as {@code update failed}
  * @param reason the cause of the state; empty if there is nothing to explain
- * @param failed the failed task whose log explains the state
+ * @param failedTask the failed task whose log explains the state
  * @param since when the problem began, as far as the retained tasks show; empty if there is no problem
  */
-public record ServiceHealth(Level level, String state, String reason, Optional<Task> failed, Optional<Instant> since) {
+public record ServiceHealth(Level level, String state, String reason, Optional<Task> failedTask, Optional<Instant> since) {
     /** Matches the part of a rollout's status message that names the failed task but not its error. */
     private static final Pattern FAILED_TASK =
             Pattern.compile(" due to failure or early termination of task ([\\w-]+)");
@@ -54,12 +54,12 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         return new Assessment(service, nodes, now, SlotView.of(status, service), Replicas.of(service, nodes)).health();
     }
 
-    private ServiceHealth(Level level, String state, String reason, Optional<Task> failed) {
-        this(level, state, reason, failed, failed.map(task -> task.status().at()));
+    private ServiceHealth(Level level, String state, String reason, Optional<Task> failedTask) {
+        this(level, state, reason, failedTask, failedTask.map(task -> task.status().at()));
     }
 
     private ServiceHealth withSince(Instant start) {
-        return new ServiceHealth(level, state, reason, failed, Optional.of(start));
+        return new ServiceHealth(level, state, reason, failedTask, Optional.of(start));
     }
 
     private static ServiceHealth withoutTask(Level level, String state, String reason) {
@@ -99,13 +99,13 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                                     .map(message -> withTaskCause(Level.WARNING, "rolling back", message)
                                             .withSince(rolling.startedAt()))
                                     .orElseGet(() -> withoutTask(Level.BUSY, "rolling back", waitReason())));
-                case Progress.Rolling _ -> taskProblem().orElseGet(this::rolling);
+                case Progress.Rolling _ -> taskProblem().orElseGet(this::healthDuringRollout);
                 case Progress.RolledBack rolledBack
                 when rolledBack.failed() ->
                     taskProblem()
                             .orElseGet(() -> withTaskCause(Level.WARNING, "rolled back", rolledBack.why())
                                     .withSince(rolledBack.at()));
-                case Progress.RolledBack _, Progress.Settled _ -> taskProblem().orElseGet(this::settled);
+                case Progress.RolledBack _, Progress.Settled _ -> taskProblem().orElseGet(this::healthWhenSettled);
             };
         }
 
@@ -121,7 +121,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             if (FAILED_TASK.matcher(paused.why()).find()) {
                 return withTaskCause(Level.FAILED, state, paused.why());
             }
-            return unplaced(Level.FAILED)
+            return placementProblem(Level.FAILED)
                     .orElseGet(() -> new ServiceHealth(
                             Level.FAILED,
                             state,
@@ -138,12 +138,12 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
             var id = match.group(1);
             // Fall back to the newest failure, because repeated restarts may have pushed the named task out of the task
             // history.
-            var failed = newest(task -> task.id().value().equals(id))
+            var failedTask = newest(task -> task.id().value().equals(id))
                     .or(() -> newest(task -> task.phase().failure()));
             var cause =
-                    failed.map(this::describeCause).orElse("a new task failed, and is no longer in the task history");
+                    failedTask.map(this::describeCause).orElse("a new task failed, and is no longer in the task history");
             return new ServiceHealth(
-                    level, state, cause + TaskDescriptions.oneLine(message.substring(match.end())), failed);
+                    level, state, cause + TaskDescriptions.oneLine(message.substring(match.end())), failedTask);
         }
 
         /**
@@ -168,22 +168,22 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
         /** Problems of the tasks themselves, which can occur in any state of a rollout. */
         private Optional<ServiceHealth> taskProblem() {
             if (service.spec().schedule().isPresent()) {
-                return unplaced(Level.WARNING).or(this::failedRun);
+                return placementProblem(Level.WARNING).or(this::lastRunProblem);
             }
             var level = replicas.running() == 0 ? Level.FAILED : Level.WARNING;
-            return unplaced(level)
-                    .or(() -> unstoppable(level))
-                    .or(() -> failing(level))
-                    .or(() -> unhealthy(level));
+            return placementProblem(level)
+                    .or(() -> stopProblem(level))
+                    .or(() -> failureProblem(level))
+                    .or(() -> healthCheckProblem(level));
         }
 
-        private Optional<ServiceHealth> unhealthy(Level level) {
+        private Optional<ServiceHealth> healthCheckProblem(Level level) {
             return newest(task -> task.staying() && task.status().unhealthy())
                     .map(task -> new ServiceHealth(
                             level, "unhealthy", label(task) + ": " + TaskDescriptions.cause(task), Optional.of(task)));
         }
 
-        private Optional<ServiceHealth> unplaced(Level level) {
+        private Optional<ServiceHealth> placementProblem(Level level) {
             return newest(task -> task.alive()
                             && task.staying()
                             && task.node().isEmpty()
@@ -201,7 +201,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                                     .withSince(task.createdAt())));
         }
 
-        private Optional<ServiceHealth> unstoppable(Level level) {
+        private Optional<ServiceHealth> stopProblem(Level level) {
             return newest(task -> task.stopFailure().isPresent())
                     .map(task -> withoutTask(
                                     level,
@@ -210,26 +210,26 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                             .withSince(task.status().at()));
         }
 
-        private Optional<ServiceHealth> failedRun() {
+        private Optional<ServiceHealth> lastRunProblem() {
             return newest(task -> task.phase().failure() || task.phase() == Phase.COMPLETE)
                     .filter(task -> task.phase().failure())
                     .map(task -> new ServiceHealth(Level.WARNING, "last run failed", failure(task), Optional.of(task)));
         }
 
-        private Optional<ServiceHealth> failing(Level level) {
+        private Optional<ServiceHealth> failureProblem(Level level) {
             for (var slot : slots) {
-                var failed = switch (slot.stage()) {
+                var failedTask = switch (slot.stage()) {
                     case FAILED -> slot.task();
                     case IN_PROGRESS ->
                         slot.task()
                                 .filter(task -> task.attempts().consecutive() > 0)
-                                .flatMap(this::predecessor);
-                    case DONE -> slot.task().filter(this::isCrashLooping).flatMap(this::predecessor);
+                                .flatMap(this::lastEndedTaskInSlot);
+                    case DONE -> slot.task().filter(this::isCrashLooping).flatMap(this::lastEndedTaskInSlot);
                 };
-                if (failed.isPresent()) {
+                if (failedTask.isPresent()) {
                     var state = slot.stage() == SlotView.Stage.FAILED ? "failed" : "restarting";
-                    return Optional.of(new ServiceHealth(level, state, failure(failed.get()), failed)
-                            .withSince(firstFailure(slot.task().orElseThrow(), failed.get())));
+                    return Optional.of(new ServiceHealth(level, state, failure(failedTask.get()), failedTask)
+                            .withSince(firstFailureTime(slot.task().orElseThrow(), failedTask.get())));
                 }
             }
             return Optional.empty();
@@ -239,7 +239,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
          * Returns when the slot's consecutive failures began: the time at which the oldest of those tasks that is still
          * retained ended.
          */
-        private Instant firstFailure(Task current, Task last) {
+        private Instant firstFailureTime(Task current, Task last) {
             return service.tasks().stream()
                     .filter(task -> task.slot().equals(current.slot())
                             && !task.alive()
@@ -254,7 +254,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
          * Returns the slot's newest task that failed or completed. A task that exits with code 0 and is restarted
          * counts too.
          */
-        private Optional<Task> predecessor(Task task) {
+        private Optional<Task> lastEndedTaskInSlot(Task task) {
             return newest(other ->
                     other.slot().equals(task.slot()) && (other.phase().failure() || other.phase() == Phase.COMPLETE));
         }
@@ -272,7 +272,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                             .isPresent();
         }
 
-        private ServiceHealth rolling() {
+        private ServiceHealth healthDuringRollout() {
             if (service.spec().mode().job()) {
                 return withoutTask(Level.BUSY, "running", waitReason());
             }
@@ -280,7 +280,7 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                     Level.BUSY, service.service().previous().isPresent() ? "updating" : "starting", waitReason());
         }
 
-        private ServiceHealth settled() {
+        private ServiceHealth healthWhenSettled() {
             if (service.spec().schedule().isPresent()) {
                 return service.tasks().stream().anyMatch(Task::alive)
                         ? withoutTask(Level.OK, "running", waitReason())
@@ -300,13 +300,13 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                                 .withSince(lastChange(_ -> true))
                         : withoutTask(Level.IDLE, "scaled to 0", "");
             }
-            var lost = newest(task -> task.alive() && task.staying() && isUnreachable(task));
-            if (lost.isPresent() && replicas.running() < replicas.desired()) {
+            var unreachableTask = newest(task -> task.alive() && task.staying() && isUnreachable(task));
+            if (unreachableTask.isPresent() && replicas.running() < replicas.desired()) {
                 return withoutTask(
                                 replicas.running() == 0 ? Level.FAILED : Level.WARNING,
                                 "degraded",
-                                label(lost.get()) + " is unreachable")
-                        .withSince(unreachableSince(lost.get()));
+                                label(unreachableTask.get()) + " is unreachable")
+                        .withSince(unreachableSince(unreachableTask.get()));
             }
             if (slots.stream().anyMatch(slot -> slot.stage() != SlotView.Stage.DONE)) {
                 var message = waitReason();
@@ -322,14 +322,14 @@ public record ServiceHealth(Level level, String state, String reason, Optional<T
                 boolean awaitsNextRun = service.tasks().stream().anyMatch(task -> task.rests(now));
                 return withoutTask(Level.IDLE, awaitsNextRun ? "scheduled" : "completed", "");
             }
-            return running();
+            return healthWhileRunning();
         }
 
         /**
          * Reports the service as degraded if a running task has an error. With only a warning, such as an unenforced
          * limit, it stays OK.
          */
-        private ServiceHealth running() {
+        private ServiceHealth healthWhileRunning() {
             var taskWithError = newest(task -> TaskDescriptions.problem(task).isPresent()
                     && task.status().error().isPresent());
             var problem = taskWithError

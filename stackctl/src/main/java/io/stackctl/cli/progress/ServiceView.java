@@ -4,13 +4,13 @@ package io.stackctl.cli.progress;
  * One service's line in the view of a stack.
  *
  * @param done how many of the {@code desired} slots have converged
- * @param count the replica count as in {@code stackctl services}, or the completed tasks once all have completed
+ * @param replicaCount the replica count as in {@code stackctl services}, or the completed tasks once all have completed
  * @param progress how far an update or a job has come, such as {@code 1 updated}; empty otherwise
  * @param state the state in one or two words
  * @param detail what is missing, or what changed
  */
 public record ServiceView(
-        String name, Mark mark, int done, int desired, String count, String progress, String state, String detail) {
+        String name, Mark mark, int done, int desired, String replicaCount, String progress, String state, String detail) {
     /** The status symbol. It conveys the status without color. */
     public enum Mark {
         DONE("✔"),
@@ -32,14 +32,14 @@ public record ServiceView(
 
     /** Returns the count and the state, such as {@code 3/3 updating (1 updated)}. */
     String summary() {
-        return mark == Mark.UNCHANGED ? state : count + " " + state + progressSuffix();
+        return mark == Mark.UNCHANGED ? state : replicaCount + " " + state + progressSuffix();
     }
 
     /**
      * Describes what the service is still waiting for, such as {@code web 3/3 (1 updated), task 2 on node-b: starting}.
      */
     String waitingFor() {
-        return name + " " + count + progressSuffix() + (detail.isEmpty() ? "" : ", " + detail);
+        return name + " " + replicaCount + progressSuffix() + (detail.isEmpty() ? "" : ", " + detail);
     }
 
     private String progressSuffix() {

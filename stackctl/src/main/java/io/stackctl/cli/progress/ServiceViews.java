@@ -39,9 +39,9 @@ final class ServiceViews {
         this.step = step;
         var serviceSlots = SlotView.slots(status, service);
         this.slots = SlotView.of(status, service, serviceSlots);
-        int unlisted =
+        int omittedEmptySlots =
                 serviceSlots.wanted() - serviceSlots.kept().size() - serviceSlots.missing().size();
-        this.desired = slots.size() + unlisted;
+        this.desired = slots.size() + omittedEmptySlots;
         this.done = (int) slots.stream().filter(this::isDone).count();
     }
 
@@ -287,7 +287,7 @@ final class ServiceViews {
             return slot.label(status.nodes()) + ": to be replaced";
         }
         var reasons = new ArrayList<String>();
-        slot.failure().map(TaskDescriptions::failure).ifPresent(reasons::add);
+        slot.failedPredecessor().map(TaskDescriptions::failure).ifPresent(reasons::add);
         Optional.of(TaskDescriptions.waitReason(task, service, status.at()))
                 .filter(reason -> !reason.isEmpty())
                 .ifPresent(reasons::add);

@@ -22,9 +22,9 @@ import java.util.Optional;
  * One slot of a service and the task that determines its state.
  *
  * @param task empty if the slot never had a task
- * @param failure the previous task, if this task replaces it because it failed
+ * @param failedPredecessor the previous task, if this task replaces it because it failed
  */
-record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage stage) {
+record SlotView(Slot slot, Optional<Task> task, Optional<Task> failedPredecessor, Stage stage) {
     /** The progress of a slot. */
     enum Stage {
         /** The task is serving, or has completed successfully, possibly until its next periodic run. */
@@ -49,7 +49,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
     static List<SlotView> of(StackStatus status, ServiceState service, Slots slots) {
         var views = new ArrayList<SlotView>();
         for (var place : slots.kept()) {
-            if (!(place.slot() instanceof Slot.OnNode(NodeId id) && isExcluded(id, status.nodes()))) {
+            if (!(place.slot() instanceof Slot.OnNode(NodeId id) && isDownOrOutOfSync(id, status.nodes()))) {
                 views.add(of(service, place, status.at()));
             }
         }
@@ -60,7 +60,7 @@ record SlotView(Slot slot, Optional<Task> task, Optional<Task> failure, Stage st
     }
 
     /** A global service's task on a node that is down or out of sync is not waited for. */
-    private static boolean isExcluded(NodeId id, List<Node> nodes) {
+    private static boolean isDownOrOutOfSync(NodeId id, List<Node> nodes) {
         return nodes.stream()
                 .anyMatch(node -> node.id().equals(id) && (node.status().state() == Node.State.DOWN || node.behind()));
     }

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * @param timeout how long the cluster may take to become healthy after each node
  */
 public record ClusterUpgrade(
-        CommandContext context, Logins logins, PackageOptions packages, PlanOptions approval, Duration timeout) {
+        CommandContext context, SshSessions logins, PackageOptions packages, PlanOptions approval, Duration timeout) {
     /** The fewest managers that keep their quorum while one restarts. */
     private static final int MIN_FAULT_TOLERANT_MANAGERS = 3;
 
@@ -59,9 +59,9 @@ public record ClusterUpgrade(
         backup.write();
         var manager = targets.getLast().host();
         List<String> preexistingProblems;
-        try (var cluster = manager.server().connect()) {
+        try (var cluster = manager.shell().connect()) {
             for (var target : targets) {
-                target.host().recordLogin(cluster, target.node().id().value());
+                target.host().saveSshLabel(cluster, target.node().id().value());
             }
             preexistingProblems = ClusterHealth.serviceProblems(cluster);
         }
@@ -96,7 +96,7 @@ public record ClusterUpgrade(
         for (var node : nodes.nodes()) {
             var label = node.labels().get(Host.SSH_LABEL);
             if (hostOf(node, hosts).isEmpty() && label != null) {
-                hosts.addAll(logins.inspect(Logins.parse(List.of(label)), problems));
+                hosts.addAll(logins.inspect(SshSessions.parse(List.of(label)), problems));
             }
             if (hostOf(node, hosts).isEmpty()) {
                 problems.add("node " + node.description().hostname()
@@ -151,14 +151,14 @@ public record ClusterUpgrade(
             throws CommandException, ClusterException, InterruptedException {
         var host = target.host();
         String unlockKey;
-        try (var cluster = manager.server().connect()) {
+        try (var cluster = manager.shell().connect()) {
             awaitHealth(cluster, preexistingProblems);
             unlockKey = target.isManager() && cluster.status().autolock()
                     ? cluster.swarm().unlockKey(false)
                     : "";
         }
         host.install(context, target.file());
-        try (var cluster = manager.server().connect()) {
+        try (var cluster = manager.shell().connect()) {
             if (!unlockKey.isEmpty() && cluster.status().locked()) {
                 cluster.swarm().unlock(unlockKey);
             }

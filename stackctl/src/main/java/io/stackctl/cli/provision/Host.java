@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** An SSH connection to a host, and the facts collected from that host before any change. */
-record Host(Server server, HostFacts facts) {
+record Host(RemoteShell shell, HostFacts facts) {
     /** The node label that tells {@code cluster upgrade} how to log in. */
     static final String SSH_LABEL = "stackctl.ssh";
 
     String name() {
-        return server.address().destination();
+        return shell.address().destination();
     }
 
     /** Whether the package is installed and the daemon has been started from it. */
@@ -32,15 +32,15 @@ record Host(Server server, HostFacts facts) {
                 Limits.NOTICE_DELAY,
                 waited -> name() + ": still working after " + waited.toSeconds()
                         + "s; see /var/log/stackctl-install.log there")) {
-            server.upload(file.path());
+            shell.upload(file.path());
             context.printNotice(name() + ": installing");
-            var _ = server.run(List.of("install_node", file.version().text(), file.sha256()));
-            var _ = server.run(List.of("await_daemon"));
+            var _ = shell.run(List.of("install_node", file.version().text(), file.sha256()));
+            var _ = shell.run(List.of("await_daemon"));
         }
     }
 
-    void recordLogin(ClusterClient cluster, String node) throws ClusterException, InterruptedException {
-        var label = new TreeMap<>(Map.of(SSH_LABEL, server.address().toString()));
+    void saveSshLabel(ClusterClient cluster, String node) throws ClusterException, InterruptedException {
+        var label = new TreeMap<>(Map.of(SSH_LABEL, shell.address().toString()));
         var _ = cluster.swarm()
                 .update(node, new SwarmClient.NodeUpdate(Optional.empty(), Optional.empty(), label, List.of()));
     }

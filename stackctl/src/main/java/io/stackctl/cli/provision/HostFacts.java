@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  */
 record HostFacts(List<String> lines, Instant receivedAt) {
     /** An IPv4 address of an interface. */
-    record Address(String device, Ipv4Address ip, int prefix) {}
+    record Address(String interfaceName, Ipv4Address ip, int prefix) {}
 
     static HostFacts parse(String output, Instant receivedAt) {
         return new HostFacts(output.lines().toList(), receivedAt);
@@ -108,7 +108,7 @@ record HostFacts(List<String> lines, Instant receivedAt) {
     }
 
     /** Whether the host has a node's data, but no daemon responds. */
-    boolean isStopped() {
+    boolean hasStoppedDaemon() {
         return has("data") && !has("state");
     }
 

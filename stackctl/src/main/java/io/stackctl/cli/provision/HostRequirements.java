@@ -32,7 +32,7 @@ final class HostRequirements {
         if (facts.isUnpackaged()) {
             problems.add(host, "its daemon was not installed from a package; join or upgrade this host manually");
         }
-        if (facts.isStopped()) {
+        if (facts.hasStoppedDaemon()) {
             problems.add(
                     host,
                     "has a node's data, but the daemon does not respond; finish any interrupted installation (dpkg --configure -a), and run systemctl start stackd there");

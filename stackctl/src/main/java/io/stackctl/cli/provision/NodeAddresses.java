@@ -31,18 +31,18 @@ final class NodeAddresses {
     /**
      * Returns one address for each host, in order.
      *
-     * @param device the interface that the user chose, or empty
+     * @param chosenInterface the interface that the user chose, or empty
      * @param managers the {@code ADDRESS:PORT} of the existing managers
      */
-    static List<String> choose(List<Host> hosts, String device, List<String> managers)
+    static List<String> choose(List<Host> hosts, String chosenInterface, List<String> managers)
             throws CommandException, InterruptedException {
         // Public addresses are never a fallback for a blocked private network, because overlay traffic is not
         // encrypted.
-        var choices = device.isEmpty() && managers.isEmpty() ? privateNetworks(hosts) : List.<List<String>>of();
+        var choices = chosenInterface.isEmpty() && managers.isEmpty() ? privateNetworks(hosts) : List.<List<String>>of();
         if (choices.isEmpty()) {
             var addresses = new ArrayList<String>();
             for (var host : hosts) {
-                addresses.add(address(host, device, managers));
+                addresses.add(address(host, chosenInterface, managers));
             }
             choices = List.of(addresses);
         }
@@ -81,16 +81,16 @@ final class NodeAddresses {
         var first = hosts.getFirst().facts();
         return first.addresses().stream()
                 .filter(address -> !isPublic(address.ip().toString()))
-                .sorted(Comparator.comparing(address -> address.device().equals(first.defaultRouteInterface())))
+                .sorted(Comparator.comparing(address -> address.interfaceName().equals(first.defaultRouteInterface())))
                 .map(address -> hosts.stream()
-                        .flatMap(host -> nearest(host, address).stream())
+                        .flatMap(host -> addressInSameNetwork(host, address).stream())
                         .distinct()
                         .toList())
                 .filter(addresses -> addresses.size() == hosts.size())
                 .toList();
     }
 
-    private static Optional<String> nearest(Host host, HostFacts.Address other) {
+    private static Optional<String> addressInSameNetwork(Host host, HostFacts.Address other) {
         return host.facts().addresses().stream()
                 .map(HostFacts.Address::ip)
                 .filter(ip -> commonBits(ip, other.ip()) >= Math.min(other.prefix(), ROUTED_PREFIX))
@@ -102,14 +102,14 @@ final class NodeAddresses {
         return Integer.numberOfLeadingZeros(first.bits() ^ second.bits());
     }
 
-    private static String address(Host host, String device, List<String> managers)
+    private static String address(Host host, String chosenInterface, List<String> managers)
             throws CommandException, InterruptedException {
         if (host.facts().isMember()) {
             return host.facts().advertisedAddress();
         }
-        if (device.isEmpty() && !managers.isEmpty()) {
+        if (chosenInterface.isEmpty() && !managers.isEmpty()) {
             var manager = withoutPort(managers.getFirst());
-            return host.server()
+            return host.shell()
                     .run(List.of("source_address", manager))
                     .lines()
                     .filter(line -> line.startsWith("source="))
@@ -118,9 +118,9 @@ final class NodeAddresses {
                     .orElseThrow(() -> CommandException.error(host.name() + ": has no route to the manager at "
                             + manager + "; connect it to that network"));
         }
-        var interfaceName = device.isEmpty() ? host.facts().defaultRouteInterface() : device;
+        var interfaceName = chosenInterface.isEmpty() ? host.facts().defaultRouteInterface() : chosenInterface;
         return host.facts().addresses().stream()
-                .filter(address -> address.device().equals(interfaceName))
+                .filter(address -> address.interfaceName().equals(interfaceName))
                 .map(address -> address.ip().toString())
                 .findFirst()
                 .orElseThrow(() -> CommandException.error(host.name() + ": found no IPv4 address on "
@@ -142,7 +142,7 @@ final class NodeAddresses {
                 .distinct()
                 .toList();
         for (var host : hosts) {
-            var results = host.server()
+            var results = host.shell()
                     .run(Stream.concat(Stream.of("probe"), targets.stream()).toList())
                     .lines()
                     .toList();

@@ -23,10 +23,10 @@ import java.util.concurrent.Executors;
  * Turns hosts into nodes: checks all of them, shows the plan, installs stackctl on them in parallel, and joins them one
  * by one. Each run starts from what it finds on the hosts, so an interrupted run can be repeated.
  *
- * @param device the interface for traffic between nodes; empty to choose one
+ * @param networkInterface the interface for traffic between nodes; empty to choose one
  */
 public record NodeSetup(
-        CommandContext context, Logins logins, PackageOptions packages, PlanOptions approval, String device) {
+        CommandContext context, SshSessions logins, PackageOptions packages, PlanOptions approval, String networkInterface) {
     /** The defaults of {@code swarm init}. */
     private static final int POOL_PREFIX = 24;
 
@@ -58,13 +58,13 @@ public record NodeSetup(
                 .findFirst();
         var existing = new Responses.Nodes(List.of(), "", "", List.of(), List.of());
         if (firstManager.isPresent()) {
-            try (var cluster = firstManager.get().server().connect()) {
+            try (var cluster = firstManager.get().shell().connect()) {
                 existing = cluster.nodes();
             }
         }
         var targets = check(hosts, existing, problems);
         var plan = plan(targets, Node.Role.MANAGER, existing);
-        var first = hosts.getFirst().server();
+        var first = hosts.getFirst().shell();
         plan.add("The context " + name + " will connect to " + first.address() + " and become the current context."
                 + (first.usesSudo() ? " For that, the user is added to the docker group there." : ""));
         if (hosts.size() % 2 == 0) {
@@ -146,7 +146,7 @@ public record NodeSetup(
             }
         }
         problems.requireNone();
-        var addresses = NodeAddresses.choose(hosts, device, managers(existing));
+        var addresses = NodeAddresses.choose(hosts, networkInterface, managers(existing));
         var targets = new ArrayList<Target>();
         for (var host : hosts) {
             targets.add(new Target(host, addresses.get(targets.size()), packages.forHost(host.facts())));
@@ -236,7 +236,7 @@ public record NodeSetup(
     private void join(ClusterClient cluster, Target target, Node.Role role)
             throws CommandException, ClusterException, InterruptedException {
         var host = target.host();
-        try (var daemon = host.server().connect()) {
+        try (var daemon = host.shell().connect()) {
             if (!daemon.status().active()) {
                 context.printNotice(host.name() + ": joining");
                 var token = cluster.swarm().joinToken(role, false).token();
@@ -247,7 +247,7 @@ public record NodeSetup(
                         .forEach(warning -> context.printNotice(host.name() + ": WARNING: " + warning));
             }
             var id = daemon.status().nodeId();
-            host.recordLogin(cluster, id);
+            host.saveSshLabel(cluster, id);
             ClusterHealth.await(
                     Limits.HEALTH_TIMEOUT,
                     () -> ClusterHealth.nodeProblems(

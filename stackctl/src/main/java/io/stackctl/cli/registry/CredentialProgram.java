@@ -37,9 +37,9 @@ final class CredentialProgram {
     }
 
     /** Returns the credentials for a server, or empty if the helper has none. */
-    Optional<RegistryLogin> get(String server) throws CommandException, InterruptedException {
+    Optional<RegistryAuth> get(String server) throws CommandException, InterruptedException {
         try {
-            var command = new ProcessBuilder(path(), "get").redirectError(ProcessBuilder.Redirect.INHERIT);
+            var command = new ProcessBuilder(findExecutable(), "get").redirectError(ProcessBuilder.Redirect.INHERIT);
             command.environment().putAll(environment);
             var process = command.start();
             try {
@@ -58,7 +58,7 @@ final class CredentialProgram {
     }
 
     /** Finds the helper in the user's PATH, which may differ from this process's PATH. */
-    private String path() throws CommandException {
+    private String findExecutable() throws CommandException {
         for (var directory : environment.getOrDefault("PATH", "/usr/bin:/bin").split(File.pathSeparator, -1)) {
             var file = Path.of(directory.isEmpty() ? "." : directory, program);
             if (Files.isExecutable(file)) {
@@ -81,7 +81,7 @@ final class CredentialProgram {
         return new String(response, StandardCharsets.UTF_8);
     }
 
-    private Optional<RegistryLogin> read(String server, int code, String response) throws CommandException {
+    private Optional<RegistryAuth> read(String server, int code, String response) throws CommandException {
         if (code != 0) {
             if (response.contains(NOT_FOUND_MESSAGE)) {
                 return Optional.empty();
@@ -94,8 +94,8 @@ final class CredentialProgram {
         var user = DockerConfig.text(json, "Username").orElse("");
         var secret = DockerConfig.text(json, "Secret").orElse("");
         var credentials = user.equals(TOKEN_USERNAME)
-                ? new RegistryLogin("", "", secret, "")
-                : new RegistryLogin(user, secret, "", "");
+                ? new RegistryAuth("", "", secret, "")
+                : new RegistryAuth(user, secret, "", "");
         return Optional.of(credentials).filter(found -> !found.isEmpty());
     }
 

@@ -82,7 +82,7 @@ final class DockerConfig {
     }
 
     /** Returns the credentials stored in the file itself, under the registry's name or one of its URLs. */
-    Optional<RegistryLogin> credentials(String server) {
+    Optional<RegistryAuth> credentials(String server) {
         return root.flatMap(file -> mapping(file, "auths"))
                 .flatMap(auths -> mapping(auths, server).or(() -> byHost(auths, server)))
                 .map(DockerConfig::credentials)
@@ -104,10 +104,10 @@ final class DockerConfig {
     }
 
     /** Docker stores {@code user:password} in base64. */
-    private static RegistryLogin credentials(Yaml.Mapping entry) {
+    private static RegistryAuth credentials(Yaml.Mapping entry) {
         String pair = text(entry, "auth").flatMap(DockerConfig::decoded).orElse("");
         int colon = pair.indexOf(':');
-        return new RegistryLogin(
+        return new RegistryAuth(
                 colon < 0 ? text(entry, "username").orElse("") : pair.substring(0, colon),
                 colon < 0 ? text(entry, "password").orElse("") : pair.substring(colon + 1),
                 text(entry, "identitytoken").orElse(""),

@@ -37,7 +37,7 @@ public final class RegistryCredentials {
         return byHost;
     }
 
-    private static Optional<RegistryLogin> find(CommandContext context, DockerConfig config, String server)
+    private static Optional<RegistryAuth> find(CommandContext context, DockerConfig config, String server)
             throws CommandException, InterruptedException {
         var helper = config.helper(server);
         return helper.isPresent()

@@ -39,7 +39,7 @@ public final class TransferLine implements AutoCloseable {
     }
 
     /** {@code total} is 0 if unknown. */
-    public void copied(long bytes, long total) {
+    public void reportBytesCopied(long bytes, long total) {
         long now = System.nanoTime();
         if (quiet || now - lastPrintedAt < (live ? LIVE_INTERVAL : PLAIN_INTERVAL).toNanos()) {
             return;

@@ -36,7 +36,7 @@ public final class TransferProgress implements VolumeClient.Progress, AutoClosea
 
     @Override
     public void copied(long bytes, long expected) {
-        line.copied(bytes, Math.max(expected, size));
+        line.reportBytesCopied(bytes, Math.max(expected, size));
     }
 
     /**

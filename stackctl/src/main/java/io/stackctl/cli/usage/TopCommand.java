@@ -85,9 +85,9 @@ public final class TopCommand implements Callable<Integer> {
         try (var client = context.connect();
                 var samples = new UsageSamples(client)) {
             var services = services(client);
-            samples.follow(UsageSamples.nodesOf(services));
+            samples.subscribe(UsageSamples.nodesOf(services));
             long deadline = System.nanoTime() + FIRST_SAMPLE_TIMEOUT.toNanos();
-            while (!samples.isComplete() && System.nanoTime() - deadline < 0) {
+            while (!samples.hasInitialSamples() && System.nanoTime() - deadline < 0) {
                 TimeUnit.NANOSECONDS.sleep(POLL_INTERVAL.toNanos());
             }
             if (!live) {
@@ -109,10 +109,10 @@ public final class TopCommand implements Callable<Integer> {
                 }
                 // Retrying before the pause gives a node time to fail again, so that its error stays on the screen.
                 samples.retryFailed();
-                samples.follow(UsageSamples.nodesOf(services));
+                samples.subscribe(UsageSamples.nodesOf(services));
                 TimeUnit.NANOSECONDS.sleep(REFRESH_INTERVAL.toNanos());
                 services = services(client);
-                samples.follow(UsageSamples.nodesOf(services));
+                samples.subscribe(UsageSamples.nodesOf(services));
             }
         }
     }

@@ -54,7 +54,7 @@ public final class UsageSamples implements AutoCloseable {
     }
 
     /** Starts collecting samples from each of these nodes that has no stream yet. */
-    public void follow(Set<NodeId> nodeIds) {
+    public void subscribe(Set<NodeId> nodeIds) {
         for (var id : nodeIds) {
             if (!nodes.containsKey(id)) {
                 var node = new NodeStream();
@@ -64,7 +64,7 @@ public final class UsageSamples implements AutoCloseable {
         }
     }
 
-    /** Forgets the nodes that failed, so that the next {@link #follow} asks them again. */
+    /** Forgets the nodes that failed, so that the next {@link #subscribe} asks them again. */
     public void retryFailed() {
         failures().keySet().forEach(nodes::remove);
     }
@@ -74,7 +74,7 @@ public final class UsageSamples implements AutoCloseable {
     }
 
     /** Returns whether every node has either failed or sent the two samples that are needed to compute CPU usage. */
-    boolean isComplete() {
+    boolean hasInitialSamples() {
         return nodes.values().stream().allMatch(node -> {
             synchronized (node) {
                 return node.hasTwoSamples || node.problem.isPresent();
@@ -140,12 +140,12 @@ public final class UsageSamples implements AutoCloseable {
         previous.tasks().keySet().stream()
                 .filter(task -> !current.tasks().containsKey(task))
                 .forEach(tasks::remove);
-        double elapsedNanos = current.nanos() - previous.nanos();
+        double elapsedNanos = current.timestampNanos() - previous.timestampNanos();
         current.tasks().forEach((task, usage) -> {
             var earlier = Optional.ofNullable(previous.tasks().get(task));
             if (earlier.isPresent() && elapsedNanos > 0) {
                 double cpuNanos = Math.max(0, usage.cpuNanos() - earlier.get().cpuNanos());
-                tasks.put(task, new Usage(cpuNanos / elapsedNanos, usage.memory(), usage.limit()));
+                tasks.put(task, new Usage(cpuNanos / elapsedNanos, usage.memory(), usage.memoryLimit()));
             }
         });
     }

@@ -78,7 +78,7 @@ public final class DeployWait {
                 countdown = new Countdown(timeout);
             }
             if (countdown.hasExpired()) {
-                return awaitFirstStatus(feed).orElseGet(this::timedOut);
+                return awaitFirstStatus(feed).orElseGet(this::finishTimedOut);
             }
             Optional<StackStatus> status = feed.next(countdown.atMost(printer.interval()));
             if (status.isEmpty()) {
@@ -123,9 +123,9 @@ public final class DeployWait {
         status.services().forEach(service -> service.tasks().forEach(failures::observe));
         printer.show(awaited.view(status, expected), events, context.clock().instant(), countdown.remaining());
         for (ProgressEvent event : events) {
-            if (event.failed().isPresent()
-                    && failures.add(event.service(), event.failed().get())) {
-                printer.failed(event, logs.excerpt(event), context.clock().instant());
+            if (event.failedTask().isPresent()
+                    && failures.add(event.service(), event.failedTask().get())) {
+                printer.showFailure(event, logs.excerpt(event), context.clock().instant());
             }
         }
         var quarantine = ServiceState.quarantines(status.services()).stream().findFirst();
@@ -136,12 +136,12 @@ public final class DeployWait {
         }
         return switch (Verdict.of(status, expected)) {
             case Verdict.InProgress _ -> Optional.empty();
-            case Verdict.Converged _ -> Optional.of(converged());
-            case Verdict.Canary(var summary) -> Optional.of(canary(summary));
+            case Verdict.Converged _ -> Optional.of(finishConverged());
+            case Verdict.Canary(var summary) -> Optional.of(finishCanary(summary));
             case Verdict.RolledBack(var reason) ->
-                failed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", reason, status);
+                finishFailed(ExitCode.ROLLED_BACK, " failed and was rolled back: ", reason, status);
             case Verdict.Failed(var reason) ->
-                failed(ExitCode.FAILED, " failed and was not rolled back: ", reason, status);
+                finishFailed(ExitCode.FAILED, " failed and was not rolled back: ", reason, status);
             case Verdict.Superseded(long newerRevision) ->
                 finish(ExitCode.CONFLICT, awaited.supersededMessage(newerRevision));
             case Verdict.Removed _ -> finish(ExitCode.CONFLICT, awaited.removedMessage());
@@ -149,7 +149,7 @@ public final class DeployWait {
     }
 
     /** Finishes the wait by printing the cause, followed by the commands to run next. */
-    private Optional<ExitCode> failed(ExitCode code, String outcome, String reason, StackStatus status)
+    private Optional<ExitCode> finishFailed(ExitCode code, String outcome, String reason, StackStatus status)
             throws InterruptedException {
         var tasks = status.services().stream()
                 .flatMap(service -> service.tasks().stream())
@@ -186,15 +186,15 @@ public final class DeployWait {
         printer.end();
         failures.repeated(finalMessage)
                 .forEach(
-                        group -> printRemark((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
+                        group -> printMessage((group.service().isEmpty() ? "" : group.service() + ": ") + group.text()));
     }
 
-    private ExitCode converged() {
+    private ExitCode finishConverged() {
         printRepeatCounts("");
         if (expected.changed() || expected.steps().stream().anyMatch(PlanStep::onlyRestarts)) {
-            printRemark(awaited.convergedMessage(countdown.elapsed()));
+            printMessage(awaited.convergedMessage(countdown.elapsed()));
         } else {
-            printRemark(Expectation.unchangedMessage(expected.unchecked()));
+            printMessage(Expectation.unchangedMessage(expected.uncheckedServices()));
         }
         printer.end();
         warnAboutNodes();
@@ -213,7 +213,7 @@ public final class DeployWait {
         });
     }
 
-    private ExitCode canary(String summary) {
+    private ExitCode finishCanary(String summary) {
         printRepeatCounts("");
         warnAboutNodes();
         context.printNotice(
@@ -224,8 +224,8 @@ public final class DeployWait {
     }
 
     /** Prints an informational message, which {@code --progress quiet} suppresses. */
-    private void printRemark(String text) {
-        printer.remark(text, context.clock().instant());
+    private void printMessage(String text) {
+        printer.showMessage(text, context.clock().instant());
     }
 
     private Optional<ExitCode> finish(ExitCode code, String reason) {
@@ -241,7 +241,7 @@ public final class DeployWait {
         return Optional.of(code);
     }
 
-    private ExitCode timedOut() {
+    private ExitCode finishTimedOut() {
         String missing =
                 last.map(status -> awaited.view(status, expected).waitingFor()).orElse("");
         printRepeatCounts("");
@@ -265,6 +265,6 @@ public final class DeployWait {
 
     private void reportFailure(String reason) {
         printer.onFinished(Optional.of(reason));
-        context.workflow().ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), reason));
+        context.ciWorkflowCommands().ifPresent(commands -> commands.annotate("error", Optional.empty(), awaited.name(), reason));
     }
 }

@@ -24,7 +24,7 @@ final class FailureLogs {
     /** Returns the lines to print below the failure: the health check output and the tail of the log, if any. */
     List<String> excerpt(ProgressEvent failure) throws InterruptedException {
         var lines = new ArrayList<String>();
-        failure.failed().stream()
+        failure.failedTask().stream()
                 .flatMap(task -> TaskDescriptions.healthcheckOutput(task).stream())
                 .forEach(line -> lines.add("  health check: " + line));
         log(failure).forEach(line -> lines.add("  | " + line));
@@ -32,13 +32,13 @@ final class FailureLogs {
     }
 
     private List<String> log(ProgressEvent failure) throws InterruptedException {
-        if (failure.failed().isEmpty()
-                || failure.failed().get().status().container().isEmpty()) {
+        if (failure.failedTask().isEmpty()
+                || failure.failedTask().get().status().container().isEmpty()) {
             return List.of();
         }
         var lines = new ArrayList<String>();
         try {
-            read(failure.failed().get(), lines);
+            read(failure.failedTask().get(), lines);
         } catch (ClusterException unavailable) {
             lines.add("(cannot read the task's log: " + unavailable.getMessage() + ")");
         }

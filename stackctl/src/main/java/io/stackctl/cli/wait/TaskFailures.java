@@ -38,7 +38,7 @@ final class TaskFailures {
      * The tasks that were seen unhealthy, by task ID. They are recorded because a task's error is cleared when a
      * rollback stops it.
      */
-    private final Map<String, Task> unhealthy = new HashMap<>();
+    private final Map<String, Task> unhealthyTasks = new HashMap<>();
 
     private record GroupKey(ServiceId service, String cause) {
         static GroupKey of(Task task) {
@@ -94,10 +94,10 @@ final class TaskFailures {
 
     /** Remembers whether a running task is unhealthy, in case a rollout later fails because of it. */
     void observe(Task task) {
-        if (task.status().unhealthy() && unhealthy.size() < Limits.MAX_FAILED_TASKS) {
-            unhealthy.put(task.id().value(), task);
+        if (task.status().unhealthy() && unhealthyTasks.size() < Limits.MAX_FAILED_TASKS) {
+            unhealthyTasks.put(task.id().value(), task);
         } else if (task.alive() && !task.status().unhealthy()) {
-            unhealthy.remove(task.id().value());
+            unhealthyTasks.remove(task.id().value());
         }
     }
 
@@ -122,7 +122,7 @@ final class TaskFailures {
         var id = failed.group(1);
         return Optional.ofNullable(keysByTask.get(id))
                 .map(groups::get)
-                .or(() -> Optional.ofNullable(unhealthy.get(id)).map(task -> new Group("", task, 1)))
+                .or(() -> Optional.ofNullable(unhealthyTasks.get(id)).map(task -> new Group("", task, 1)))
                 .or(() -> tasks.stream()
                         .filter(task -> task.id().value().equals(id))
                         // Skip a live task that replaced a failed task. It is not the cause: the message names it only

@@ -39,7 +39,7 @@ public final class WaitOptions {
     boolean quiet;
 
     /** Whether stderr must carry no free text: progress is off, or is JSON. */
-    public boolean isSilent() {
+    public boolean suppressesTextProgress() {
         return quiet || progress == ProgressChoice.QUIET || progress == ProgressChoice.JSON;
     }
 
@@ -74,7 +74,7 @@ public final class WaitOptions {
             ProgressPrinter printer,
             String subject,
             SortedMap<String, SourceLocation> locations) {
-        return context.workflow()
+        return context.ciWorkflowCommands()
                 .map(commands -> ProgressPrinters.gitHub(printer, commands, subject, locations))
                 .orElse(printer);
     }

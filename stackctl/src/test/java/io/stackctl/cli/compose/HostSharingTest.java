@@ -35,7 +35,7 @@ class HostSharingTest {
     }
 
     private static Map<String, String> labels(HostSharing sharing) {
-        return sharing.withPeerLabels().services().stream()
+        return sharing.withColocationLabels().services().stream()
                 .filter(service -> service.labels().containsKey(Colocation.LABEL))
                 .collect(Collectors.toMap(
                         service -> service.name(), service -> service.labels().get(Colocation.LABEL)));

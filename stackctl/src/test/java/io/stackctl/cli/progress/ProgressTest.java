@@ -196,8 +196,8 @@ class ProgressTest {
         plain.tick(START.plusSeconds(30), Optional.empty());
         var events = ProgressEvents.between(Optional.of(STARTING), LATER, EXPECTED);
         plain.show(StackView.of(LATER, EXPECTED), events, START.plusSeconds(31), Optional.empty());
-        plain.failed(events.getFirst(), List.of("  | panic: missing REDIS_URL"), START.plusSeconds(31));
-        plain.remark("converged in 38.2s", START.plusSeconds(38));
+        plain.showFailure(events.getFirst(), List.of("  | panic: missing REDIS_URL"), START.plusSeconds(31));
+        plain.showMessage("converged in 38.2s", START.plusSeconds(38));
         assertThat(printed())
                 .containsExactly(
                         "12:00:00 demo           revision 42 -> 43   timeout 10m",
@@ -229,7 +229,7 @@ class ProgressTest {
         var view = StackView.of(LATER, EXPECTED);
         json.show(view, List.of(), START, Optional.empty());
         json.show(view, List.of(), START, Optional.empty());
-        json.remark("converged", START);
+        json.showMessage("converged", START);
         assertThat(printed()).hasSize(2);
         assertThat(printed().getFirst())
                 .startsWith("{\"time\":\"2026-11-21T12:00:00Z\",\"stack\":\"demo\",\"kind\":\"state\",\"services\":[{")
@@ -241,8 +241,8 @@ class ProgressTest {
         var quiet = new QuietProgress(err, "demo");
         var events = ProgressEvents.between(Optional.of(STARTING), LATER, EXPECTED);
         quiet.show(StackView.of(LATER, EXPECTED), events, START, Optional.empty());
-        quiet.remark("converged", START);
-        quiet.failed(events.getFirst(), List.of("  | panic"), START);
+        quiet.showMessage("converged", START);
+        quiet.showFailure(events.getFirst(), List.of("  | panic"), START);
         assertThat(printed()).containsExactly("api: FAILED task 1 node-b: exit 1 after 2.3s", "  | panic");
     }
 }

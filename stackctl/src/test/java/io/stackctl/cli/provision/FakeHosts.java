@@ -95,8 +95,8 @@ final class FakeHosts implements AutoCloseable {
         return Objects.requireNonNull(hosts.get(name));
     }
 
-    Logins logins() {
-        return new Logins(context, address -> host(address.destination()));
+    SshSessions logins() {
+        return new SshSessions(context, address -> host(address.destination()));
     }
 
     void setState(String name, Node.State state) {
@@ -116,7 +116,7 @@ final class FakeHosts implements AutoCloseable {
         to.onCompleted();
     }
 
-    final class FakeHost implements Server {
+    final class FakeHost implements RemoteShell {
         /** Lines of {@code inspect} that take precedence over the usual ones. */
         String facts = "";
 

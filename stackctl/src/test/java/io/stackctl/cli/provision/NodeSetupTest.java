@@ -39,7 +39,7 @@ class NodeSetupTest {
     }
 
     private boolean create(String... names) throws Exception {
-        return setup("").create("prod", Logins.parse(List.of(names)));
+        return setup("").create("prod", SshSessions.parse(List.of(names)));
     }
 
     private void assertRefused(String... messages) {
@@ -54,7 +54,7 @@ class NodeSetupTest {
     void threeHostsBecomeManagersOnTheirPrivateNetworkAndAFourthAWorker() throws Exception {
         create("a", "b", "c");
         try (var cluster = hosts.context.connect()) {
-            setup("").add(cluster, Logins.parse(List.of("d")), Node.Role.WORKER);
+            setup("").add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER);
         }
         assertThat(hosts.changes)
                 .hasSize(8)
@@ -107,7 +107,7 @@ class NodeSetupTest {
     void aBlockedPrivateNetworkIsNotReplacedByThePublicOneUnlessTheUserChoosesIt() throws Exception {
         hosts.blocked.add("10.1.0.3:2377");
         assertRefused("a: cannot reach 10.1.0.3:2377", "ufw allow");
-        setup("eth0").create("prod", Logins.parse(List.of("a", "b", "c")));
+        setup("eth0").create("prod", SshSessions.parse(List.of("a", "b", "c")));
         assertThat(hosts.changes).endsWith("join MANAGER 192.0.2.3");
         assertThat(hosts.output.toString(StandardCharsets.UTF_8)).contains("WARNING: the nodes use public addresses");
     }

@@ -24,9 +24,9 @@ class UpgradeOrderTest {
     void start(@TempDir Path directory) throws Exception {
         hosts = new FakeHosts(directory);
         var setup = new NodeSetup(hosts.context, hosts.logins(), hosts.packages, hosts.approval, "");
-        setup.create("prod", Logins.parse(List.of("a", "b", "c")));
+        setup.create("prod", SshSessions.parse(List.of("a", "b", "c")));
         try (var cluster = hosts.context.connect()) {
-            setup.add(cluster, Logins.parse(List.of("d")), Node.Role.WORKER);
+            setup.add(cluster, SshSessions.parse(List.of("d")), Node.Role.WORKER);
         }
         hosts.changes.clear();
         hosts.release("1.1.0");
@@ -42,7 +42,7 @@ class UpgradeOrderTest {
     }
 
     private void upgrade(String... logins) throws Exception {
-        command().run(Logins.parse(List.of(logins)), () -> hosts.changes.add("backup"));
+        command().run(SshSessions.parse(List.of(logins)), () -> hosts.changes.add("backup"));
     }
 
     @Test

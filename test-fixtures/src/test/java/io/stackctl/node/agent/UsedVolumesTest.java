@@ -34,7 +34,7 @@ class UsedVolumesTest {
 
         engine.remove("data");
         assertThat(used().condition("data")).isEqualTo(VolumeCondition.MISSING);
-        used().accept("data");
+        used().recordAsOriginal("data");
         assertThat(used().condition("data")).isEqualTo(VolumeCondition.INTACT);
     }
 
@@ -46,7 +46,7 @@ class UsedVolumesTest {
         used().remember("data");
         assertThat(used().condition("data")).isEqualTo(VolumeCondition.REPLACED);
 
-        used().accept("data");
+        used().recordAsOriginal("data");
         assertThat(used().condition("data")).isEqualTo(VolumeCondition.INTACT);
     }
 

@@ -79,7 +79,7 @@ class EngineInferenceTest {
     }
 
     private static GatewayRank rank(NetworkAssignment network) {
-        return runtime.rank(network.id()).orElseThrow();
+        return runtime.gatewayRank(network.id()).orElseThrow();
     }
 
     private static NetworkAssignment network(

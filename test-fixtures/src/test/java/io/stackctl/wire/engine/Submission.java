@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** A service spec that a client sent, read the way the Engine API reads it. */
 record Submission(ServiceSpec spec, List<String> warnings) {
-    private static final KnownNames NAMES = new KnownNames() {
+    private static final IdResolver NAMES = new IdResolver() {
         @Override
         public String network(String nameOrId) {
             return nameOrId;
@@ -47,7 +47,7 @@ record Submission(ServiceSpec spec, List<String> warnings) {
         var request = new RequestObject("ServiceSpec", body);
         var read = new SpecReader(spec, NAMES).read(request);
         return new Submission(
-                read.withSubmitted(SubmittedJson.form(request, read, KnownObjects.NONE)), request.warnings());
+                read.withSubmitted(SubmittedJson.toSubmittedForm(request, read, KnownObjects.NONE)), request.warnings());
     }
 
     JsonNode inspect(DefaultValues defaults) {

@@ -65,7 +65,7 @@ public final class ConditionMonitor implements AutoCloseable {
         var undecided = EnumSet.noneOf(Kind.class);
         verdicts.forEach((kind, verdict) -> {
             verdict.problem().ifPresent(text -> problems.put(kind, text));
-            if (!verdict.decided()) {
+            if (!verdict.hasResult()) {
                 undecided.add(kind);
             }
         });
@@ -84,14 +84,14 @@ public final class ConditionMonitor implements AutoCloseable {
                     }
                 } catch (IOException failure) {
                     LOG.debug("cannot check the node condition {}: {}", kind.label(), failure.getMessage());
-                    skip(verdict);
+                    recordInconclusive(verdict);
                 } catch (RuntimeException bug) {
                     // A bug in a diagnostic must not stop the daemon.
                     if (!bugLogged) {
                         LOG.error("internal error in the check of the node condition {}", kind.label(), bug);
                     }
                     bugLogged = true;
-                    skip(verdict);
+                    recordInconclusive(verdict);
                 }
             }
         } catch (InterruptedException _) {
@@ -99,8 +99,8 @@ public final class ConditionMonitor implements AutoCloseable {
         }
     }
 
-    private synchronized void skip(Verdict verdict) {
-        verdict.skip();
+    private synchronized void recordInconclusive(Verdict verdict) {
+        verdict.recordInconclusive();
     }
 
     private boolean observe(Kind kind, Verdict verdict, Optional<String> problem) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 
 /** The debounced result of one check. Every change is a Raft write and may send a notification. Not thread-safe. */
 final class Verdict {
-    private boolean decided;
+    private boolean hasResult;
     private Optional<String> problem = Optional.empty();
     private Duration changedAt = Duration.ZERO;
     private Optional<Duration> clearedAt = Optional.empty();
@@ -19,8 +19,8 @@ final class Verdict {
     private record Streak(boolean failing, Duration since) {}
 
     /** False until a result has lasted long enough. */
-    boolean decided() {
-        return decided;
+    boolean hasResult() {
+        return hasResult;
     }
 
     Optional<String> problem() {
@@ -28,7 +28,7 @@ final class Verdict {
     }
 
     /** Records that the check was inconclusive. */
-    void skip() {
+    void recordInconclusive() {
         streak = Optional.empty();
     }
 
@@ -37,20 +37,20 @@ final class Verdict {
         var current = streak.filter(previous -> previous.failing() == result.isPresent())
                 .orElseGet(() -> new Streak(result.isPresent(), now));
         streak = Optional.of(current);
-        if (decided && result.equals(problem)) {
+        if (hasResult && result.equals(problem)) {
             return false;
         }
         if (result.isPresent() && problem.isPresent()) {
-            return lasted(changedAt, now, ConditionLimits.MIN_MESSAGE_INTERVAL) && change(result, now);
+            return hasElapsed(changedAt, now, ConditionLimits.MIN_MESSAGE_INTERVAL) && change(result, now);
         }
-        if (!lasted(current.since(), now, problem.isPresent() ? clearAfter : ConditionLimits.HOLD_TIME)) {
+        if (!hasElapsed(current.since(), now, problem.isPresent() ? clearAfter : ConditionLimits.HOLD_TIME)) {
             return false;
         }
         if (problem.isPresent()) {
             clearedAt = Optional.of(now);
         } else if (result.isPresent()) {
             clearAfter = clearedAt
-                    .filter(time -> !lasted(time, now, ConditionLimits.FLAP_WINDOW))
+                    .filter(time -> !hasElapsed(time, now, ConditionLimits.FLAP_WINDOW))
                     .map(_ -> Collections.min(List.of(clearAfter.multipliedBy(2), ConditionLimits.FLAP_WINDOW)))
                     .orElse(ConditionLimits.HOLD_TIME);
         }
@@ -58,13 +58,13 @@ final class Verdict {
     }
 
     private boolean change(Optional<String> result, Duration now) {
-        decided = true;
+        hasResult = true;
         problem = result;
         changedAt = now;
         return true;
     }
 
-    private static boolean lasted(Duration since, Duration now, Duration minimum) {
+    private static boolean hasElapsed(Duration since, Duration now, Duration minimum) {
         return now.minus(since).compareTo(minimum) >= 0;
     }
 }

@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 /** Stops tasks early enough that they have exited when their leases expire. */
 public final class LeaseKeeper implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseKeeper.class);
-    private static final Duration IDLE = Duration.ofHours(1);
+    private static final Duration IDLE_WAIT = Duration.ofHours(1);
 
     private final ContainerRuntime runtime;
     private final Leases leases;
@@ -87,7 +87,7 @@ public final class LeaseKeeper implements AutoCloseable {
     }
 
     private boolean isOverdue(TaskAssignment task) {
-        return leases.untilStop(task)
+        return leases.timeUntilStop(task)
                 .filter(remaining -> !remaining.isPositive())
                 .isPresent();
     }
@@ -104,9 +104,9 @@ public final class LeaseKeeper implements AutoCloseable {
 
     /** Stops overdue tasks and returns the time until the next check. */
     private Duration checkLeases() {
-        var wait = IDLE;
+        var wait = IDLE_WAIT;
         for (var task : tasks.get()) {
-            var remaining = leases.untilStop(task).orElse(IDLE);
+            var remaining = leases.timeUntilStop(task).orElse(IDLE_WAIT);
             if (!remaining.isPositive()) {
                 remaining = AgentLimits.LEASE_POLL_INTERVAL;
                 if (stopping.add(task.key())) {

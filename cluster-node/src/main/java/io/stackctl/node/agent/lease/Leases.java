@@ -105,22 +105,22 @@ public final class Leases {
      * lease is not about to expire.
      */
     public boolean allowsStart(TaskAssignment task) {
-        return untilStop(task)
+        return timeUntilStop(task)
                 .map(remaining -> assignmentsCurrent && remaining.compareTo(AgentLimits.MIN_LEASE_TO_START) > 0)
                 .orElse(true);
     }
 
     /** Returns the time until the task must begin stopping: zero or negative if overdue, empty without a lease. */
-    Optional<Duration> untilStop(TaskAssignment task) {
+    Optional<Duration> timeUntilStop(TaskAssignment task) {
         return lease(task)
-                .map(lease -> until(lease.stopsAfter(task.spec().container().stopGrace())));
+                .map(lease -> remainingAfterRenewal(lease.stopsAfter(task.spec().container().stopGrace())));
     }
 
     /** Returns the stop grace period that remains before the task's lease expires. */
     Duration stopGrace(TaskAssignment task) {
         var lease = lease(task).orElseThrow();
         var configured = task.spec().container().stopGrace();
-        var overdueBy = until(lease.stopsAfter(configured)).negated();
+        var overdueBy = remainingAfterRenewal(lease.stopsAfter(configured)).negated();
         var remaining = lease.stopGrace(configured).minus(overdueBy);
         return remaining.isNegative() ? Duration.ZERO : remaining;
     }
@@ -129,7 +129,7 @@ public final class Leases {
         return task.spec().pace().lease();
     }
 
-    private synchronized Duration until(Duration afterRenewal) {
+    private synchronized Duration remainingAfterRenewal(Duration afterRenewal) {
         return renewedAt
                 .map(since -> since.plus(afterRenewal).minus(clock.uptime()))
                 .orElse(Duration.ZERO);

@@ -90,7 +90,7 @@ public final class GrpcManagerLink implements ManagerLink {
                 .map(Long::parseLong);
     }
 
-    private static LinkBroken broken(StatusException failure) {
+    private static LinkBroken toLinkBroken(StatusException failure) {
         var status = failure.getStatus();
         var description = status.getDescription();
         return new LinkBroken(
@@ -104,7 +104,7 @@ public final class GrpcManagerLink implements ManagerLink {
         /** How long the manager may send nothing before it counts as lost. */
         private volatile Duration timeout = Limits.MIN_MANAGER_TIMEOUT;
 
-        private volatile boolean welcomed;
+        private volatile boolean welcomeReceived;
 
         GrpcSession(BlockingClientCall<AgentMessage, ManagerMessage> call, InboundActivityTracer activity) {
             this.call = call;
@@ -154,7 +154,7 @@ public final class GrpcManagerLink implements ManagerLink {
         }
 
         private void updateTimeout(ManagerMessage message) {
-            welcomed = true;
+            welcomeReceived = true;
             long millis = Math.max(
                     message.getWelcome().getHeartbeatMillis(),
                     message.getMembership().getHeartbeatMillis());
@@ -168,12 +168,12 @@ public final class GrpcManagerLink implements ManagerLink {
             if (failure.getStatus().getCode() == Status.Code.ALREADY_EXISTS) {
                 onDuplicate.accept(String.valueOf(failure.getStatus().getDescription()));
             }
-            if (!welcomed && failure.getStatus().getCode() == Status.Code.UNAVAILABLE) {
+            if (!welcomeReceived && failure.getStatus().getCode() == Status.Code.UNAVAILABLE) {
                 channels.declined(leader(failure));
             } else {
                 channels.failed(leader(failure));
             }
-            return broken(failure);
+            return toLinkBroken(failure);
         }
 
         @Override
@@ -203,7 +203,7 @@ public final class GrpcManagerLink implements ManagerLink {
             try {
                 return call.write(chunk);
             } catch (StatusException failure) {
-                throw broken(failure);
+                throw toLinkBroken(failure);
             }
         }
 
@@ -213,7 +213,7 @@ public final class GrpcManagerLink implements ManagerLink {
             try {
                 var _ = Optional.ofNullable(call.read());
             } catch (StatusException failure) {
-                throw broken(failure);
+                throw toLinkBroken(failure);
             }
         }
 
@@ -229,7 +229,7 @@ public final class GrpcManagerLink implements ManagerLink {
             try {
                 return call.write(output);
             } catch (StatusException failure) {
-                throw broken(failure);
+                throw toLinkBroken(failure);
             }
         }
 
@@ -238,7 +238,7 @@ public final class GrpcManagerLink implements ManagerLink {
             try {
                 return Optional.ofNullable(call.read());
             } catch (StatusException failure) {
-                throw broken(failure);
+                throw toLinkBroken(failure);
             }
         }
 

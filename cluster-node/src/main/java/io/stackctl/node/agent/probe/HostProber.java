@@ -46,7 +46,7 @@ public final class HostProber {
             var message = HostFirewallMessage.newBuilder()
                     .addAllDropping(faults.droppingChains())
                     .setAcceptRule(FirewallFaults.ACCEPT_RULE);
-            faults.closeWait().ifPresent(time -> message.setCloseWaitSeconds(time.toSeconds()));
+            faults.closeWaitTimeout().ifPresent(time -> message.setCloseWaitSeconds(time.toSeconds()));
             faults.conntrackError().ifPresent(message::setConnectionsRefused);
             report.setFirewall(message).setResticVersion(Restic.version().orElse(""));
         }

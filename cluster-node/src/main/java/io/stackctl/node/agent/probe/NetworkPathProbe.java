@@ -20,7 +20,7 @@ final class NetworkPathProbe {
     private static final int HEADER_BYTES = 28;
 
     /** The granularity of the path MTU search in bytes. The MTUs that hosting providers use are multiples of it. */
-    private static final int STEP = 10;
+    private static final int MTU_STEP_BYTES = 10;
 
     private static final int SIZES_PER_ROUND = 24;
     private static final int SMALL_PACKET_BYTES = 100;
@@ -72,11 +72,11 @@ final class NetworkPathProbe {
 
     /** Returns evenly spaced sizes between the bounds, or all sizes if there are few, largest first. */
     private static List<Integer> sizes(int passingSize, int failingSize) {
-        int first = passingSize / STEP + 1;
-        int last = (failingSize - 1) / STEP;
+        int first = passingSize / MTU_STEP_BYTES + 1;
+        int last = (failingSize - 1) / MTU_STEP_BYTES;
         int distance = Math.max(1, Math.ceilDiv(last - first + 1, SIZES_PER_ROUND));
         return IntStream.iterate(last, step -> step >= first, step -> step - distance)
-                .mapToObj(step -> step * STEP)
+                .mapToObj(step -> step * MTU_STEP_BYTES)
                 .toList();
     }
 

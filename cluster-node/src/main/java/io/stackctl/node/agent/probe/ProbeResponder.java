@@ -20,16 +20,16 @@ import java.util.concurrent.Semaphore;
 final class ProbeResponder implements AutoCloseable {
     private final byte[] token;
     private final Set<InetAddress> members;
-    private final DatagramSocket datagrams;
-    private final ServerSocket streams;
+    private final DatagramSocket udpSocket;
+    private final ServerSocket tcpListener;
     private final Semaphore connectionPermits = new Semaphore(ProbeLimits.MAX_STREAMS);
     private final Set<InetAddress> senders = ConcurrentHashMap.newKeySet();
 
-    private ProbeResponder(byte[] token, Set<InetAddress> members, DatagramSocket datagrams, ServerSocket streams) {
+    private ProbeResponder(byte[] token, Set<InetAddress> members, DatagramSocket udpSocket, ServerSocket tcpListener) {
         this.token = token;
         this.members = Set.copyOf(members);
-        this.datagrams = datagrams;
-        this.streams = streams;
+        this.udpSocket = udpSocket;
+        this.tcpListener = tcpListener;
     }
 
     /**
@@ -41,25 +41,25 @@ final class ProbeResponder implements AutoCloseable {
      */
     static ProbeResponder open(InetAddress localAddress, int port, byte[] token, Set<InetAddress> members)
             throws IOException {
-        var datagrams = new DatagramSocket(new InetSocketAddress(localAddress, port));
+        var udpSocket = new DatagramSocket(new InetSocketAddress(localAddress, port));
         try {
-            var streams = new ServerSocket(port, ProbeLimits.MAX_STREAMS, localAddress);
-            var responder = new ProbeResponder(token, members, datagrams, streams);
+            var tcpListener = new ServerSocket(port, ProbeLimits.MAX_STREAMS, localAddress);
+            var responder = new ProbeResponder(token, members, udpSocket, tcpListener);
             Thread.ofVirtual().name("probe-datagrams").start(responder::serveDatagrams);
             Thread.ofVirtual().name("probe-streams").start(responder::serveStreams);
             return responder;
         } catch (IOException failure) {
-            datagrams.close();
+            udpSocket.close();
             throw failure;
         }
     }
 
     int udpPort() {
-        return datagrams.getLocalPort();
+        return udpSocket.getLocalPort();
     }
 
     int tcpPort() {
-        return streams.getLocalPort();
+        return tcpListener.getLocalPort();
     }
 
     /** The addresses from which probe packets were received. */
@@ -69,15 +69,15 @@ final class ProbeResponder implements AutoCloseable {
 
     private void serveDatagrams() {
         var packet = new DatagramPacket(new byte[ProbeLimits.MAX_PACKET_BYTES], ProbeLimits.MAX_PACKET_BYTES);
-        while (!datagrams.isClosed()) {
+        while (!udpSocket.isClosed()) {
             try {
                 packet.setLength(ProbeLimits.MAX_PACKET_BYTES);
-                datagrams.receive(packet);
+                udpSocket.receive(packet);
                 boolean hasToken = packet.getLength() >= token.length
                         && Arrays.equals(packet.getData(), 0, token.length, token, 0, token.length);
                 if (hasToken && members.contains(packet.getAddress())) {
                     senders.add(packet.getAddress());
-                    datagrams.send(packet);
+                    udpSocket.send(packet);
                 }
             } catch (IOException _) {
                 // The socket was closed, or one response failed and the sender will retry.
@@ -86,9 +86,9 @@ final class ProbeResponder implements AutoCloseable {
     }
 
     private void serveStreams() {
-        while (!streams.isClosed()) {
+        while (!tcpListener.isClosed()) {
             try {
-                var socket = streams.accept();
+                var socket = tcpListener.accept();
                 if (members.contains(socket.getInetAddress()) && connectionPermits.tryAcquire()) {
                     Thread.startVirtualThread(() -> respond(socket));
                 } else {
@@ -117,9 +117,9 @@ final class ProbeResponder implements AutoCloseable {
 
     @Override
     public void close() {
-        datagrams.close();
+        udpSocket.close();
         try {
-            streams.close();
+            tcpListener.close();
         } catch (IOException _) {
             // The responder is shutting down anyway.
         }

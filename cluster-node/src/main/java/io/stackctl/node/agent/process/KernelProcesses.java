@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /** Reads process information from {@code /proc}. */
 public final class KernelProcesses implements Processes {
-    private static final Path PROCESSES = Path.of("/proc");
+    private static final Path PROC_DIRECTORY = Path.of("/proc");
     /** The initial PID namespace, in which all processes are visible. The number is a kernel constant. */
     private static final String INITIAL_PID_NAMESPACE = "pid:[4026531836]";
 
@@ -54,8 +54,8 @@ public final class KernelProcesses implements Processes {
 
     @Override
     public boolean hasNoProcess(String container) {
-        try (var directories = Files.newDirectoryStream(PROCESSES, "[0-9]*")) {
-            if (!Files.readSymbolicLink(PROCESSES.resolve("self/ns/pid"))
+        try (var directories = Files.newDirectoryStream(PROC_DIRECTORY, "[0-9]*")) {
+            if (!Files.readSymbolicLink(PROC_DIRECTORY.resolve("self/ns/pid"))
                     .toString()
                     .equals(INITIAL_PID_NAMESPACE)) {
                 return false;
@@ -113,6 +113,6 @@ public final class KernelProcesses implements Processes {
     }
 
     private static Path directory(long pid) {
-        return PROCESSES.resolve(Long.toString(pid));
+        return PROC_DIRECTORY.resolve(Long.toString(pid));
     }
 }

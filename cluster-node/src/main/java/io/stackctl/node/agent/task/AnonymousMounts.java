@@ -69,7 +69,7 @@ final class AnonymousMounts {
             for (var mount : container.mounts()) {
                 if (mount instanceof MountSpec.Volume volume
                         && paths.contains(AnonymousVolumes.normalizePath(volume.target()))) {
-                    adopt(engine.get(), volume);
+                    migrateAnonymousVolume(engine.get(), volume);
                 }
             }
         }
@@ -80,7 +80,7 @@ final class AnonymousMounts {
      * Moves the data of an earlier task's anonymous volume into the named volume, unless the named volume has already
      * been used.
      */
-    private void adopt(EngineVolumes engine, MountSpec.Volume mount) throws RuntimeFailure {
+    private void migrateAnonymousVolume(EngineVolumes engine, MountSpec.Volume mount) throws RuntimeFailure {
         var name = mount.name().orElseThrow();
         if (!mount.onNodeDisk() || !engine.mountingContainers(name).isEmpty()) {
             return;

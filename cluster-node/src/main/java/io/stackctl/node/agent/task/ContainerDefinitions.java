@@ -26,13 +26,13 @@ import java.util.regex.Pattern;
 /** Translates a task assignment into the definition of its container on this node. */
 public final class ContainerDefinitions {
     /** The engine's predefined networks, which a service may use instead of a cluster network. */
-    private static final Predicate<String> PREDEFINED = List.of("host", "none", "bridge")::contains;
+    private static final Predicate<String> IS_PREDEFINED_NETWORK = List.of("host", "none", "bridge")::contains;
 
     /**
      * Resolver options that only a service can set. Inherited from the host, they would make the resolver try search
      * domains before or instead of the service name, or give up while the daemon restarts.
      */
-    private static final Predicate<String> NOT_INHERITED =
+    private static final Predicate<String> IS_SERVICE_ONLY_OPTION =
             Pattern.compile("(ndots|attempts):.*|no[-_]tld[-_]query").asMatchPredicate();
 
     private ContainerDefinitions() {}
@@ -128,7 +128,7 @@ public final class ContainerDefinitions {
         if (networks.isEmpty()) {
             var mode = task.spec().networks().stream()
                     .map(NetworkAttachment::network)
-                    .filter(PREDEFINED)
+                    .filter(IS_PREDEFINED_NETWORK)
                     .findFirst();
             return new Networking.Predefined(mode.orElse("bridge"));
         }
@@ -172,7 +172,7 @@ public final class ContainerDefinitions {
                 && networks.stream().allMatch(network -> network.spec().internal());
         var inherited = new ResolverDefaults(
                 internalOnly ? List.of() : defaults.search(),
-                defaults.options().stream().filter(NOT_INHERITED.negate()).toList());
+                defaults.options().stream().filter(IS_SERVICE_ONLY_OPTION.negate()).toList());
         var effective = new ResolverDefaults(naming.search(), naming.options()).or(inherited);
         // A single dot means no search domains.
         var search = effective.search().stream()

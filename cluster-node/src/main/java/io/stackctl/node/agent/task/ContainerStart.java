@@ -30,9 +30,9 @@ final class ContainerStart {
     }
 
     /** What the task must wait for; empty if it may start now. */
-    Optional<String> obstacle(TaskAssignment task) {
+    Optional<String> waitReason(TaskAssignment task) {
         return context.leases().allowsStart(task)
-                ? context.staleTasks().obstacle(task)
+                ? context.staleTasks().waitReason(task)
                 : Optional.of("waiting for a manager to confirm this node's lease");
     }
 

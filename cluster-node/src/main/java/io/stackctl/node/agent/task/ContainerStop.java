@@ -69,7 +69,7 @@ final class ContainerStop {
     void report(Instructions instructions, TaskStatusTracker tracker) {
         var task = instructions.assignment();
         var state = stuck.orElseThrow();
-        var obstacle = TaskAbandonment.obstacle(
+        var obstacle = TaskAbandonment.reasonToWait(
                 task.spec(), task.slot(), state.container().anonymousVolumes().keySet());
         boolean overdue = context.leases().now().minus(state.graceEnd()).compareTo(AgentLimits.KILL_TIMEOUT) >= 0;
         if (!tracker.phase().terminal() && obstacle.isEmpty() && overdue) {

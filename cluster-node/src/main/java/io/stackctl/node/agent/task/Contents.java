@@ -33,7 +33,7 @@ public final class Contents {
     private volatile Optional<BlobStore> downloads = Optional.empty();
 
     /** The large archives whose layers the last cleanup kept; empty before the first cleanup. */
-    private Optional<Set<ContentKey>> retained = Optional.empty();
+    private Optional<Set<ContentKey>> retainedArchives = Optional.empty();
 
     /**
      * Returns the volumes that store a project's uploaded files in writable directories. These files are the only
@@ -69,25 +69,25 @@ public final class Contents {
     }
 
     private void dropUnusedLayers(NodePicture nodeState, BlobStore store) {
-        var large = nodeState.tasks().values().stream()
+        var largeArchives = nodeState.tasks().values().stream()
                 .flatMap(task -> task.files().stream())
                 .filter(file -> ArchiveConfigs.storedImage(file.reference()).isPresent())
                 .map(AssignedFile::content)
                 .collect(Collectors.toSet());
         // After a restart, remove nothing until the archives have arrived again, because they list the layers that
         // tasks need.
-        if (retained.equals(Optional.of(large)) || !contents.keySet().containsAll(large)) {
+        if (retainedArchives.equals(Optional.of(largeArchives)) || !contents.keySet().containsAll(largeArchives)) {
             return;
         }
-        retained = Optional.of(large);
+        retainedArchives = Optional.of(largeArchives);
         try {
             var needed = new HashSet<String>();
-            for (var key : large) {
+            for (var key : largeArchives) {
                 var archive = find(key).orElseThrow().toArray();
                 StoredArchive.read(Manifest.read(archive), archive)
                         .ifPresent(stored -> needed.addAll(stored.image().layers()));
             }
-            store.retain(needed);
+            store.deleteAllExcept(needed);
         } catch (IOException | InvalidArchive failure) {
             LOG.warn("cannot remove unused project files: {}", failure.toString());
         }

@@ -81,7 +81,7 @@ final class ListeningPortCheck {
         if (isSandboxed(task)) {
             return ports;
         }
-        var targets = context.publishedPorts().targets(task.key());
+        var targets = context.publishedPorts().targetPorts(task.key());
         wasBackend |= !targets.isEmpty();
         ports.addAll(targets);
         for (var port : task.spec().ports()) {

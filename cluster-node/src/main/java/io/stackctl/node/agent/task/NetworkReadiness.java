@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  * connection succeed. Thread-safe.
  */
 public final class NetworkReadiness {
-    private boolean required;
+    private boolean blocksTasks;
     private Map<TaskKey, TaskAssignment> tasks = Map.of();
     private Set<NetworkId> networks = Set.of();
 
@@ -31,7 +31,7 @@ public final class NetworkReadiness {
      * no data plane.
      */
     public synchronized void blockTasksUntilApplied() {
-        required = true;
+        blocksTasks = true;
     }
 
     /**
@@ -56,7 +56,7 @@ public final class NetworkReadiness {
     }
 
     private boolean isReady(TaskAssignment task) {
-        if (!required
+        if (!blocksTasks
                 || (task.addresses().isEmpty()
                         && SharedNamespaces.of(task.spec()).isEmpty())) {
             return true;

@@ -28,17 +28,17 @@ public final class NodePublishedPorts {
     }
 
     /** Returns why this node cannot serve one of the service's published ports; empty if it can serve all. */
-    Optional<String> obstacle(ServiceId service) {
+    Optional<String> unavailableReason(ServiceId service) {
         return frontends.getOrDefault(service, List.of()).stream()
                 .filter(heldByOwnTask.negate())
-                .flatMap(frontend -> probe.obstacle(frontend).stream())
+                .flatMap(frontend -> probe.unavailableReason(frontend).stream())
                 .findFirst();
     }
 
     /**
      * Returns the container's TCP ports that connections are routed to; empty until the managers let the task serve.
      */
-    Set<Integer> targets(TaskKey task) {
+    Set<Integer> targetPorts(TaskKey task) {
         return frontends.getOrDefault(task.service(), List.of()).stream()
                 .filter(frontend -> frontend.protocol() == PortSpec.Protocol.TCP)
                 .flatMap(frontend -> frontend.backends().stream())

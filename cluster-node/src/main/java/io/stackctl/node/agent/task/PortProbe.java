@@ -9,5 +9,5 @@ public interface PortProbe {
     PortProbe ALL_FREE = _ -> Optional.empty();
 
     /** Returns one line for the user that explains why the port is unavailable; empty if it is served or free. */
-    Optional<String> obstacle(Frontend frontend);
+    Optional<String> unavailableReason(Frontend frontend);
 }

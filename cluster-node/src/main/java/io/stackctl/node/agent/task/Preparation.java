@@ -54,7 +54,7 @@ final class Preparation {
     Progress step(TaskAssignment task, StartQueue queue) throws RuntimeFailure, InterruptedException {
         // Check this before slow steps: there is no point in pulling the image if this node cannot serve the task's
         // published ports.
-        var obstacle = context.publishedPorts().obstacle(task.key().service());
+        var obstacle = context.publishedPorts().unavailableReason(task.key().service());
         if (obstacle.isPresent()) {
             throw new RuntimeFailure(Kind.REFUSED, obstacle.get());
         }
@@ -76,14 +76,14 @@ final class Preparation {
         if (!largeFilesReady(task)) {
             return new Progress.Waiting("downloading the project's files");
         }
-        boolean tooEarly = task.desired() == Desired.READY
+        boolean waitsForRunningState = task.desired() == Desired.READY
                 && !SharedNamespaces.of(task.spec()).isEmpty();
         var modes = context.namespaces().modes(context.runtime(), task);
-        if (tooEarly || modes.isEmpty()) {
+        if (waitsForRunningState || modes.isEmpty()) {
             return new Progress.Waiting(NamespaceOwners.WAIT_MESSAGE);
         }
         var resolvConf = resolvConf(task, networks);
-        var files = owners(context, task).remap(task.files());
+        var files = fileOwners(context, task).remap(task.files());
         var template = new TaskTemplate(task, context.owner().node(), context.runtime()::describe);
         var contents = new TaskFiles(task, template, context.contents()::find);
         var placed = context.files()
@@ -121,7 +121,7 @@ final class Preparation {
                 owner, networks, context.runtime().resolverDefaults());
     }
 
-    static FileOwners owners(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
+    static FileOwners fileOwners(TaskRunnerContext context, TaskAssignment task) throws RuntimeFailure {
         boolean hostUserNamespace =
                 task.spec().container().access().namespaces().user().equals(Optional.of("host"));
         return task.files().isEmpty() || hostUserNamespace

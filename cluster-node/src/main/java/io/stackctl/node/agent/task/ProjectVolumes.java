@@ -39,7 +39,7 @@ final class ProjectVolumes {
     private final Map<TaskKey, TaskAssignment> running = Collections.synchronizedMap(new LinkedHashMap<>());
 
     /** The archive that each volume last received from this process. Guarded by {@code this}. */
-    private final Map<String, AssignedFile.ContentKey> applied = new HashMap<>();
+    private final Map<String, AssignedFile.ContentKey> appliedArchives = new HashMap<>();
 
     private volatile Optional<NodePicture> desired = Optional.empty();
 
@@ -52,7 +52,7 @@ final class ProjectVolumes {
     }
 
     /** Whether the archives that {@link #beforeStart} needs have arrived. */
-    static boolean hasContents(TaskRunnerContext context, TaskAssignment task) {
+    static boolean hasReceivedArchives(TaskRunnerContext context, TaskAssignment task) {
         return task.files().stream()
                 .filter(file -> ArchiveConfigs.isSynced(file.reference()))
                 .allMatch(file -> context.contents().find(file.content()).isPresent());
@@ -102,7 +102,7 @@ final class ProjectVolumes {
     }
 
     void markRunning(TaskAssignment task) {
-        if (!volumes(task).isEmpty() || task.files().stream().anyMatch(ProjectVolumes::isCopy)) {
+        if (!volumes(task).isEmpty() || task.files().stream().anyMatch(ProjectVolumes::isWritableCopy)) {
             running.putIfAbsent(task.key(), task);
         }
     }
@@ -143,7 +143,7 @@ final class ProjectVolumes {
             throws RuntimeFailure {
         var endedArchive = archive(ended, mount).map(AssignedFile::content);
         if (endedArchive.isEmpty()
-                || !endedArchive.get().equals(applied.getOrDefault(name(mount), endedArchive.get()))) {
+                || !endedArchive.get().equals(appliedArchives.getOrDefault(name(mount), endedArchive.get()))) {
             return;
         }
         var users = others.stream()
@@ -156,7 +156,7 @@ final class ProjectVolumes {
                 .anyMatch(user -> archive(user.getKey(), user.getValue())
                         .map(AssignedFile::content)
                         .equals(endedArchive));
-        if (!needed && !users.isEmpty() && hasContents(context, users.getFirst().getKey())) {
+        if (!needed && !users.isEmpty() && hasReceivedArchives(context, users.getFirst().getKey())) {
             var _ = sync(context, users.getFirst().getKey(), users.getFirst().getValue());
         }
     }
@@ -168,12 +168,12 @@ final class ProjectVolumes {
             return List.of();
         }
         var file =
-                Preparation.owners(context, task).remap(List.of(archive.get())).getFirst();
+                Preparation.fileOwners(context, task).remap(List.of(archive.get())).getFirst();
         var content = context.contents()
                 .find(file.content())
                 .orElseThrow(() -> new RuntimeFailure(
                         Kind.BROKEN, "config " + file.reference().name() + " is missing"));
-        applied.put(name(mount), file.content());
+        appliedArchives.put(name(mount), file.content());
         return change(context, mount, volume -> {
             var reference = file.reference();
             var owner = new PinnedFile.Owner(
@@ -196,7 +196,7 @@ final class ProjectVolumes {
             var copies = context.files()
                     .replacedCopies(
                             slotTasks,
-                            file -> isCopy(file) && hasTarget(file, mount),
+                            file -> isWritableCopy(file) && hasTarget(file, mount),
                             other -> volumes(other).stream()
                                     .anyMatch(otherMount -> otherMount.target().equals(mount.target())));
             for (var copy : copies) {
@@ -278,7 +278,7 @@ final class ProjectVolumes {
         return file.reference().target().equals(mount.target());
     }
 
-    private static boolean isCopy(AssignedFile file) {
+    private static boolean isWritableCopy(AssignedFile file) {
         return ArchiveConfigs.isArchive(file.reference()) && ArchiveConfigs.isWritable(file.reference());
     }
 

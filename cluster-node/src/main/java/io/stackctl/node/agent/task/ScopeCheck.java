@@ -41,7 +41,7 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         if (policy.isPresent()) {
             checkMounts(policy.get());
             var violations =
-                    policy.get().checkJoined(task.spec(), context.namespaces().specs());
+                    policy.get().checkSharedNamespaces(task.spec(), context.namespaces().specs());
             if (!violations.isEmpty()) {
                 throw new RuntimeFailure(
                         Kind.REFUSED, REFUSED + violations.getFirst().text());
@@ -63,7 +63,7 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         var declared = AnonymousVolumes.mounts(spec);
         for (int i = 0; i < declared.size(); i++) {
             var mount = expanded.get(i);
-            var violations = policy.checkMount(task.spec().name(), declared.get(i), mount, existing(mount));
+            var violations = policy.checkMount(task.spec().name(), declared.get(i), mount, existingVolume(mount));
             if (!violations.isEmpty()) {
                 throw new RuntimeFailure(
                         Kind.REFUSED, REFUSED + violations.getFirst().text());
@@ -71,7 +71,7 @@ record ScopeCheck(TaskRunnerContext context, TaskAssignment task) {
         }
     }
 
-    private Optional<MountSpec.Volume> existing(MountSpec mount) throws RuntimeFailure {
+    private Optional<MountSpec.Volume> existingVolume(MountSpec mount) throws RuntimeFailure {
         var volumes = context.runtime().volumes();
         return mount instanceof MountSpec.Volume volume && volume.name().isPresent() && volumes.isPresent()
                 ? volumes.get().find(volume.name().get()).map(found -> asMount(found, volume))

@@ -129,8 +129,8 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     /** Returns why this task may not start yet, if there is a reason. */
-    synchronized Optional<String> obstacle(TaskAssignment task) {
-        return obstacle()
+    synchronized Optional<String> waitReason(TaskAssignment task) {
+        return waitReason()
                 .or(() -> Stream.concat(writtenByTasks.entrySet().stream(), writtenByUnknownContainers.entrySet().stream())
                         .flatMap(stale -> WrittenStorage.of(task.spec(), task.slot()).stream()
                                 .filter(storage -> stale.getValue().contains(storage.name()))
@@ -140,7 +140,7 @@ public final class StaleTaskBarrier implements AutoCloseable {
     }
 
     /** Returns why tasks may not start yet, if there is a reason. */
-    synchronized Optional<String> obstacle() {
+    synchronized Optional<String> waitReason() {
         if (!stopping.isEmpty()) {
             return Optional.of("waiting for stale tasks on this node to stop: task "
                     + stopping.first().task()
@@ -170,15 +170,15 @@ public final class StaleTaskBarrier implements AutoCloseable {
         if (!responds) {
             deadline = now + maxWait.toNanos();
         } else if (deadline - now <= 0) {
-            obstacle().ifPresent(reason -> LOG.warn("starting tasks after a timeout; they were still {}", reason));
+            waitReason().ifPresent(reason -> LOG.warn("starting tasks after a timeout; they were still {}", reason));
             stopping.clear();
             sweepPending = false;
         }
-        if (obstacle().isPresent()) {
+        if (waitReason().isPresent()) {
             long pollNanos = AgentLimits.STALE_TASK_POLL_INTERVAL.toNanos();
             TimeUnit.NANOSECONDS.timedWait(this, Math.clamp(deadline - now, 1, pollNanos));
         }
-        if (obstacle().isPresent()) {
+        if (waitReason().isPresent()) {
             return false;
         }
         waiter = Optional.empty();

@@ -78,7 +78,7 @@ public final class Statuses {
     }
 
     /** The error of a task that keeps running although its health check fails. */
-    static String failingCheck(Optional<String> lastProbe) {
+    static String failingHealthCheckError(Optional<String> lastProbe) {
         return Status.UNHEALTHY + output(lastProbe);
     }
 

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 /** Decides whether a task may end although its container cannot be stopped. */
 public final class TaskAbandonment {
     /** Paths that hold no data, although services commonly bind them without {@code :ro}. */
-    private static final Pattern NO_DATA =
+    private static final Pattern DATALESS_PATHS =
             Pattern.compile("/(proc|sys)(/.*)?|/(var/)?run/.*\\.sock|/etc/(localtime|timezone)");
 
     private TaskAbandonment() {}
@@ -29,7 +29,7 @@ public final class TaskAbandonment {
      *
      * @param anonymousVolumes the paths of the container's anonymous volumes, which include those of its image
      */
-    public static Optional<String> obstacle(ServiceSpec service, Slot slot, Set<String> anonymousVolumes) {
+    public static Optional<String> reasonToWait(ServiceSpec service, Slot slot, Set<String> anonymousVolumes) {
         var spec = service.container();
         var written = Stream.of(
                 WrittenStorage.of(service, slot).stream().map(WrittenStorage::description),
@@ -37,7 +37,7 @@ public final class TaskAbandonment {
                         .flatMap(mount -> mount instanceof MountSpec.Bind bind && !bind.readOnly()
                                 ? Stream.of(bind.source())
                                 : Stream.<String>empty())
-                        .filter(NO_DATA.asMatchPredicate().negate()),
+                        .filter(DATALESS_PATHS.asMatchPredicate().negate()),
                 anonymousVolumes.stream().map(path -> "the volume at " + path),
                 spec.access().devices().stream()
                         .filter(device -> device.permissions().contains("w"))

@@ -106,8 +106,8 @@ public final class TaskContainer {
     }
 
     /** Unpauses a container that stays paused. A short pause is normal: {@code docker commit} and backup tools cause one. */
-    void limitPause(ContainerState container) throws RuntimeFailure {
-        if (!container.paused() || context.runtime().holdsPaused(container.container())) {
+    void unpauseAfterTimeout(ContainerState container) throws RuntimeFailure {
+        if (!container.paused() || context.runtime().isPausedByDaemon(container.container())) {
             pausedSince = Optional.empty();
             return;
         }

@@ -304,15 +304,15 @@ public final class TaskRunner implements Runnable {
         if (waitsForVolume(task)) {
             return Next.SIGNAL;
         }
-        var obstacle = starter.obstacle(task);
-        if (obstacle.isEmpty()) {
-            obstacle = fillVolumes(task);
+        var waitReason = starter.waitReason(task);
+        if (waitReason.isEmpty()) {
+            waitReason = fillVolumes(task);
         }
-        if (obstacle.isEmpty()) {
-            obstacle = hooks.beforeStart(task, container);
+        if (waitReason.isEmpty()) {
+            waitReason = hooks.beforeStart(task, container);
         }
-        if (obstacle.isPresent()) {
-            tracker.setMessage(obstacle.get());
+        if (waitReason.isPresent()) {
+            tracker.setMessage(waitReason.get());
             return Next.SIGNAL;
         }
         volumes.recordUse(task);
@@ -322,7 +322,7 @@ public final class TaskRunner implements Runnable {
 
     /** Writes the project's files to the task's volumes, or returns the reason to wait. */
     private Optional<String> fillVolumes(TaskAssignment task) throws RuntimeFailure {
-        if (!ProjectVolumes.hasContents(context, task)) {
+        if (!ProjectVolumes.hasReceivedArchives(context, task)) {
             wakeOnNewDesiredState = true;
             return Optional.of("waiting for the project's files");
         }
@@ -338,7 +338,7 @@ public final class TaskRunner implements Runnable {
                     tracker.status(), code, lostNetwork.get(), context.clock().instant()));
             return Next.SIGNAL;
         }
-        taskContainer.limitPause(container);
+        taskContainer.unpauseAfterTimeout(container);
         if (tracker.phase() == Phase.STARTING) {
             switch (hooks.afterStart(task, container)) {
                 case TaskHooks.PostStart.Succeeded _ -> {}
@@ -378,7 +378,7 @@ public final class TaskRunner implements Runnable {
             }
             case UNHEALTHY -> {
                 if (!ProjectLifecycle.stopsUnhealthy(task.spec(), tracker.phase() == Phase.RUNNING)) {
-                    yield keepUnhealthy(container);
+                    yield keepUnhealthyContainerRunning(container);
                 }
                 int code = taskContainer.stop(task, container);
                 var status = Statuses.withContainer(tracker.status(), container);
@@ -390,12 +390,12 @@ public final class TaskRunner implements Runnable {
     }
 
     /** Reports only the first failed health check's output, because every report is a write to the cluster state. */
-    private Next keepUnhealthy(ContainerState container) {
+    private Next keepUnhealthyContainerRunning(ContainerState container) {
         if (tracker.isBlocked()) {
             return Next.AGAIN; // Repeat the step first: clearing the engine failure would erase an error set now.
         }
         if (!tracker.status().unhealthy()) {
-            tracker.setError(Optional.of(Statuses.failingCheck(container.lastProbe())));
+            tracker.setError(Optional.of(Statuses.failingHealthCheckError(container.lastProbe())));
         }
         return Next.SIGNAL;
     }

@@ -7,7 +7,7 @@ import io.stackctl.node.agent.process.Processes;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.UsedVolumes;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
@@ -50,11 +50,11 @@ public final class BackupCommands {
     }
 
     public void backup(VolumeBackup command, CommandStream stream) throws IOException, InterruptedException {
-        report(stream, new FileBackup(runtime, engine(), usedVolumes, pauseLock, command)::run);
+        runAndSendResult(stream, new FileBackup(runtime, engine(), usedVolumes, pauseLock, command)::run);
     }
 
     public void dump(DumpBackup command, CommandStream stream) throws IOException, InterruptedException {
-        report(stream, new Dump(runtime, engine(), processes, pauseLock, command)::run);
+        runAndSendResult(stream, new Dump(runtime, engine(), processes, pauseLock, command)::run);
     }
 
     public void restore(VolumeRestore command, CommandStream stream)
@@ -63,20 +63,20 @@ public final class BackupCommands {
             var restore = new StagedRestore(engine(), usedVolumes, scratch, command);
             var staged =
                     BackupResult.newBuilder().setSnapshot(command.getSnapshot()).build();
-            report(stream, () -> {
+            runAndSendResult(stream, () -> {
                 restore.stage();
                 return staged;
             });
-            report(stream, () -> {
+            runAndSendResult(stream, () -> {
                 var unconfirmed = "the manager did not confirm the restore";
-                if (!Supervised.call(
+                if (!SupervisedWork.call(
                         () -> awaitConfirmation(stream),
-                        Supervised.deadline(BackupLimits.ACTIVATION_TIMEOUT, unconfirmed))) {
+                        SupervisedWork.deadline(BackupLimits.ACTIVATION_TIMEOUT, unconfirmed))) {
                     throw new IOException(unconfirmed);
                 }
                 // Activate without interruption, because an interrupt could leave a new volume without its data.
                 return staged.toBuilder()
-                        .setKept(Supervised.uninterrupted(restore::activate).orElse(""))
+                        .setKept(SupervisedWork.callUninterruptibly(restore::activate).orElse(""))
                         .build();
             });
         }
@@ -91,10 +91,10 @@ public final class BackupCommands {
     }
 
     /** Sends heartbeats, and then the work's result. A heartbeat that cannot be sent ends the work. */
-    private static void report(CommandStream stream, Supervised.Work<BackupResult> work)
+    private static void runAndSendResult(CommandStream stream, SupervisedWork.Work<BackupResult> work)
             throws IOException, InterruptedException {
         var sentAt = new AtomicLong(System.nanoTime());
-        var result = Supervised.call(work, () -> {
+        var result = SupervisedWork.call(work, () -> {
             if (System.nanoTime() - sentAt.get() > BackupLimits.HEARTBEAT_INTERVAL.toNanos()) {
                 send(stream, ExecOutput.newBuilder().setCopied(0));
                 sentAt.set(System.nanoTime());
@@ -117,7 +117,7 @@ public final class BackupCommands {
         return runtime.volumes().orElseThrow(() -> new IOException("the node's runtime has no volumes"));
     }
 
-    static String fileName(String name) throws IOException {
+    static String requireValidFileName(String name) throws IOException {
         if (!name.matches("[a-zA-Z0-9][\\w.-]{0,254}")) {
             throw new IOException("invalid name of a volume or dump: " + name);
         }

@@ -4,7 +4,7 @@ import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.ContainerState;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.SupervisedWork;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -38,7 +38,7 @@ record ConsistentCopy(
     Result take() throws IOException, RuntimeFailure, InterruptedException {
         long startedAt = System.nanoTime();
         preCopy();
-        if (since(startedAt).compareTo(BackupLimits.SECOND_PASS_THRESHOLD) > 0) {
+        if (elapsedSince(startedAt).compareTo(BackupLimits.SECOND_PASS_THRESHOLD) > 0) {
             preCopy();
         }
         for (int attempt = 1; ; attempt++) {
@@ -76,34 +76,34 @@ record ConsistentCopy(
     private Optional<Result> attempt() throws IOException, RuntimeFailure, InterruptedException {
         var writers = activeWriters();
         if (writers.isEmpty()) {
-            return complete(writers).map(time -> new Result(time, Duration.ZERO));
+            return completeMirrors(writers).map(time -> new Result(time, Duration.ZERO));
         }
         long startedAt = System.nanoTime();
         Optional<Instant> instant;
         try (var pause = runtime.pause(writers, maxPause)) {
-            instant = Supervised.call(
-                    () -> complete(writers),
+            instant = SupervisedWork.call(
+                    () -> completeMirrors(writers),
                     () -> {
-                        if (since(startedAt).compareTo(maxPause) > 0) {
+                        if (elapsedSince(startedAt).compareTo(maxPause) > 0) {
                             throw new CopyFailure("the changed files could not be copied within the pause limit of "
                                     + maxPause.toMillis() + " ms; raise the limit in x-backup, or back up a dump");
                         }
                     },
                     pause::close);
         }
-        return instant.map(time -> new Result(time, since(startedAt)));
+        return instant.map(time -> new Result(time, elapsedSince(startedAt)));
     }
 
     /**
      * Returns the point in time that the mirrors capture; empty if a container started or resumed, or another process
      * wrote to a volume.
      */
-    private Optional<Instant> complete(List<String> paused) throws IOException, RuntimeFailure, InterruptedException {
+    private Optional<Instant> completeMirrors(List<String> paused) throws IOException, RuntimeFailure, InterruptedException {
         var instant = Instant.now();
         TimeUnit.NANOSECONDS.sleep(KERNEL_TICK.toNanos());
         try {
             for (var mirror : mirrors.values()) {
-                mirror.complete();
+                mirror.finalCopy();
             }
         } catch (CopyFailure failure) {
             if (!mayHaveChanged(instant, paused)) {
@@ -147,7 +147,7 @@ record ConsistentCopy(
         return List.copyOf(writers);
     }
 
-    private static Duration since(long nanos) {
+    private static Duration elapsedSince(long nanos) {
         return Duration.ofNanos(System.nanoTime() - nanos);
     }
 }

@@ -6,7 +6,7 @@ import io.stackctl.node.docker.ContainerCommand;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.wire.proto.BackupResult;
 import io.stackctl.wire.proto.DumpBackup;
 import java.io.IOException;
@@ -29,7 +29,7 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
     private static final Logger LOG = LoggerFactory.getLogger(Dump.class);
 
     BackupResult run() throws IOException, RuntimeFailure, InterruptedException {
-        var name = BackupCommands.fileName(command.getFile());
+        var name = BackupCommands.requireValidFileName(command.getFile());
         try (var scratch = Scratch.create(engine)) {
             var file = Files.createFile(
                     scratch.path().resolve(name),
@@ -38,9 +38,9 @@ record Dump(ContainerRuntime runtime, EngineVolumes engine, Processes processes,
                 var time = Instant.now();
                 long size;
                 try (var exec = start()) {
-                    size = Supervised.call(
+                    size = SupervisedWork.call(
                             () -> spool(exec, file),
-                            Supervised.deadline(
+                            SupervisedWork.deadline(
                                     BackupLimits.COPY_TIMEOUT,
                                     "the dump command did not finish in " + BackupLimits.COPY_TIMEOUT.toHours()
                                             + " hours"),

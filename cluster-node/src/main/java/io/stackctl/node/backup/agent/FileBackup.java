@@ -5,7 +5,7 @@ import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
-import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.TreeDigest;
 import io.stackctl.node.volume.files.UsedVolumes;
 import io.stackctl.node.volume.files.VolumeDirectory;
@@ -48,7 +48,7 @@ record FileBackup(
                 throw failure;
             }
             return BackupResult.newBuilder()
-                    .setSnapshot(saveLive(size))
+                    .setSnapshot(saveWithoutPausing(size))
                     .addWarnings("the files were saved while in use and may be inconsistent: " + failure.getMessage())
                     .build();
         }
@@ -58,7 +58,7 @@ record FileBackup(
         var directories = new TreeMap<String, Path>();
         var node = runtime.describe().hostname();
         for (var name : command.getVolumesList()) {
-            var obstacle = usedVolumes.condition(BackupCommands.fileName(name)).blockingReason(name, node);
+            var obstacle = usedVolumes.condition(BackupCommands.requireValidFileName(name)).blockingReason(name, node);
             if (obstacle.isPresent()) {
                 throw new IOException(obstacle.get());
             }
@@ -79,9 +79,9 @@ record FileBackup(
         }
         var copy =
                 new ConsistentCopy(runtime, engine, pauseLock, mirrors, Duration.ofMillis(command.getMaxPauseMillis()));
-        var result = Supervised.call(
+        var result = SupervisedWork.call(
                 copy::take,
-                Supervised.deadline(
+                SupervisedWork.deadline(
                         BackupLimits.COPY_TIMEOUT,
                         "the local copy did not finish in " + BackupLimits.COPY_TIMEOUT.toHours() + " hours"));
         // Check the volumes again: one may have been replaced during the copy.
@@ -98,7 +98,7 @@ record FileBackup(
                 .backup(scratch, names, BackupCommands.tags(tags, result.time(), size));
     }
 
-    private String saveLive(long size) throws IOException, RuntimeFailure, InterruptedException {
+    private String saveWithoutPausing(long size) throws IOException, RuntimeFailure, InterruptedException {
         var tags = new ArrayList<>(command.getTagsList());
         tags.add(BackupSnapshot.LIVE);
         try (var scratch = Scratch.create(engine)) {

@@ -1,7 +1,7 @@
 package io.stackctl.node.backup.agent;
 
 import io.stackctl.node.volume.files.FileSystemCalls;
-import io.stackctl.node.volume.files.Program;
+import io.stackctl.node.volume.files.ChildProcess;
 import io.stackctl.spec.backup.BackupPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +32,7 @@ final class Mirror {
      * How long before a pass a file's ctime may be and still count as a change. Allows for coarse timestamps, and for a
      * write that has set the ctime but not yet stored its data.
      */
-    private static final Duration MARGIN = Duration.ofSeconds(2);
+    private static final Duration CTIME_MARGIN = Duration.ofSeconds(2);
 
     private final Path source;
     private final Path copy;
@@ -42,7 +42,7 @@ final class Mirror {
     private long passStartNanos = System.nanoTime();
 
     Mirror(Path source, Path copy) throws IOException, InterruptedException {
-        this(source, copy, MARGIN);
+        this(source, copy, CTIME_MARGIN);
     }
 
     Mirror(Path source, Path copy, Duration margin) throws IOException, InterruptedException {
@@ -50,13 +50,13 @@ final class Mirror {
         this.source = source.resolve(".");
         this.copy = Files.createDirectory(copy);
         this.margin = margin;
-        try (var stat = Program.start(List.of("stat", "--file-system", "--format=%t", this.source.toString()))) {
+        try (var stat = ChildProcess.start(List.of("stat", "--file-system", "--format=%t", this.source.toString()))) {
             this.incremental = MMAP_TRACKING_FILE_SYSTEMS.contains(stat.await().messages().strip());
         }
     }
 
     /**
-     * Copies the files while they are still being written. Errors are expected and ignored; {@link #complete} reports
+     * Copies the files while they are still being written. Errors are expected and ignored; {@link #finalCopy} reports
      * those that persist.
      */
     void preCopy() throws IOException, InterruptedException {
@@ -76,7 +76,7 @@ final class Mirror {
     }
 
     /** Makes the copy exact, provided that nothing writes meanwhile. */
-    void complete() throws IOException, InterruptedException {
+    void finalCopy() throws IOException, InterruptedException {
         dropChanged();
         var result = addMissing();
         if (result.code() != 0) {
@@ -89,7 +89,7 @@ final class Mirror {
      * that was set back.
      */
     boolean changedSince(Instant instant) throws IOException, InterruptedException {
-        try (var find = Program.start(List.of(
+        try (var find = ChildProcess.start(List.of(
                 "find",
                 source.toString(),
                 "-xdev",
@@ -106,8 +106,8 @@ final class Mirror {
     }
 
     /** Without --remove-destination, cp would write through a link that a container has since replaced with a file. */
-    private Program.Result addMissing() throws IOException, InterruptedException {
-        try (var cp = Program.startTiedToThread(
+    private ChildProcess.Result addMissing() throws IOException, InterruptedException {
+        try (var cp = ChildProcess.startTiedToThread(
                 List.of(
                         "cp",
                         "--archive",

@@ -4,8 +4,8 @@ import io.stackctl.node.docker.EngineVolumes;
 import io.stackctl.node.docker.RuntimeFailure;
 import io.stackctl.node.io.DiskUsage;
 import io.stackctl.node.volume.files.FileSystemCalls;
-import io.stackctl.node.volume.files.Program;
-import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.ChildProcess;
+import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.node.volume.files.VolumeDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -62,9 +62,9 @@ record Scratch(Path path) implements AutoCloseable {
     }
 
     /** Aborts the work if disk space runs low, even if the cause is growth of the volumes that tasks are using. */
-    <T> T runWithSpaceCheck(Supervised.Work<T> work) throws IOException, InterruptedException {
+    <T> T runWithSpaceCheck(SupervisedWork.Work<T> work) throws IOException, InterruptedException {
         requireSpace(0);
-        return Supervised.call(work, () -> requireSpace(0));
+        return SupervisedWork.call(work, () -> requireSpace(0));
     }
 
     boolean sharesFileSystem(Path other) throws IOException {
@@ -73,7 +73,7 @@ record Scratch(Path path) implements AutoCloseable {
 
     boolean hasReflinks() throws IOException, InterruptedException {
         var probe = Files.writeString(path.resolve(".probe"), "probe");
-        try (var cp = Program.start(List.of("cp", "--reflink=always", probe.toString(), probe + "-copy"))) {
+        try (var cp = ChildProcess.start(List.of("cp", "--reflink=always", probe.toString(), probe + "-copy"))) {
             return cp.await().code() == 0;
         }
     }

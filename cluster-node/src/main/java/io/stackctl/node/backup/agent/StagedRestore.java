@@ -34,7 +34,7 @@ record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scra
 
     void stage() throws IOException, RuntimeFailure, InterruptedException {
         requireReplaceable();
-        var directory = BackupCommands.fileName(command.getDirectory());
+        var directory = BackupCommands.requireValidFileName(command.getDirectory());
         var tree = scratch.runWithSpaceCheck(() -> {
             new Restic(command.getRepository())
                     .restore(
@@ -57,7 +57,7 @@ record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scra
     }
 
     private void requireReplaceable() throws IOException, RuntimeFailure {
-        var name = BackupCommands.fileName(command.getName());
+        var name = BackupCommands.requireValidFileName(command.getName());
         var existing = engine.find(name);
         var options = existing.map(EngineVolumes.Volume::options)
                 .orElseGet(() -> Pairs.fromMessages(command.getOptionsList()));
@@ -103,7 +103,7 @@ record StagedRestore(EngineVolumes engine, UsedVolumes usedVolumes, Scratch scra
             replacedVolume = Optional.of(swap(VolumeDirectory.of(existing.get()), labels));
         }
         FileSystemCalls.syncFileSystem(scratch.path());
-        usedVolumes.accept(name);
+        usedVolumes.recordAsOriginal(name);
         return replacedVolume;
     }
 

@@ -49,26 +49,26 @@ record BackupAccess(Principal caller, ClusterState state) {
     }
 
     /** Replacing a volume's data needs the right to {@code exec} in every service that mounts it. */
-    void requireVolume(String volume) throws StatusException {
+    void requireVolumeAccess(String volume) throws StatusException {
         var users = VolumeUsers.of(state);
         if (!canSee(users, volume)) {
             throw denied("which excludes volume " + volume + " unless only services of those stacks mount it");
         }
         for (var user : users.of(volume)) {
-            requireService(user.spec());
+            requireExecAccess(user.spec());
         }
     }
 
     /** Reading a snapshot's data needs the right to {@code exec} in those of its services that still exist. */
-    void requireContents(BackupSnapshot snapshot) throws StatusException {
+    void requireSnapshotAccess(BackupSnapshot snapshot) throws StatusException {
         for (var service : state.services()) {
             if (snapshot.services().contains(service.name())) {
-                requireService(state.spec(service));
+                requireExecAccess(state.spec(service));
             }
         }
     }
 
-    private void requireService(ServiceSpec spec) throws StatusException {
+    private void requireExecAccess(ServiceSpec spec) throws StatusException {
         var refusal = PolicyRefusals.ofAccess(caller.grant(), state, spec);
         if (refusal.isPresent()) {
             throw Replies.refused(refusal.get());
@@ -76,6 +76,6 @@ record BackupAccess(Principal caller, ClusterState state) {
     }
 
     private StatusException denied(String reason) {
-        return Status.PERMISSION_DENIED.withDescription(caller.denied(reason)).asException();
+        return Status.PERMISSION_DENIED.withDescription(caller.denialMessage(reason)).asException();
     }
 }

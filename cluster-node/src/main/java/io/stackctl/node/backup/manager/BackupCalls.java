@@ -69,7 +69,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 jobs.add(job);
             }
         }
-        warnAboutOtherStorage(target);
+        warnAboutMountsNotBackedUp(target);
         if (jobs.isEmpty() && !(target.isEmpty() && caller.grant().isAdmin())) {
             if (request.getIfAny()) {
                 return;
@@ -87,8 +87,8 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         operation.reportCommitted(id);
     }
 
-    private void warnAboutOtherStorage(String target) throws StatusException, InterruptedException {
-        var state = caller.visible(operation.state());
+    private void warnAboutMountsNotBackedUp(String target) throws StatusException, InterruptedException {
+        var state = caller.visibleState(operation.state());
         for (var service : state.services()) {
             var spec = state.spec(service);
             if (RunOnce.source(spec).isEmpty()
@@ -150,7 +150,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             access().requireAdmin("checking a whole repository");
             for (var name : OpenRepository.names(operation.state(), selector.getRepository())) {
                 try (var _ = reservations.reserve(LockSet.repository(name), operation)) {
-                    operation.step("Reading all data of repository " + name);
+                    operation.reportStep("Reading all data of repository " + name);
                     OpenRepository.of(operation.state(), name).use(operation, Restic::check);
                     operation.reportCommitted("Repository " + name + " is intact");
                 }
@@ -168,7 +168,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                 var contents =
                         snapshot.subjects().stream().map(BackupSnapshot::path).collect(Collectors.joining(", "))
                                 + " in backup " + snapshot.backupId();
-                operation.step("Reading " + contents);
+                operation.reportStep("Reading " + contents);
                 // Restic checks the hash of everything that it reads.
                 OpenRepository.of(operation.state(), snapshot.repository())
                         .use(operation, restic -> restic.dump(snapshot.id(), "/", OutputStream.nullOutputStream()));
@@ -182,9 +182,9 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
         var selector = request.getBackup();
         var asStack = request.getAsStack().isEmpty()
                 ? Optional.<String>empty()
-                : Optional.of(Refusals.validName(request.getAsStack()));
+                : Optional.of(Refusals.requireValidName(request.getAsStack()));
         var options = new RestorePlanner.Options(
-                Refusals.validName(selector.getTarget()),
+                Refusals.requireValidName(selector.getTarget()),
                 asStack,
                 node(request.getNode()),
                 !selector.getId().isEmpty() || !selector.getNode().isEmpty());
@@ -199,15 +199,15 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
             throw Refusals.refused(String.valueOf(refusal.getMessage()));
         }
         for (var planned : plan.restores()) {
-            access().requireVolume(planned.volume());
-            access().requireContents(RestoreRunner.snapshot(planned, snapshots));
+            access().requireVolumeAccess(planned.volume());
+            access().requireSnapshotAccess(RestoreRunner.snapshot(planned, snapshots));
         }
         for (var warning : plan.warnings()) {
             operation.warn(warning);
         }
         if (request.getDryRun()) {
             for (var planned : plan.restores()) {
-                operation.step("Would restore "
+                operation.reportStep("Would restore "
                         + RestoreRunner.describe(state, planned, RestoreRunner.snapshot(planned, snapshots)));
             }
             return;
@@ -232,7 +232,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
     }
 
     void cancel(CancelRestoreRequest request) throws StatusException, InterruptedException {
-        var target = Refusals.validName(request.getTarget());
+        var target = Refusals.requireValidName(request.getTarget());
         var users = VolumeUsers.of(operation.state());
         var restores = PlannedRestore.all(operation.state()).stream()
                 .filter(planned -> planned.volume().equals(target)
@@ -241,7 +241,7 @@ record BackupCalls(Operation operation, Principal caller, Reservations reservati
                                         .contains(target)))
                 .toList();
         for (var planned : restores) {
-            access().requireVolume(planned.volume());
+            access().requireVolumeAccess(planned.volume());
         }
         var change = new ChangeVolumes(
                 new RequestId(request.getRequestId()),

@@ -88,7 +88,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
                                             .setFile(BackupSnapshot.path(
                                                     source.subjects().getFirst()))));
                 case CLUSTER -> {
-                    operation.step("Saving the cluster state and images to " + job.repository());
+                    operation.reportStep("Saving the cluster state and images to " + job.repository());
                     archive.save(state, repository, tags, operation);
                 }
                 case PRUNE -> prune(job.repository(), repository, operation);
@@ -102,7 +102,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
             throws StatusException, InterruptedException {
         var node = job.source().node().orElseThrow();
         var hostname = VolumeReasons.name(operation.state(), node);
-        operation.step("Saving " + (command.hasDump() ? "a dump of " : "")
+        operation.reportStep("Saving " + (command.hasDump() ? "a dump of " : "")
                 + String.join(", ", job.source().names()) + " from " + hostname + " to " + job.repository());
         String snapshotId;
         try (var call = nodes.open(node, command, operation)) {
@@ -110,7 +110,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
         }
         var restic = new Restic(
                 OpenRepository.of(operation.state(), job.repository()).access());
-        if (!OpenRepository.run(operation, () -> restic.has(snapshotId))) {
+        if (!OpenRepository.run(operation, () -> restic.hasSnapshot(snapshotId))) {
             throw Refusals.refused("the leader cannot find the snapshot that node " + hostname
                     + " saved; the repository's location must be the same storage on every node");
         }
@@ -120,7 +120,7 @@ record BackupRunner(VolumeNodes nodes, ClusterArchive archive) {
             throws StatusException, InterruptedException {
         var snapshots = repository.snapshots(operation);
         var expired = Retention.expired(operation.state(), name, snapshots, Instant.now());
-        operation.step("Deleting " + expired.size() + " of " + snapshots.size() + " snapshots from " + name);
+        operation.reportStep("Deleting " + expired.size() + " of " + snapshots.size() + " snapshots from " + name);
         if (!expired.isEmpty()) {
             repository.use(
                     operation,

@@ -138,9 +138,9 @@ final class BackupScheduler implements Runnable {
         }
     }
 
-    private boolean start(String repository, LockSet needs, Executor threads, StreamingCalls.Work work) {
-        var reservation = reservations.users(repository) < BackupLimits.MAX_JOBS
-                ? reservations.tryReserve(needs)
+    private boolean start(String repository, LockSet locks, Executor threads, StreamingCalls.Work work) {
+        var reservation = reservations.sharedLockCount(repository) < BackupLimits.MAX_JOBS
+                ? reservations.tryReserve(locks)
                 : Optional.<Reservations.Reservation>empty();
         reservation.ifPresent(held -> threads.execute(() -> {
             try (held) {

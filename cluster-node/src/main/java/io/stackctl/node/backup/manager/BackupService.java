@@ -13,7 +13,7 @@ import io.stackctl.node.control.rpc.StreamingCalls;
 import io.stackctl.node.trust.Principal;
 import io.stackctl.node.volume.manager.ChangeVolumes;
 import io.stackctl.node.volume.manager.ClientProgress;
-import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.VolumeNodes;
 import io.stackctl.volume.VolumeUsers;
 import io.stackctl.wire.BackupCodec;
@@ -121,7 +121,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
                             .clearSealedAccess()
                             .setLocation(access.caller().grant().isAdmin() ? repository.location() : "")));
             access.caller()
-                    .visible(state)
+                    .visibleState(state)
                     .backupStatuses()
                     .forEach(status -> reply.addStatuses(BackupCodec.toMessage(status)));
             var users = VolumeUsers.of(state);
@@ -164,7 +164,7 @@ public final class BackupService extends BackupsGrpc.BackupsImplBase implements 
         streams.start(client, () -> DumpExport.run(request, access(), connectionGuard(client), client));
     }
 
-    private static Guard connectionGuard(Outbox<?> client) {
+    private static AbortCheck connectionGuard(Outbox<?> client) {
         return () -> {
             if (client.isClosed()) {
                 throw ClientProgress.disconnected();

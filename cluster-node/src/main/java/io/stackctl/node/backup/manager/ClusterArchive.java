@@ -10,7 +10,7 @@ import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.store.BackupFile;
 import io.stackctl.node.store.BackupLabel;
 import io.stackctl.node.store.DurableFiles;
-import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.Refusals;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -51,7 +51,7 @@ record ClusterArchive(NodeId self, Optional<Path> images) {
                 .toList();
     }
 
-    void save(ClusterState state, OpenRepository repository, List<String> tags, Guard guard)
+    void save(ClusterState state, OpenRepository repository, List<String> tags, AbortCheck guard)
             throws StatusException, InterruptedException {
         var layers = images.orElseThrow(() -> Refusals.refused("this manager has no data directory"))
                 .toAbsolutePath();

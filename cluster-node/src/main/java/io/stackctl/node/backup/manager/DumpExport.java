@@ -5,7 +5,7 @@ import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.cluster.BackupStatus.Kind;
 import io.stackctl.node.control.rpc.Outbox;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.wire.ArchiveChecksum;
 import io.stackctl.wire.proto.BackupSelector;
 import io.stackctl.wire.proto.VolumeArchivePart;
@@ -24,7 +24,7 @@ final class DumpExport extends OutputStream {
         this.client = client;
     }
 
-    static void run(BackupSelector selector, BackupAccess access, Guard guard, Outbox<VolumeArchivePart> client)
+    static void run(BackupSelector selector, BackupAccess access, AbortCheck guard, Outbox<VolumeArchivePart> client)
             throws StatusException, InterruptedException {
         var dumps = SnapshotSelection.read(selector, access, guard).requireUnambiguous().ofTarget().stream()
                 .filter(snapshot -> snapshot.kind() == Kind.DUMP)
@@ -40,7 +40,7 @@ final class DumpExport extends OutputStream {
                             : "name one of these services: " + String.join(", ", services));
         }
         var dump = dumps.getLast();
-        access.requireContents(dump);
+        access.requireSnapshotAccess(dump);
         OpenRepository.of(access.state(), dump.repository()).use(guard, restic -> {
             var export = new DumpExport(client);
             export.send(VolumeArchivePart.newBuilder()

@@ -9,8 +9,8 @@ import io.stackctl.node.backup.restic.Restic;
 import io.stackctl.node.control.request.ContentVault;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.store.Passphrase;
-import io.stackctl.node.volume.files.Supervised;
-import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.files.SupervisedWork;
+import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.wire.proto.BackupRepositorySecrets;
 import io.stackctl.wire.proto.ResticAccess;
@@ -34,7 +34,7 @@ final class OpenRepository {
         this.secrets = secrets;
     }
 
-    static BackupRepository stored(ClusterState state, String name) throws StatusException {
+    static BackupRepository requireRepository(ClusterState state, String name) throws StatusException {
         return state.backupRepositories()
                 .get(name)
                 .orElseThrow(() -> Replies.notFound("no such backup repository; see `stackctl backup repository ls`"));
@@ -51,7 +51,7 @@ final class OpenRepository {
         }
         return name.isEmpty()
                 ? state.backupRepositories().keys().toList()
-                : List.of(stored(state, name).name());
+                : List.of(requireRepository(state, name).name());
     }
 
     static OpenRepository of(ClusterState state, String name) throws StatusException {
@@ -59,17 +59,17 @@ final class OpenRepository {
             return new OpenRepository(
                     name,
                     BackupRepositorySecrets.parseFrom(
-                            vault(state).open(encryptionContext(name), stored(state, name).sealedAccess())));
+                            vault(state).open(encryptionContext(name), requireRepository(state, name).encryptedCredentials())));
         } catch (InvalidProtocolBufferException impossible) {
             throw new IllegalStateException("cannot decode the secrets of backup repository " + name, impossible);
         }
     }
 
-    BackupRepository sealed(ClusterState state, String id, BackupRepository.Mode mode, Optional<String> defaultPolicy) {
+    BackupRepository toEncryptedRecord(ClusterState state, String id, BackupRepository.Mode mode, Optional<String> defaultPolicy) {
         return new BackupRepository(
                 name,
                 id,
-                Restic.display(access().getLocation()),
+                Restic.withoutCredentials(access().getLocation()),
                 vault(state).seal(encryptionContext(name), secrets.toByteArray()),
                 mode,
                 defaultPolicy);
@@ -93,7 +93,7 @@ final class OpenRepository {
     }
 
     /** The snapshots that stackctl took and that have all these tags, oldest first. */
-    List<BackupSnapshot> snapshots(Guard guard, String... tags) throws StatusException, InterruptedException {
+    List<BackupSnapshot> snapshots(AbortCheck guard, String... tags) throws StatusException, InterruptedException {
         var required =
                 Stream.concat(Stream.of(BackupSnapshot.MARKER), Stream.of(tags)).toList();
         return run(guard, () -> new Restic(access()).snapshots(required)).stream()
@@ -102,7 +102,7 @@ final class OpenRepository {
                 .toList();
     }
 
-    void use(Guard guard, Action action) throws StatusException, InterruptedException {
+    void use(AbortCheck guard, Action action) throws StatusException, InterruptedException {
         var _ = run(guard, () -> {
             action.run(new Restic(access()));
             return true;
@@ -113,9 +113,9 @@ final class OpenRepository {
      * Runs work that blocks on an external program. Polls {@code guard}, and interrupts the work if the guard throws,
      * for example because the client disconnected.
      */
-    static <T> T run(Guard guard, Supervised.Work<T> work) throws StatusException, InterruptedException {
+    static <T> T run(AbortCheck guard, SupervisedWork.Work<T> work) throws StatusException, InterruptedException {
         try {
-            return Supervised.call(work, () -> {
+            return SupervisedWork.call(work, () -> {
                 try {
                     guard.check();
                 } catch (StatusException ended) {

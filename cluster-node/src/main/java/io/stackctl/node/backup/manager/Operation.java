@@ -10,7 +10,7 @@ import io.stackctl.node.control.loop.Publisher;
 import io.stackctl.node.control.rpc.Replies;
 import io.stackctl.node.volume.manager.ChangeVolumes;
 import io.stackctl.node.volume.manager.ClientProgress;
-import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.NodeCall;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.volume.VolumeOperations.Outcome;
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * One backup operation on the leader. It is aborted when its client disconnects or this manager's term as leader ends.
  */
 record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optional<ClientProgress> client)
-        implements Guard {
+        implements AbortCheck {
     private static final Logger LOG = LoggerFactory.getLogger(Operation.class);
 
     static Operation begin(Publisher publisher, ControlLoop loop, Optional<ClientProgress> client) {
@@ -57,9 +57,9 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
         }
     }
 
-    void step(String text) throws StatusException, InterruptedException {
+    void reportStep(String text) throws StatusException, InterruptedException {
         if (client.isPresent()) {
-            client.get().step(text);
+            client.get().reportStep(text);
         }
     }
 
@@ -73,7 +73,7 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
 
     void reportCommitted(String text) throws StatusException, InterruptedException {
         if (client.isPresent()) {
-            client.get().committed(text);
+            client.get().reportCommitted(text);
         }
     }
 
@@ -93,11 +93,11 @@ record Operation(Publisher publisher, ControlLoop loop, OptionalLong term, Optio
     void await(BooleanSupplier condition, String timeoutMessage) throws StatusException, InterruptedException {
         long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
-            pause(deadline, timeoutMessage);
+            sleepBeforeNextPoll(deadline, timeoutMessage);
         }
     }
 
-    void pause(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
+    void sleepBeforeNextPoll(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
         check();
         if (System.nanoTime() - deadline > 0) {
             throw Refusals.refused(timeoutMessage);

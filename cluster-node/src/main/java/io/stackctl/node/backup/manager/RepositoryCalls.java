@@ -44,7 +44,7 @@ final class RepositoryCalls {
         if (request.getAccess().getSerializedSize() > BackupLimits.MAX_ACCESS_BYTES) {
             throw invalid("the credentials and the CA certificate exceed " + BackupLimits.MAX_ACCESS_BYTES + " bytes");
         }
-        var problem = obstacle(operation.state(), request, "");
+        var problem = refusalReason(operation.state(), request, "");
         if (problem.isPresent()) {
             throw Refusals.refused(problem.get());
         }
@@ -56,10 +56,10 @@ final class RepositoryCalls {
                                 .setPassphrase(passphrase.text())
                                 .setForNodes(prepared.forNodes())
                                 .build())
-                .sealed(operation.state(), prepared.id(), mode, policy);
+                .toEncryptedRecord(operation.state(), prepared.id(), mode, policy);
         operation.apply(
                 "add backup repository " + name,
-                state -> obstacle(state, request, added.id())
+                state -> refusalReason(state, request, added.id())
                         .<Outcome>map(Outcome.Refused::new)
                         .orElseGet(() -> put(state, added)));
         if (added.location().startsWith("/")) {
@@ -70,7 +70,7 @@ final class RepositoryCalls {
                 + ". Keep its passphrase outside the cluster: a recovery needs it");
     }
 
-    private static Optional<String> obstacle(ClusterState state, AddBackupRepositoryRequest request, String id) {
+    private static Optional<String> refusalReason(ClusterState state, AddBackupRepositoryRequest request, String id) {
         if (state.settings().format() < BackupRepository.FORMAT) {
             return Optional.of("backups need a newer version on every manager; upgrade all managers first");
         }
@@ -126,7 +126,7 @@ final class RepositoryCalls {
                         .filter(planned -> planned.restore().repository().equals(old.name()))
                         .findFirst()
                         .<Outcome>map(planned ->
-                                new Outcome.Refused(VolumeReasons.restoring(planned.volume(), planned.restore())))
+                                new Outcome.Refused(VolumeReasons.restoreInProgress(planned.volume(), planned.restore())))
                         .orElseGet(() -> new Outcome.Accepted(Stream.<Change>concat(
                                         Stream.of(new Change.RemoveBackupRepository(old.name())),
                                         state.backupStatuses()

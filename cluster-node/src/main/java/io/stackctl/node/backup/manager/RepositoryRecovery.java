@@ -59,7 +59,7 @@ public final class RepositoryRecovery implements AutoCloseable {
         }
         var passphrase = BackupMessages.passphrase(options.getAccess().getPassword());
         var prepared =
-                OpenRepository.run(RepositoryRecovery::requireClient, () -> Restic.prepare(options.getAccess(), true));
+                OpenRepository.run(RepositoryRecovery::requireClientConnected, () -> Restic.prepare(options.getAccess(), true));
         var secrets = BackupRepositorySecrets.newBuilder()
                 .setPassphrase(passphrase.text())
                 .setForNodes(prepared.forNodes())
@@ -70,7 +70,7 @@ public final class RepositoryRecovery implements AutoCloseable {
             selector.setAt(options.getAt());
         }
         var states = repository.snapshots(
-                RepositoryRecovery::requireClient,
+                RepositoryRecovery::requireClientConnected,
                 BackupSnapshot.tag("subject", Subject.of(Kind.CLUSTER).key()));
         var newest = new SnapshotSelection(
                         selector.build(), SnapshotSelection.filter(selector.build(), states), List.of())
@@ -79,7 +79,7 @@ public final class RepositoryRecovery implements AutoCloseable {
                 .getLast();
         DurableFiles.remove(staging);
         DurableFiles.createPrivateDirectory(staging);
-        repository.use(RepositoryRecovery::requireClient, restic -> restic.restore(newest.id(), staging));
+        repository.use(RepositoryRecovery::requireClientConnected, restic -> restic.restore(newest.id(), staging));
         var file = staging.resolve(ClusterArchive.STATE_FILE);
         if (!Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
                 || !Files.isDirectory(layers(), LinkOption.NOFOLLOW_LINKS)) {
@@ -91,7 +91,7 @@ public final class RepositoryRecovery implements AutoCloseable {
         var volumes = SnapshotSelection.read(
                 selector.setCluster(content.label().cluster().value()).build(),
                 new BackupAccess(Principal.DAEMON, state),
-                RepositoryRecovery::requireClient);
+                RepositoryRecovery::requireClientConnected);
         var plan = RecoveryPlan.of(
                 state,
                 id -> state.nodes().get(id).filter(this::keepsNode).isEmpty(),
@@ -115,7 +115,7 @@ public final class RepositoryRecovery implements AutoCloseable {
                 .findFirst();
         var name = existing.map(BackupRepository::name).orElse("recovered");
         var state = saved.with(new Change.PutBackupRepository(new OpenRepository(name, secrets)
-                .sealed(
+                .toEncryptedRecord(
                         saved,
                         id,
                         existing.map(BackupRepository::mode).orElse(BackupRepository.Mode.READ_ONLY),
@@ -131,7 +131,7 @@ public final class RepositoryRecovery implements AutoCloseable {
                 : state;
     }
 
-    private static void requireClient() throws StatusException {
+    private static void requireClientConnected() throws StatusException {
         if (Context.current().isCancelled()) {
             throw ClientProgress.disconnected();
         }

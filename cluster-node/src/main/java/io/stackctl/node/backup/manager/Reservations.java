@@ -64,10 +64,10 @@ final class Reservations {
     }
 
     final class Reservation implements AutoCloseable {
-        private final LockSet needs;
+        private final LockSet locks;
 
-        private Reservation(LockSet needs) {
-            this.needs = needs;
+        private Reservation(LockSet locks) {
+            this.locks = locks;
         }
 
         @Override
@@ -78,29 +78,29 @@ final class Reservations {
         }
     }
 
-    synchronized Optional<Reservation> tryReserve(LockSet needs) {
-        if (held.stream().anyMatch(other -> other.needs.conflictsWith(needs))) {
+    synchronized Optional<Reservation> tryReserve(LockSet locks) {
+        if (held.stream().anyMatch(other -> other.locks.conflictsWith(locks))) {
             return Optional.empty();
         }
-        held.add(new Reservation(needs));
+        held.add(new Reservation(locks));
         return Optional.of(held.getLast());
     }
 
-    synchronized long users(String repository) {
+    synchronized long sharedLockCount(String repository) {
         return held.stream()
-                .filter(other -> other.needs.shared().contains("repository " + repository))
+                .filter(other -> other.locks.shared().contains("repository " + repository))
                 .count();
     }
 
-    Reservation reserve(LockSet needs, Operation operation) throws StatusException, InterruptedException {
-        var reservation = tryReserve(needs);
+    Reservation reserve(LockSet locks, Operation operation) throws StatusException, InterruptedException {
+        var reservation = tryReserve(locks);
         if (reservation.isEmpty()) {
-            operation.step("Waiting for another backup operation");
+            operation.reportStep("Waiting for another backup operation");
         }
         for (long deadline = System.nanoTime() + BackupLimits.QUEUE_TIMEOUT.toNanos();
                 reservation.isEmpty();
-                reservation = tryReserve(needs)) {
-            operation.pause(deadline, "another backup operation is still running; try again later");
+                reservation = tryReserve(locks)) {
+            operation.sleepBeforeNextPoll(deadline, "another backup operation is still running; try again later");
         }
         return reservation.get();
     }

@@ -9,7 +9,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Phase;
 import io.stackctl.cluster.Service;
 import io.stackctl.cluster.Task;
-import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.NodeCall;
 import io.stackctl.node.volume.manager.NodeCopies;
 import io.stackctl.node.volume.manager.Refusals;
@@ -54,12 +54,12 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             throw Refusals.refused(reason);
         }
         var calls = new ArrayList<NodeCall>();
-        var currentGuard = new AtomicReference<Guard>(operation);
+        var currentGuard = new AtomicReference<AbortCheck>(operation);
         try {
             stage(snapshots, () -> Objects.requireNonNull(currentGuard.get()).check(), calls);
-            operation.step("Stopping the services and replacing their data");
+            operation.reportStep("Stopping the services and replacing their data");
             operation.apply(
-                    "begin the restore of " + names(), state -> RestoreOperations.begin(state, stateAtPlanning, restores));
+                    "begin the restore of " + describeVolumes(), state -> RestoreOperations.begin(state, stateAtPlanning, restores));
             currentGuard.set(operation.withoutClient());
             List<String> results;
             try {
@@ -92,9 +92,9 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             stage(snapshots, this::requireNotCanceled, calls);
             var _ = swap(calls);
         } catch (StatusException failure) {
-            LOG.warn("cannot restore {}: {}", names(), BackupSchedule.errorSummary(Operation.reason(failure)));
+            LOG.warn("cannot restore {}: {}", describeVolumes(), BackupSchedule.errorSummary(Operation.reason(failure)));
             operation.store(
-                    "record the restore of " + names(),
+                    "record the restore of " + describeVolumes(),
                     state -> RestoreOperations.recordFailure(state, restores, Operation.reason(failure)));
             throw failure;
         } finally {
@@ -124,7 +124,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                 + (snapshot.live() ? ", which was taken without a pause and may be inconsistent" : "");
     }
 
-    private void stage(List<BackupSnapshot> snapshots, Guard guard, List<NodeCall> calls)
+    private void stage(List<BackupSnapshot> snapshots, AbortCheck guard, List<NodeCall> calls)
             throws StatusException, InterruptedException {
         var state = operation.state();
         var users = VolumeUsers.of(state);
@@ -136,7 +136,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                     .setSnapshot(snapshot.id())
                     .addAllTags(snapshot.tags())
                     .setDirectory(planned.restore().directory())
-                    .setName(Refusals.validName(planned.volume()));
+                    .setName(Refusals.requireValidName(planned.volume()));
             VolumeListing.mounts(users, planned.volume())
                     .findFirst()
                     .ifPresentOrElse(
@@ -149,7 +149,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
             // Check early: a standalone container that uses the volume would make this swap fail after others have
             // succeeded.
             var _ = NodeCopies.query(state, nodes, planned.node(), List.of(planned.volume()), false, guard);
-            operation.step("Downloading " + describe(state, planned, snapshot));
+            operation.reportStep("Downloading " + describe(state, planned, snapshot));
             calls.add(nodes.open(planned.node(), VolumeCommand.newBuilder().setRestore(command), guard));
             var _ = operation.awaitResult(calls.getLast());
         }
@@ -174,7 +174,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         long deadline = System.nanoTime() + BackupLimits.TASK_STOP_TIMEOUT.toNanos();
         while (!RestoreOperations.tasksYetToStop(operation.state(), restores).isEmpty()) {
             requireNotCanceled();
-            detached.pause(deadline, "the tasks of " + names() + " did not stop in time");
+            detached.sleepBeforeNextPoll(deadline, "the tasks of " + describeVolumes() + " did not stop in time");
         }
         try (var _ = reservations.reserve(Reservations.LockSet.forSwap(restores), detached)) {
             return activate(calls, detached);
@@ -184,7 +184,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
     private List<String> activate(List<NodeCall> calls, Operation detached)
             throws StatusException, InterruptedException {
         // Confirms with a quorum that this manager still leads.
-        detached.store("confirm the restore of " + names(), _ -> List.of());
+        detached.store("confirm the restore of " + describeVolumes(), _ -> List.of());
         requireNotCanceled();
         for (var call : calls) {
             call.send(ExecInput.newBuilder().setActivate(true));
@@ -200,7 +200,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                             : ". The previous data is kept until you run: stackctl volume rm --node " + hostname
                                     + " " + replacedVolume));
         }
-        detached.apply("commit the restore of " + names(), state -> RestoreOperations.commit(state, restores));
+        detached.apply("commit the restore of " + describeVolumes(), state -> RestoreOperations.commit(state, restores));
         results.forEach(result -> LOG.info("{}", result));
         return results;
     }
@@ -230,11 +230,11 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                         + service.name() + "`");
                 continue;
             }
-            operation.step("Starting " + service.name());
+            operation.reportStep("Starting " + service.name());
             var failure = "the data is restored, but service " + service.name()
                     + " is not running; see `stackctl service ps " + service.name() + "`";
             while (!hasStarted(service, failure)) {
-                operation.pause(deadline, failure);
+                operation.sleepBeforeNextPoll(deadline, failure);
             }
         }
     }
@@ -258,7 +258,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
                 .flatMap(task -> task.volumeWait().stream())
                 .filter(reason -> restores.stream()
                         .noneMatch(planned ->
-                                reason.startsWith(VolumeReasons.restoring(planned.volume(), planned.restore()))))
+                                reason.startsWith(VolumeReasons.restoreInProgress(planned.volume(), planned.restore()))))
                 .toList();
         if (!waitReasons.isEmpty() && waitReasons.size() == starting.size()) {
             operation.warn("service " + service.name() + " still waits: " + waitReasons.getFirst());
@@ -266,7 +266,7 @@ record RestoreRunner(VolumeNodes nodes, Reservations reservations, Operation ope
         return waitReasons.size() == starting.size();
     }
 
-    private String names() {
+    private String describeVolumes() {
         return "volume " + restores.getFirst().volume()
                 + (restores.size() > 1 ? " and " + (restores.size() - 1) + " more" : "");
     }

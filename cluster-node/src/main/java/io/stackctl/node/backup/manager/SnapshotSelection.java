@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.backup.BackupSnapshot;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.volume.manager.Guard;
+import io.stackctl.node.volume.manager.AbortCheck;
 import io.stackctl.node.volume.manager.Refusals;
 import io.stackctl.wire.BackupCodec;
 import io.stackctl.wire.DecodeException;
@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  * @param failures why repositories could not be read
  */
 record SnapshotSelection(BackupSelector selector, List<BackupSnapshot> snapshots, List<String> failures) {
-    static SnapshotSelection read(BackupSelector selector, BackupAccess access, Guard guard)
+    static SnapshotSelection read(BackupSelector selector, BackupAccess access, AbortCheck guard)
             throws StatusException, InterruptedException {
         var names = OpenRepository.names(access.state(), selector.getRepository());
         var found = new ArrayList<BackupSnapshot>();

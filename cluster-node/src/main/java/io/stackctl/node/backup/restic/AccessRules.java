@@ -24,7 +24,7 @@ final class AccessRules {
             "sftp:(//)?(\\w[\\w.-]*@)?(\\w[\\w.-]*|\\[[0-9a-fA-F:]+])[:/][^@]+",
             "rclone:\\w[\\w.-]*:.*"));
 
-    private static final Pattern VARIABLE = Pattern.compile(String.join(
+    private static final Pattern ALLOWED_VARIABLE = Pattern.compile(String.join(
             "|",
             "AWS_(ACCESS_KEY_ID|SECRET_ACCESS_KEY|SESSION_TOKEN|DEFAULT_REGION)",
             "B2_ACCOUNT_(ID|KEY)",
@@ -34,13 +34,13 @@ final class AccessRules {
             "RESTIC_REST_(USERNAME|PASSWORD)",
             "(HTTPS?|NO)_PROXY|(https?|no)_proxy"));
     private static final Pattern SECRET_VARIABLE = Pattern.compile("KEY|SECRET|TOKEN|PASSWORD|SAS");
-    private static final Pattern USER = Pattern.compile("(?s)(https?://)(.*)@");
+    private static final Pattern URL_USER_INFO = Pattern.compile("(?s)(https?://)(.*)@");
 
     /**
      * The credential variables that each storage backend requires. Without them, some backends would query the cloud's
      * metadata service.
      */
-    private static final Map<String, List<String>> REQUIRED = Map.of(
+    private static final Map<String, List<String>> REQUIRED_VARIABLES = Map.of(
             "s3",
             List.of("AWS_ACCESS_KEY_ID", "AWS_SECRET_ACCESS_KEY"),
             "b2",
@@ -55,10 +55,10 @@ final class AccessRules {
     static void validate(ResticAccess access) throws IOException {
         var location = access.getLocation();
         require(
-                isLine(location) && LOCATION.matcher(location).matches(),
+                isSingleLine(location) && LOCATION.matcher(location).matches(),
                 "invalid repository location; use an absolute path or a restic location such as s3:https://HOST/BUCKET, sftp:USER@HOST:/PATH or rest:https://HOST/");
         require(
-                !access.getPassword().isEmpty() && isLine(access.getPassword()),
+                !access.getPassword().isEmpty() && isSingleLine(access.getPassword()),
                 "the passphrase must be one line of text");
         require(access.getKeyId().matches("[0-9a-f]{0,64}"), "invalid key ID; add the repository again");
         var certificate = access.getCaCertificate();
@@ -72,15 +72,15 @@ final class AccessRules {
         for (var variable : variables.entrySet()) {
             var name = variable.getKey();
             require(
-                    VARIABLE.matcher(name).matches(),
+                    ALLOWED_VARIABLE.matcher(name).matches(),
                     (name.matches("[A-Z][A-Z0-9_]{0,63}") ? name : "a variable")
                             + " is not allowed; set only the storage's credentials, such as AWS_ACCESS_KEY_ID, and proxy variables");
             require(
-                    isLine(variable.getValue()) && variable.getValue().matches("\\p{ASCII}*"),
+                    isSingleLine(variable.getValue()) && variable.getValue().matches("\\p{ASCII}*"),
                     "the value of " + name + " must be one line of ASCII text");
         }
         var backend = location.split(":", 2)[0];
-        for (var names : REQUIRED.getOrDefault(backend, List.of())) {
+        for (var names : REQUIRED_VARIABLES.getOrDefault(backend, List.of())) {
             require(
                     Stream.of(names.split(" or "))
                             .anyMatch(name -> !variables.getOrDefault(name, "").isBlank()),
@@ -88,7 +88,7 @@ final class AccessRules {
         }
     }
 
-    private static boolean isLine(String text) {
+    private static boolean isSingleLine(String text) {
         return text.length() <= ResticLimits.MAX_SETTING_LENGTH
                 && text.chars().noneMatch(c -> c != '\t' && Character.isISOControl(c));
     }
@@ -107,7 +107,7 @@ final class AccessRules {
         var location = access.getLocation();
         var variables = Pairs.fromMessages(access.getEnvironmentList());
         if (!location.startsWith("rest:")
-                || USER.matcher(location).find()
+                || URL_USER_INFO.matcher(location).find()
                 || !variables.containsKey("RESTIC_REST_USERNAME")) {
             return location;
         }
@@ -119,8 +119,8 @@ final class AccessRules {
                         .collect(Collectors.joining(":", "://", "@")));
     }
 
-    static String display(String location) {
-        return USER.matcher(location).replaceFirst("$1");
+    static String withoutCredentials(String location) {
+        return URL_USER_INFO.matcher(location).replaceFirst("$1");
     }
 
     static String redact(ResticAccess access, String message) {
@@ -146,7 +146,7 @@ final class AccessRules {
      * malformed URL quotes that prefix.
      */
     private static List<String> passwordsIn(String url) {
-        var user = USER.matcher(url);
+        var user = URL_USER_INFO.matcher(url);
         var password = user.find() ? user.group(2).substring(user.group(2).indexOf(':') + 1) : "";
         return List.of(password, password.split("[/?#]", 2)[0]);
     }

@@ -18,7 +18,7 @@ import javax.crypto.spec.PBEKeySpec;
  */
 record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
     /** The PBKDF2 iteration count. It is part of the stored format: changing it changes the nodes' password. */
-    private static final int ROUNDS = 600_000;
+    private static final int PBKDF2_ITERATIONS = 600_000;
 
     private static final int KEY_BITS = 256;
     private static final Pattern ID = Pattern.compile("\"id\": *\"([0-9a-f]{64})\"");
@@ -56,11 +56,11 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
                                     "--new-password-file=/dev/stdin")));
             key = key(nodeAccess);
         }
-        var hint = key.orElseThrow(
+        var keyId = key.orElseThrow(
                 () -> new IOException(
-                        "repository " + AccessRules.display(ownerAccess.getLocation())
+                        "repository " + AccessRules.withoutCredentials(ownerAccess.getLocation())
                                 + " has no key for stackctl's nodes; use the passphrase with which a cluster added it, or add it once with write access"));
-        return new Restic.PreparedRepository(id, nodeAccess.toBuilder().setKeyId(hint).build(), created);
+        return new Restic.PreparedRepository(id, nodeAccess.toBuilder().setKeyId(keyId).build(), created);
     }
 
     private String id() throws IOException, InterruptedException {
@@ -83,7 +83,7 @@ record RepositorySetup(ResticAccess ownerAccess, ResticLimits limits) {
         var spec = new PBEKeySpec(
                 ownerAccess.getPassword().toCharArray(),
                 repository.getBytes(StandardCharsets.US_ASCII),
-                ROUNDS,
+                PBKDF2_ITERATIONS,
                 KEY_BITS);
         try {
             return HexFormat.of()

@@ -1,6 +1,6 @@
 package io.stackctl.node.backup.restic;
 
-import io.stackctl.node.volume.files.Program;
+import io.stackctl.node.volume.files.ChildProcess;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,7 +38,7 @@ public final class Restic {
      * A shell script that bind-mounts each pair of source and target arguments, and then runs the command after {@code
      * --}. Without nosymfollow, a container could redirect restic to the host's files.
      */
-    private static final String MOUNT =
+    private static final String BIND_MOUNT_SCRIPT =
             "while [ \"$1\" != -- ]; do mount -n -o bind,ro,nosymfollow \"$1\" \"$2\" || exit 1; shift 2; done; shift; exec \"$@\"";
 
     private final ResticAccess access;
@@ -84,13 +84,13 @@ public final class Restic {
     }
 
     /** The location without credentials. */
-    public static String display(String location) {
-        return AccessRules.display(location);
+    public static String withoutCredentials(String location) {
+        return AccessRules.withoutCredentials(location);
     }
 
     /** The installed version, such as {@code 0.14.0}. May be called on any thread. */
     public static Optional<String> version() {
-        try (var restic = Program.start(List.of("restic", "version"))) {
+        try (var restic = ChildProcess.start(List.of("restic", "version"))) {
             return restic.process().waitFor(VERSION_TIMEOUT)
                     ? Optional.of(find(VERSION, restic.await().messages()))
                     : Optional.empty();
@@ -118,7 +118,7 @@ public final class Restic {
         return all.stream().filter(snapshot -> !hidden.contains(snapshot.id())).toList();
     }
 
-    public boolean has(String snapshot) throws IOException, InterruptedException {
+    public boolean hasSnapshot(String snapshot) throws IOException, InterruptedException {
         return !list(List.of(requireValidId(snapshot))).isEmpty();
     }
 
@@ -162,7 +162,7 @@ public final class Restic {
     public String backupLive(Path scratch, Map<String, Path> directories, List<String> tags)
             throws IOException, InterruptedException {
         var launcher =
-                new ArrayList<>(List.of("unshare", "--mount", "--propagation=slave", "sh", "-c", MOUNT, "mount"));
+                new ArrayList<>(List.of("unshare", "--mount", "--propagation=slave", "sh", "-c", BIND_MOUNT_SCRIPT, "mount"));
         for (var entry : directories.entrySet()) {
             launcher.add(entry.getValue().toString());
             launcher.add(Files.createDirectory(scratch.resolve(entry.getKey())).toString());

@@ -1,6 +1,6 @@
 package io.stackctl.node.backup.restic;
 
-import io.stackctl.node.volume.files.Program;
+import io.stackctl.node.volume.files.ChildProcess;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
 import java.util.regex.Pattern;
@@ -42,7 +42,7 @@ final class ResticFailure extends IOException {
         this.reason = reason;
     }
 
-    static ResticFailure of(ResticAccess access, Program.Result result) {
+    static ResticFailure of(ResticAccess access, ChildProcess.Result result) {
         if (result.code() == EXIT_NOT_FOUND) {
             return new ResticFailure(
                     Reason.OTHER, "restic is not installed; install restic 0.14 or later on every node");
@@ -68,7 +68,7 @@ final class ResticFailure extends IOException {
                 .orElse("restic exited with code " + result.code());
         return new ResticFailure(
                 reason,
-                "repository " + AccessRules.display(access.getLocation()) + ": " + cause + "; " + reason.remedy);
+                "repository " + AccessRules.withoutCredentials(access.getLocation()) + ": " + cause + "; " + reason.remedy);
     }
 
     Reason reason() {

@@ -1,7 +1,7 @@
 package io.stackctl.node.backup.restic;
 
-import io.stackctl.node.volume.files.Program;
-import io.stackctl.node.volume.files.Supervised;
+import io.stackctl.node.volume.files.ChildProcess;
+import io.stackctl.node.volume.files.SupervisedWork;
 import io.stackctl.wire.Pairs;
 import io.stackctl.wire.proto.ResticAccess;
 import java.io.IOException;
@@ -49,7 +49,7 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
         T read(InputStream output) throws IOException;
     }
 
-    record Exit<T>(T output, Program.Result result) {}
+    record Exit<T>(T output, ChildProcess.Result result) {}
 
     ResticProcess(ResticAccess access, Duration stallTimeout) {
         this(access, stallTimeout, Path.of("/"), List.of(), "");
@@ -87,7 +87,7 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
         var command = new ArrayList<>(launcher);
         command.addAll(List.of("sh", "-c", SCRIPT, "restic"));
         command.addAll(arguments);
-        try (var restic = Program.startTiedToThread(command, directory, environment())) {
+        try (var restic = ChildProcess.startTiedToThread(command, directory, environment())) {
             try (var stdin = restic.input()) {
                 stdin.write(String.join("\n", AccessRules.location(access), access.getPassword(), input)
                         .getBytes(StandardCharsets.UTF_8));
@@ -95,21 +95,21 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
                 // The process has exited; its result reports why.
             }
             var progress = new StallCheck(restic.process(), stallTimeout);
-            var deadline = Supervised.deadline(
+            var deadline = SupervisedWork.deadline(
                     ResticLimits.COMMAND_TIMEOUT,
                     "restic did not finish in " + ResticLimits.COMMAND_TIMEOUT.toHours() + " hours");
-            return Supervised.call(
+            return SupervisedWork.call(
                     () -> new Exit<>(parser.read(restic.output()), restic.await()),
                     () -> {
                         deadline.run();
                         if (progress.isStalled()
                                 || OPEN_RETRY
-                                                .matcher(restic.printed())
+                                                .matcher(restic.diagnosticOutput())
                                                 .results()
                                                 .count()
                                         >= MAX_OPEN_ATTEMPTS) {
                             throw ResticFailure.of(
-                                    access, new Program.Result(1, restic.printed() + "Fatal: it does not respond"));
+                                    access, new ChildProcess.Result(1, restic.diagnosticOutput() + "Fatal: it does not respond"));
                         }
                     },
                     () -> stop(restic.process()));
@@ -133,7 +133,7 @@ record ResticProcess(ResticAccess access, Duration stallTimeout, Path directory,
         if (!restic.isAlive()) {
             return;
         }
-        try (var _ = Program.start(List.of("sh", "-c", "kill -INT " + restic.pid()))) {
+        try (var _ = ChildProcess.start(List.of("sh", "-c", "kill -INT " + restic.pid()))) {
             restic.onExit()
                     .completeOnTimeout(restic, ResticLimits.STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .join();

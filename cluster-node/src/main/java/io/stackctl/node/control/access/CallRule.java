@@ -13,13 +13,13 @@ import java.util.stream.Stream;
  * Who may make one call.
  *
  * @param minRole the lowest role that may start the call
- * @param role the role that a message of the call needs
+ * @param requiredRole the role that a message of the call needs
  * @param stacks the stacks that a message refers to, with an empty name for a standalone object
  */
 record CallRule<Q>(
         MethodDescriptor<Q, ?> method,
         Grant.Role minRole,
-        Function<Q, Grant.Role> role,
+        Function<Q, Grant.Role> requiredRole,
         BiFunction<Q, ClusterState, Stream<String>> stacks) {
 
     static <Q> CallRule<Q> admin(MethodDescriptor<Q, ?> method) {
@@ -46,16 +46,16 @@ record CallRule<Q>(
 
     /** Returns why the principal may not send the message. */
     Optional<String> refusal(Principal principal, Q message, ClusterState state) {
-        return refusal(principal, role.apply(message))
+        return refusal(principal, requiredRole.apply(message))
                 .or(() -> stacks.apply(message, state)
                         .filter(stack -> !principal.grant().covers(stack))
                         .findFirst()
-                        .map(principal::deniedStack));
+                        .map(principal::stackDenialMessage));
     }
 
     private static Optional<String> refusal(Principal principal, Grant.Role needed) {
         return principal.grant().role().includes(needed)
                 ? Optional.empty()
-                : Optional.of(principal.denied("but this request needs role " + needed.text()));
+                : Optional.of(principal.denialMessage("but this request needs role " + needed.text()));
     }
 }

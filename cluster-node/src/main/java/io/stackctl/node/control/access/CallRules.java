@@ -3,15 +3,15 @@ package io.stackctl.node.control.access;
 import static io.stackctl.node.control.access.CallRule.admin;
 import static io.stackctl.node.control.access.CallRule.deploy;
 import static io.stackctl.node.control.access.CallRule.view;
-import static io.stackctl.node.control.access.NamedStacks.configs;
+import static io.stackctl.node.control.access.NamedStacks.stacksOfConfigs;
 import static io.stackctl.node.control.access.NamedStacks.stackFromLabels;
-import static io.stackctl.node.control.access.NamedStacks.networks;
+import static io.stackctl.node.control.access.NamedStacks.stacksOfNetworks;
 import static io.stackctl.node.control.access.NamedStacks.optionalStack;
-import static io.stackctl.node.control.access.NamedStacks.secrets;
-import static io.stackctl.node.control.access.NamedStacks.service;
-import static io.stackctl.node.control.access.NamedStacks.services;
+import static io.stackctl.node.control.access.NamedStacks.stacksOfSecrets;
+import static io.stackctl.node.control.access.NamedStacks.stackOfService;
+import static io.stackctl.node.control.access.NamedStacks.stacksOfServices;
 import static io.stackctl.node.control.access.NamedStacks.stacksOrServices;
-import static io.stackctl.node.control.access.NamedStacks.task;
+import static io.stackctl.node.control.access.NamedStacks.stackOfTask;
 
 import io.grpc.MethodDescriptor;
 import io.stackctl.cluster.Grant;
@@ -81,13 +81,13 @@ final class CallRules {
                         ControlGrpc.getWatchStackMethod(),
                         (request, state) -> request.getServiceId().isEmpty()
                                 ? Stream.of(request.getName())
-                                : service(state, request.getServiceId())),
+                                : stackOfService(state, request.getServiceId())),
                 new CallRule<>(
                         CommandsGrpc.getExecMethod(),
                         Grant.Role.VIEW,
                         CallRules::execRole,
                         (input, state) ->
-                                input.hasStart() ? task(state, input.getStart().getTaskId()) : Stream.empty()));
+                                input.hasStart() ? stackOfTask(state, input.getStart().getTaskId()) : Stream.empty()));
     }
 
     /**
@@ -134,41 +134,41 @@ final class CallRules {
                 deploy(
                         ControlGrpc.getUpdateServiceMethod(),
                         (request, state) -> Stream.concat(
-                                services(state, List.of(request.getServiceId())), optionalStack(request.getPartOfStack()))),
+                                stacksOfServices(state, List.of(request.getServiceId())), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getRollbackServiceMethod(),
-                        (request, state) -> services(state, List.of(request.getNameOrId()))),
+                        (request, state) -> stacksOfServices(state, List.of(request.getNameOrId()))),
                 deploy(
                         ControlGrpc.getRemoveServicesMethod(),
                         (request, state) -> Stream.concat(
-                                services(state, request.getNamesOrIdsList()), optionalStack(request.getPartOfStack()))),
+                                stacksOfServices(state, request.getNamesOrIdsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getCreateNetworkMethod(),
                         (request, _) -> Stream.concat(
                                 stackFromLabels(request.getSpec().getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getRemoveNetworksMethod(),
-                        (request, state) -> networks(state, request.getNamesOrIdsList())),
+                        (request, state) -> stacksOfNetworks(state, request.getNamesOrIdsList())),
                 deploy(
                         ControlGrpc.getCreateSecretMethod(),
                         (request, _) ->
                                 Stream.concat(stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getLabelSecretMethod(),
-                        (request, state) -> secrets(state, List.of(request.getId()))),
+                        (request, state) -> stacksOfSecrets(state, List.of(request.getId()))),
                 deploy(
                         ControlGrpc.getRemoveSecretsMethod(),
-                        (request, state) -> secrets(state, request.getNamesOrIdsList())),
+                        (request, state) -> stacksOfSecrets(state, request.getNamesOrIdsList())),
                 deploy(
                         ControlGrpc.getCreateConfigMethod(),
                         (request, _) ->
                                 Stream.concat(stackFromLabels(request.getLabelsList()), optionalStack(request.getPartOfStack()))),
                 deploy(
                         ControlGrpc.getLabelConfigMethod(),
-                        (request, state) -> configs(state, List.of(request.getId()))),
+                        (request, state) -> stacksOfConfigs(state, List.of(request.getId()))),
                 deploy(
                         ControlGrpc.getRemoveConfigsMethod(),
-                        (request, state) -> configs(state, request.getNamesOrIdsList())));
+                        (request, state) -> stacksOfConfigs(state, request.getNamesOrIdsList())));
     }
 
     private static List<CallRule<?>> images() {

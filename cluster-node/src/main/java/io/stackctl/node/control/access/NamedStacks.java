@@ -28,13 +28,13 @@ final class NamedStacks {
         return Stream.of(Pairs.fromMessages(labels).getOrDefault(Namespace.LABEL, ""));
     }
 
-    static Stream<String> services(ClusterState state, List<String> names) {
+    static Stream<String> stacksOfServices(ClusterState state, List<String> names) {
         return names.stream()
                 .flatMap(name -> Lookup.service(state, name).stream())
                 .map(found -> OwningStack.of(state, found));
     }
 
-    static Stream<String> service(ClusterState state, String id) {
+    static Stream<String> stackOfService(ClusterState state, String id) {
         return OwningStack.of(state, new ServiceId(id)).stream();
     }
 
@@ -42,29 +42,29 @@ final class NamedStacks {
         return names.stream()
                 .flatMap(name -> StackPhase.find(state, name, false).isPresent()
                         ? Stream.of(name)
-                        : services(state, List.of(name)));
+                        : stacksOfServices(state, List.of(name)));
     }
 
-    static Stream<String> task(ClusterState state, String id) {
+    static Stream<String> stackOfTask(ClusterState state, String id) {
         return state.tasks()
                 .values()
                 .filter(task -> task.id().value().equals(id))
                 .flatMap(task -> OwningStack.of(state, task.service()).stream());
     }
 
-    static Stream<String> networks(ClusterState state, List<String> names) {
+    static Stream<String> stacksOfNetworks(ClusterState state, List<String> names) {
         return names.stream()
                 .flatMap(name -> Lookup.network(state, name).stream())
                 .map(found -> OwningStack.of(state, found));
     }
 
-    static Stream<String> secrets(ClusterState state, List<String> names) {
+    static Stream<String> stacksOfSecrets(ClusterState state, List<String> names) {
         return names.stream()
                 .flatMap(name -> Lookup.secret(state, name).stream())
                 .map(found -> OwningStack.of(state, found));
     }
 
-    static Stream<String> configs(ClusterState state, List<String> names) {
+    static Stream<String> stacksOfConfigs(ClusterState state, List<String> names) {
         return names.stream()
                 .flatMap(name -> Lookup.config(state, name).stream())
                 .map(found -> OwningStack.of(state, found));

@@ -9,7 +9,7 @@ import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.node.control.request.Certificates;
 import io.stackctl.node.control.rpc.Outbox;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.limits.Limits;
 import io.stackctl.node.store.BackupFile;
 import io.stackctl.node.store.BackupLabel;
@@ -59,7 +59,7 @@ final class BackupCall implements Runnable {
     public void run() {
         try {
             send(BackupPart.newBuilder().setLabel(BackupMessages.label(label)).build());
-            var output = new BufferedOutputStream(new PartStream(), DisasterLimits.BACKUP_CHUNK_BYTES);
+            var output = new BufferedOutputStream(new PartStream(), DisasterRecoveryLimits.BACKUP_CHUNK_BYTES);
             BackupFile.write(output, state, label, passphrase);
             output.flush();
             outbox.complete();

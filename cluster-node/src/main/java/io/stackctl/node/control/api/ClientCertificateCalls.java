@@ -55,7 +55,7 @@ final class ClientCertificateCalls {
                         new ClientCertificateRequests.Admit(new RequestId(message.getRequestId()), issued.client())));
                 return reply(issued);
             } catch (StatusException refused) {
-                if (ClientCertificateRequests.survivesRotation(
+                if (ClientCertificateRequests.survivesRootRotation(
                         issued.client(), Certificates.trust(publisher.state()))) {
                     throw refused;
                 }

@@ -125,8 +125,8 @@ final class ClusterCalls {
     }
 
     UpdateClusterReply update(UpdateClusterRequest message) throws StatusException, InterruptedException {
-        Optional<List<String>> externals = message.hasExternals()
-                ? Optional.of(urls(
+        Optional<List<String>> externalCas = message.hasExternals()
+                ? Optional.of(validatedExternalCaUrls(
                         message.getExternals().getExternalsList(),
                         Certificates.trust(publisher.state()).issuingRoot()))
                 : Optional.empty();
@@ -145,7 +145,7 @@ final class ClusterCalls {
                         ? Optional.of(Duration.ofSeconds(message.getCertificateLifeSeconds()))
                         : Optional.empty(),
                 message.hasAutolock() ? Optional.of(message.getAutolock()) : Optional.empty(),
-                externals,
+                externalCas,
                 UnlockKey.create(),
                 message.hasDataPathPort() ? Optional.of(message.getDataPathPort()) : Optional.empty(),
                 range(message.getDataPathRange()),
@@ -175,13 +175,13 @@ final class ClusterCalls {
      *
      * @param root the root certificate that they sign for
      */
-    private static List<String> urls(List<ExternalAuthorityMessage> externals, String root) throws StatusException {
+    private static List<String> validatedExternalCaUrls(List<ExternalAuthorityMessage> externalCas, String root) throws StatusException {
         try {
-            for (var external : externals) {
+            for (var external : externalCas) {
                 ExternalAuthority.check(external.getUrl());
                 ExternalAuthority.check(external.getUrl(), external.getRoot(), root);
             }
-            return externals.stream().map(ExternalAuthorityMessage::getUrl).toList();
+            return externalCas.stream().map(ExternalAuthorityMessage::getUrl).toList();
         } catch (TrustException refused) {
             throw invalid(refused);
         }
@@ -213,19 +213,19 @@ final class ClusterCalls {
         }
         var before = Certificates.trust(publisher.state());
         var target = new RootRotationStart.RotationTarget(
-                message.getRoot(), message.getRootKey(), urls(message.getExternalsList(), message.getRoot()));
+                message.getRoot(), message.getRootKey(), validatedExternalCaUrls(message.getExternalsList(), message.getRoot()));
         try {
-            var rotating = certificates.prepareRotation(before).begin(target);
-            var client = issueClientCertificate(rotating, message);
+            var rotatingTrust = certificates.prepareRotation(before).begin(target);
+            var client = issueClientCertificate(rotatingTrust, message);
             var revision = Replies.await(loop.submit(new ClusterRequests.RotateRoot(
                     id,
                     before,
-                    rotating,
+                    rotatingTrust,
                     message.hasCertificateLifeSeconds()
                             ? Optional.of(Duration.ofSeconds(message.getCertificateLifeSeconds()))
                             : Optional.empty(),
                     client.map(Certificates.IssuedClientCertificate::client))));
-            return rotationReply(revision, rotating, client);
+            return rotationReply(revision, rotatingTrust, client);
         } catch (TrustException refused) {
             throw invalid(refused);
         }
@@ -233,15 +233,15 @@ final class ClusterCalls {
 
     /** Issues a certificate under the new root for a caller whose certificate was issued under the old root. */
     private Optional<Certificates.IssuedClientCertificate> issueClientCertificate(
-            Trust rotating, RotateRootRequest message) throws StatusException {
+            Trust rotatingTrust, RotateRootRequest message) throws StatusException {
         return message.hasClient()
-                ? Optional.of(clients.issueCertificate(rotating, message.getRequestId(), message.getClient()))
+                ? Optional.of(clients.issueCertificate(rotatingTrust, message.getRequestId(), message.getClient()))
                 : Optional.empty();
     }
 
     private static RotateRootReply rotationReply(
-            Revision revision, Trust rotating, Optional<Certificates.IssuedClientCertificate> client) {
-        var reply = RotateRootReply.newBuilder().setRevision(revision.value()).setRoot(rotating.issuingRoot());
+            Revision revision, Trust rotatingTrust, Optional<Certificates.IssuedClientCertificate> client) {
+        var reply = RotateRootReply.newBuilder().setRevision(revision.value()).setRoot(rotatingTrust.issuingRoot());
         client.map(ClientCertificateCalls::reply).ifPresent(reply::setClient);
         return reply.build();
     }

@@ -68,7 +68,7 @@ final class ContentListings {
                 .addAllLabels(Pairs.toMessages(secret.labels()))
                 .setVersion(secret.version().value())
                 .setCreatedAt(Nanos.of(secret.createdAt()))
-                .addAllUsedBy(ContentRequests.users(
+                .addAllUsedBy(ContentRequests.referencingServices(
                         state, secret.name(), spec -> spec.container().secrets()));
         stackName(state, secret.stack()).ifPresent(message::setStackName);
         return message.build();
@@ -82,7 +82,7 @@ final class ContentListings {
                 .setVersion(config.version().value())
                 .setCreatedAt(Nanos.of(config.createdAt()))
                 .setContent(ByteString.copyFrom(config.content().toArray()))
-                .addAllUsedBy(ContentRequests.users(
+                .addAllUsedBy(ContentRequests.referencingServices(
                         state, config.name(), spec -> spec.container().configs()));
         stackName(state, config.stack()).ifPresent(message::setStackName);
         return message.build();

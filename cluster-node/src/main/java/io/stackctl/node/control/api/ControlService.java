@@ -437,7 +437,7 @@ public final class ControlService extends ControlGrpc.ControlImplBase {
     }
 
     private ClusterState visibleState() {
-        return Principal.current().visible(publisher.state());
+        return Principal.current().visibleState(publisher.state());
     }
 
     /** Long poll for a newer revision, so that a client refreshes its display only when the cluster has changed. */

@@ -46,12 +46,12 @@ final class DeployRequests {
     private static final Duration MAX_TIMEOUT = Duration.ofDays(365);
 
     private final ContentVault vault;
-    private final RequestCredentials logins;
+    private final RequestCredentials registryCredentials;
     private final TreeMap<Contents.Key, Bytes> contents = new TreeMap<>();
 
-    private DeployRequests(ContentVault vault, RequestCredentials logins) {
+    private DeployRequests(ContentVault vault, RequestCredentials registryCredentials) {
         this.vault = vault;
-        this.logins = logins;
+        this.registryCredentials = registryCredentials;
     }
 
     /**
@@ -63,7 +63,7 @@ final class DeployRequests {
 
     static Decoded read(DeployRequest message, ClusterState state, ImageDigests digests) throws DecodeException {
         var vault = new ContentVault(state.settings().contentKey().orElseThrow());
-        var logins = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
+        var registryCredentials = RequestCredentials.of(state, Pairs.fromMessages(message.getRegistryAuthList()));
         var stack = SpecCodec.fromMessage(message.getStack());
         RequestLimits.check(stack, state);
         if (message.getProjectFiles() && state.settings().format() < ArchiveConfigs.FORMAT) {
@@ -84,8 +84,8 @@ final class DeployRequests {
                             .map(state::spec)
                             .toList());
         }
-        var resolved = digests.resolve(stack, message.getResolveImage(), state, logins);
-        return new Decoded(new DeployRequests(vault, logins).request(message, resolved.spec()), resolved.unchecked());
+        var resolved = digests.resolve(stack, message.getResolveImage(), state, registryCredentials);
+        return new Decoded(new DeployRequests(vault, registryCredentials).request(message, resolved.spec()), resolved.unchecked());
     }
 
     /**
@@ -151,7 +151,7 @@ final class DeployRequests {
                 new RequestId(message.getRequestId()),
                 stack.withContents(secrets, configs),
                 new Contents(contents),
-                logins.encryptedCredentials(stack.services()),
+                registryCredentials.encryptedCredentials(stack.services()),
                 options(message),
                 message.getAuthor(),
                 message.getMessage(),

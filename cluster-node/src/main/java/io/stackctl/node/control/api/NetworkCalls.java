@@ -43,7 +43,7 @@ final class NetworkCalls {
     }
 
     ListNetworksReply list(ListNetworksRequest message) {
-        return new NetworkListings(Principal.current().visible(publisher.state()), message.getMembers())
+        return new NetworkListings(Principal.current().visibleState(publisher.state()), message.getMembers())
                 .list(message.getNamesOrIdsList());
     }
 

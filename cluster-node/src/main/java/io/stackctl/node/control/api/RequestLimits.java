@@ -22,7 +22,7 @@ final class RequestLimits {
     private RequestLimits() {}
 
     static void check(StackSpec stack, ClusterState state) throws DecodeException {
-        refuse(SpecLimits.check(stack));
+        throwIfViolated(SpecLimits.check(stack));
         check(stack.services(), state);
     }
 
@@ -35,7 +35,7 @@ final class RequestLimits {
             }
         }
         for (var spec : requested) {
-            refuse(SpecLimits.check(spec, Optional.ofNullable(existing.get(spec.name()))));
+            throwIfViolated(SpecLimits.check(spec, Optional.ofNullable(existing.get(spec.name()))));
         }
         checkTotal("replicas", SpecLimits.CLUSTER_REPLICAS, spec -> replicas(spec, state), existing, requested);
         checkTotal(
@@ -76,7 +76,7 @@ final class RequestLimits {
         }
     }
 
-    private static void refuse(List<SpecLimits.Violation> violations) throws DecodeException {
+    private static void throwIfViolated(List<SpecLimits.Violation> violations) throws DecodeException {
         if (!violations.isEmpty()) {
             throw new DecodeException(violations.getFirst().message());
         }

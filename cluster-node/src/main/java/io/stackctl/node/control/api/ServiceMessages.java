@@ -41,22 +41,22 @@ final class ServiceMessages {
 
     static Decoded<ServiceRequests.Create> read(CreateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
-        var logins =
+        var registryCredentials =
                 RequestCredentials.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
-        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, logins);
+        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, registryCredentials);
         var request = new ServiceRequests.Create(
                 new RequestId(message.getRequestId()),
                 resolved.spec(),
                 message.getOptions().getAllowPending(),
-                logins.encryptedCredentials(List.of(resolved.spec())));
+                registryCredentials.encryptedCredentials(List.of(resolved.spec())));
         return new Decoded<>(request, resolved.unchecked());
     }
 
     static Decoded<ServiceRequests.Update> read(UpdateServiceRequest message, ClusterState state, ImageDigests digests)
             throws DecodeException {
-        var logins =
+        var registryCredentials =
                 RequestCredentials.of(state, Pairs.fromMessages(message.getOptions().getRegistryAuthList()));
-        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, logins);
+        var resolved = resolve(message.getSpec(), message.getOptions(), state, digests, registryCredentials);
         var request = new ServiceRequests.Update(
                 new RequestId(message.getRequestId()),
                 new ServiceId(message.getServiceId()),
@@ -65,7 +65,7 @@ final class ServiceMessages {
                 message.getOptions().getStart(),
                 message.getOptions().getRecordUnchanged(),
                 message.getOptions().getAllowPending(),
-                logins.encryptedCredentials(List.of(resolved.spec())));
+                registryCredentials.encryptedCredentials(List.of(resolved.spec())));
         return new Decoded<>(request, resolved.unchecked());
     }
 
@@ -78,7 +78,7 @@ final class ServiceMessages {
             ServiceOptionsMessage options,
             ClusterState state,
             ImageDigests digests,
-            RequestCredentials logins)
+            RequestCredentials registryCredentials)
             throws DecodeException {
         var requested = SpecCodec.fromMessage(message);
         RequestLimits.check(List.of(requested), state);
@@ -97,7 +97,7 @@ final class ServiceMessages {
             return new ImageDigests.Resolved<>(stored.get(), UncheckedImages.NONE);
         }
         return options.getResolveImage()
-                ? digests.resolve(spec, state, logins)
+                ? digests.resolve(spec, state, registryCredentials)
                 : new ImageDigests.Resolved<>(spec, UncheckedImages.NONE);
     }
 

@@ -30,19 +30,19 @@ final class StackDescriptions {
     private final Stack stack;
     private final List<ServiceSpec> services;
 
-    private final Optional<StackRevision> contents;
+    private final Optional<StackRevision> secretsAndConfigsRevision;
 
     /**
      * Creates the description.
      *
-     * @param contents the revision to take secrets and configs from
+     * @param secretsAndConfigsRevision the revision to take secrets and configs from
      */
     private StackDescriptions(
-            ClusterState state, Stack stack, List<ServiceSpec> services, Optional<StackRevision> contents) {
+            ClusterState state, Stack stack, List<ServiceSpec> services, Optional<StackRevision> secretsAndConfigsRevision) {
         this.state = state;
         this.stack = stack;
         this.services = services;
-        this.contents = contents;
+        this.secretsAndConfigsRevision = secretsAndConfigsRevision;
     }
 
     static StackSpecMessage reply(ClusterState state, DescribeStackRequest message) throws StatusException {
@@ -104,14 +104,14 @@ final class StackDescriptions {
                                 .map(attachment -> attachment.network()),
                         networks.stream().map(NetworkSpec::name).toList()),
                 externalNames(
-                        files(service -> service.container().secrets()),
+                        referencedNames(service -> service.container().secrets()),
                         secrets.stream().map(SecretSpec::name).toList()),
                 externalNames(
-                        files(service -> service.container().configs()),
+                        referencedNames(service -> service.container().configs()),
                         configs.stream().map(ConfigSpec::name).toList()));
     }
 
-    private Stream<String> files(Function<ServiceSpec, List<FileReference>> references) {
+    private Stream<String> referencedNames(Function<ServiceSpec, List<FileReference>> references) {
         return services.stream()
                 .flatMap(service -> references.apply(service).stream())
                 .map(FileReference::name);
@@ -136,7 +136,7 @@ final class StackDescriptions {
     }
 
     private List<SecretSpec> secrets() {
-        return contents.stream()
+        return secretsAndConfigsRevision.stream()
                 .flatMap(revision -> revision.secrets().stream())
                 .flatMap(id -> state.secrets().get(id).stream())
                 .map(secret ->
@@ -146,7 +146,7 @@ final class StackDescriptions {
     }
 
     private List<ConfigSpec> configs() {
-        return contents.stream()
+        return secretsAndConfigsRevision.stream()
                 .flatMap(revision -> revision.configs().stream())
                 .flatMap(id -> state.configs().get(id).stream())
                 .map(config ->

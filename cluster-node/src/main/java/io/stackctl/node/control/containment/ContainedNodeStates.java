@@ -30,10 +30,10 @@ public final class ContainedNodeStates {
     private final Quarantines quarantines;
 
     /** Services whose own views are incomplete. Every transaction retries them. */
-    private SortedMap<ServiceId, Bug> failing = new TreeMap<>();
+    private SortedMap<ServiceId, Bug> failingServices = new TreeMap<>();
 
     /** Workloads that are left out of the shared views. */
-    private SortedMap<Workload, Bug> omitted = new TreeMap<>();
+    private SortedMap<Workload, Bug> omittedWorkloads = new TreeMap<>();
 
     private Optional<Bug> unattributedBug = Optional.empty();
 
@@ -46,8 +46,8 @@ public final class ContainedNodeStates {
         unattributedBug = Optional.empty();
         var nodeStates = Bug.attempt(
                 () -> {
-                    var complete = guarded(guard -> Pictures.of(state, guard));
-                    omitted = new TreeMap<>();
+                    var complete = computeWithViewGuard(guard -> Pictures.of(state, guard));
+                    omittedWorkloads = new TreeMap<>();
                     return Optional.of(complete);
                 },
                 bug -> isolate(state, bug));
@@ -57,12 +57,12 @@ public final class ContainedNodeStates {
 
     /** Like {@link #compute}, incrementally. */
     public Optional<Pictures> next(Pictures before, ClusterState after, List<Change> changes) {
-        if (!omitted.isEmpty()) {
+        if (!omittedWorkloads.isEmpty()) {
             return compute(after);
         }
         return Bug.attempt(
                 () -> {
-                    var nodeStates = guarded(guard -> before.next(after, withRetries(after, changes), guard));
+                    var nodeStates = computeWithViewGuard(guard -> before.next(after, withRetries(after, changes), guard));
                     reportFailing(after);
                     return Optional.of(nodeStates);
                 },
@@ -82,22 +82,22 @@ public final class ContainedNodeStates {
      * a follower did not quarantine any workload.
      */
     public void reportFailing(ClusterState state) {
-        failing.forEach((service, bug) -> Workload.of(state, service)
+        failingServices.forEach((service, bug) -> Workload.of(state, service)
                 .ifPresent(workload -> quarantines.report(state, workload, Activity.PUBLISH, bug)));
-        omitted.forEach((workload, bug) -> quarantines.report(state, workload, Activity.PUBLISH, bug));
+        omittedWorkloads.forEach((workload, bug) -> quarantines.report(state, workload, Activity.PUBLISH, bug));
     }
 
     private Optional<Pictures> isolate(ClusterState state, Bug bug) {
         return Bug.attempt(
                 () -> {
                     Function<SortedSet<Workload>, Optional<Bug>> trial =
-                            skipped -> Bug.catching(() -> without(state, skipped));
-                    if (omitted.isEmpty()
-                            || trial.apply(new TreeSet<>(omitted.keySet())).isPresent()) {
-                        omitted = FailingWorkloads.find(
+                            skipped -> Bug.catching(() -> computeWithout(state, skipped));
+                    if (omittedWorkloads.isEmpty()
+                            || trial.apply(new TreeSet<>(omittedWorkloads.keySet())).isPresent()) {
+                        omittedWorkloads = FailingWorkloads.find(
                                 Workload.all(state), new TreeSet<>(), Activity.PUBLISH, trial::apply);
                     }
-                    return Optional.of(without(state, new TreeSet<>(omitted.keySet())));
+                    return Optional.of(computeWithout(state, new TreeSet<>(omittedWorkloads.keySet())));
                 },
                 _ -> {
                     quarantines.record(Activity.PUBLISH, "all nodes", bug);
@@ -106,23 +106,23 @@ public final class ContainedNodeStates {
                 });
     }
 
-    private Pictures without(ClusterState state, SortedSet<Workload> skipped) {
-        return guarded(guard -> PartialPictures.without(state, skipped, guard));
+    private Pictures computeWithout(ClusterState state, SortedSet<Workload> skipped) {
+        return computeWithViewGuard(guard -> PartialPictures.without(state, skipped, guard));
     }
 
     private List<Change> withRetries(ClusterState state, List<Change> changes) {
-        if (failing.isEmpty()) {
+        if (failingServices.isEmpty()) {
             return changes;
         }
         var all = new ArrayList<>(changes);
-        for (var id : failing.keySet()) {
+        for (var id : failingServices.keySet()) {
             state.services().get(id).ifPresent(service -> all.add(new Change.PutService(service)));
             state.tasks().of(id).forEach((_, task) -> all.add(new Change.PutTask(task)));
         }
         return all;
     }
 
-    private Pictures guarded(Function<ViewGuard, Pictures> work) {
+    private Pictures computeWithViewGuard(Function<ViewGuard, Pictures> work) {
         var failed = new TreeMap<ServiceId, Bug>();
         var nodeStates = work.apply(new ViewGuard() {
             @Override
@@ -137,7 +137,7 @@ public final class ContainedNodeStates {
                 });
             }
         });
-        failing = failed;
+        failingServices = failed;
         return nodeStates;
     }
 }

@@ -16,7 +16,7 @@ public final class ContainmentLimits {
     public static final Duration RETRY_INTERVAL = Duration.ofMinutes(1);
 
     /** The maximum number of workloads that are retried in one iteration of the control loop. */
-    public static final int RETRIES_PER_TURN = 16;
+    public static final int MAX_RETRIES_PER_ITERATION = 16;
 
     /** The minimum interval between two log entries for the same bug. */
     static final Duration LOG_INTERVAL = Duration.ofMinutes(10);

@@ -37,7 +37,7 @@ public final class Quarantines {
     private final BugLog bugs;
 
     /** The revision of each workload's last change by a request. A bug seen in an older state may be obsolete. */
-    private final Map<Workload, Revision> changedIn = new HashMap<>();
+    private final Map<Workload, Revision> lastChangedRevisions = new HashMap<>();
 
     private volatile Table<Workload, Quarantine> active = Table.empty();
     private volatile boolean leading;
@@ -57,7 +57,7 @@ public final class Quarantines {
     /** Called when this manager becomes the leader. Earlier reports were only logged. */
     public synchronized void startLeading() {
         active = Table.empty();
-        changedIn.clear();
+        lastChangedRevisions.clear();
         leading = true;
     }
 
@@ -76,7 +76,7 @@ public final class Quarantines {
      * quarantines the workload unless it has changed since.
      */
     public synchronized void report(ClusterState state, Workload workload, Activity activity, Bug bug) {
-        if (state.revision().compareTo(changedIn.getOrDefault(workload, Revision.ZERO)) >= 0) {
+        if (state.revision().compareTo(lastChangedRevisions.getOrDefault(workload, Revision.ZERO)) >= 0) {
             quarantine(state, workload, activity, bug);
         }
     }
@@ -94,8 +94,8 @@ public final class Quarantines {
     }
 
     /** Records that a request changes the workload in {@code revision}, and lifts its quarantine. */
-    public synchronized void changed(Workload workload, Revision revision) {
-        changedIn.put(workload, revision);
+    public synchronized void recordChange(Workload workload, Revision revision) {
+        lastChangedRevisions.put(workload, revision);
         lift(workload);
     }
 
@@ -119,8 +119,8 @@ public final class Quarantines {
 
     /** Forgets workloads that no longer exist, and returns the changes that update the copy in the state. */
     public synchronized List<Change> changes(ClusterState state) {
-        if (changedIn.size() > 2 * (state.stacks().size() + state.services().size())) {
-            changedIn.keySet().removeIf(workload -> workload.nameIn(state).isEmpty());
+        if (lastChangedRevisions.size() > 2 * (state.stacks().size() + state.services().size())) {
+            lastChangedRevisions.keySet().removeIf(workload -> workload.nameIn(state).isEmpty());
         }
         if (active.isEmpty() && state.quarantines().isEmpty()) {
             return List.of();

@@ -120,7 +120,7 @@ public final class CommandService extends CommandsGrpc.CommandsImplBase {
             var session = session(state, node, start);
             var viewer = Principal.current();
             if (start.hasWatch() && !viewer.grant().isAdmin()) {
-                relay.filterOutput(output -> VisibleUsage.of(output, viewer.visible(publisher.state())));
+                relay.filterOutput(output -> VisibleUsage.of(output, viewer.visibleState(publisher.state())));
             }
             broker.expect(id, node, relay);
             var request = ExecRequest.newBuilder().setId(id).setStart(start);

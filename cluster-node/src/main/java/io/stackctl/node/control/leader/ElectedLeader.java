@@ -17,7 +17,7 @@ public final class ElectedLeader implements Forwarding.Leaders {
 
     /** The pause between two checks for a leader. */
     public interface Pause {
-        Pause REAL = () -> TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
+        Pause REAL = () -> TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER_WAIT.toNanos());
 
         void sleep() throws InterruptedException;
     }

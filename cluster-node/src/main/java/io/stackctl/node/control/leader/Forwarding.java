@@ -87,7 +87,7 @@ public final class Forwarding implements ServerInterceptor {
         var forwarder = isClient ? null : headers.get(FORWARDED_BY);
         var call = isClient ? withHeaders(incoming, callers.managersHeader()) : incoming;
         if (forwarder == null && reads.isPresent()) {
-            return read(reads.get(), call, headers, next);
+            return routeCall(reads.get(), call, headers, next);
         }
         return forwarder == null || mayServe(call)
                 ? serveOrForward(call, headers, next, forwarder)
@@ -107,7 +107,7 @@ public final class Forwarding implements ServerInterceptor {
     /**
      * Routes a call that was not forwarded. For a read, this blocks the call's own thread while waiting for a quorum.
      */
-    private <Q, R> ServerCall.Listener<Q> read(
+    private <Q, R> ServerCall.Listener<Q> routeCall(
             ReadRouter router, ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
         try {
             return switch (router.route(call.getMethodDescriptor().getFullMethodName(), headers)) {

@@ -47,7 +47,7 @@ public final class Freshness implements AutoCloseable {
             if (System.nanoTime() - deadline >= 0) {
                 return false;
             }
-            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER_WAIT.toNanos());
         }
     }
 

@@ -3,7 +3,7 @@ package io.stackctl.node.control.leader;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.Quorum;
@@ -36,7 +36,7 @@ public final class ReachableManagers {
      * late. On a follower, returns the nodes that the cluster state marks as ready.
      */
     public SortedSet<NodeId> poll(ClusterState state, Predicate<SortedSet<NodeId>> enough) throws InterruptedException {
-        long deadline = System.nanoTime() + DisasterLimits.MANAGER_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + DisasterRecoveryLimits.MANAGER_TIMEOUT.toNanos();
         while (true) {
             var responded = quorum.get().map(Quorum::responsiveVoters).orElse(List.of());
             if (responded.isEmpty()) {
@@ -46,7 +46,7 @@ public final class ReachableManagers {
             if (enough.test(reachable) || System.nanoTime() - deadline >= 0) {
                 return reachable;
             }
-            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER_WAIT.toNanos());
         }
     }
 

@@ -91,7 +91,7 @@ public final class ReadRouter {
             return new ReadRoute.OnLeader();
         }
         if (freshness.await(LeaderLimits.LEADER_TIMEOUT)) {
-            return method.equals(LIST_NODES) || needsUnstoredQuarantines(method)
+            return method.equals(LIST_NODES) || needsLeaderOnlyQuarantines(method)
                     ? new ReadRoute.OnLeader()
                     : new ReadRoute.Local(new Metadata());
         }
@@ -111,7 +111,7 @@ public final class ReadRouter {
     }
 
     /** Until the log format can store quarantines, only the leader knows them. */
-    private boolean needsUnstoredQuarantines(String method) {
+    private boolean needsLeaderOnlyQuarantines(String method) {
         return method.equals(ControlGrpc.getListTasksMethod().getFullMethodName())
                 && !Quarantines.areStored(state.get());
     }

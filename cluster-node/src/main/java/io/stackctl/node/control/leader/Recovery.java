@@ -4,7 +4,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import io.stackctl.cluster.ClusterState;
 import io.stackctl.cluster.Node;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.limits.PollIntervals;
 import io.stackctl.node.store.Peer;
 import io.stackctl.node.store.Quorum;
@@ -34,15 +34,15 @@ public final class Recovery {
                 .orElseThrow(() -> Status.UNAVAILABLE
                         .withDescription("this manager's store is not open yet; try again")
                         .asException());
-        long deadline = System.nanoTime() + DisasterLimits.RECOVERY_QUORUM_TIMEOUT.toNanos();
+        long deadline = System.nanoTime() + DisasterRecoveryLimits.RECOVERY_QUORUM_TIMEOUT.toNanos();
         while (System.nanoTime() < deadline) {
-            if (group.awaitFresh(DisasterLimits.RECOVERY_CHECK_TIMEOUT)) {
+            if (group.awaitFresh(DisasterRecoveryLimits.RECOVERY_CHECK_TIMEOUT)) {
                 if (wasInterrupted(group)) {
                     return;
                 }
                 throw refused(nothingToRecoverMessage(group));
             }
-            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER.toNanos());
+            TimeUnit.NANOSECONDS.sleep(PollIntervals.LEADER_WAIT.toNanos());
         }
         switch (group.forceSingleVoter()) {
             case Quorum.ChangeResult.Done() -> {}
@@ -62,7 +62,7 @@ public final class Recovery {
                 .nodes()
                 .values()
                 .filter(node -> node.role() == Node.Role.MANAGER)
-                .anyMatch(node -> group.hasAbandoned(new Peer(node.id(), node.incarnation())));
+                .anyMatch(node -> group.wasRemovedByRecovery(new Peer(node.id(), node.incarnation())));
     }
 
     private static String nothingToRecoverMessage(Quorum group) {

@@ -29,7 +29,7 @@ public final class VoterReconciler implements AutoCloseable {
     private final States states;
     private final BooleanSupplier isLeader;
     private final Supplier<Optional<Quorum>> quorum;
-    private final Set<Peer> failed = new HashSet<>();
+    private final Set<Peer> failedToCatchUp = new HashSet<>();
     private final Thread thread;
     private long nextTransferAt = System.nanoTime();
 
@@ -66,9 +66,9 @@ public final class VoterReconciler implements AutoCloseable {
         if (group.isEmpty()) {
             return false;
         }
-        var plan = VoterPlan.next(state, group.get().voters(), self, failed);
+        var plan = VoterPlan.next(state, group.get().voters(), self, failedToCatchUp);
         if (plan.isEmpty()) {
-            failed.clear();
+            failedToCatchUp.clear();
             transferLeadership(state, group.get());
             return false;
         }
@@ -100,11 +100,11 @@ public final class VoterReconciler implements AutoCloseable {
     }
 
     private boolean addVoter(Peer voter, Quorum group) throws InterruptedException {
-        boolean failedBefore = failed.contains(voter);
+        boolean failedBefore = failedToCatchUp.contains(voter);
         boolean succeeded =
                 logResult("make " + voter + " a manager", group.add(voter, LeaderLimits.VOTER_CHANGE_TIMEOUT));
         if (!succeeded) {
-            failed.add(voter);
+            failedToCatchUp.add(voter);
         }
         // After a repeated failure, wait for the next poll. After a first failure, continue with the other voters.
         return succeeded || !failedBefore;

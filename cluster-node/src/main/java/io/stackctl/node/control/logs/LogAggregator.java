@@ -46,7 +46,7 @@ final class LogAggregator implements AutoCloseable {
     private final Ids ids;
     private final LogOptions options;
     private final MergedLines lines;
-    private final LogMarks marks;
+    private final LogMarks readPositions;
     private final Instant requestedAt = Instant.now();
     private final List<NodeLogStream> streams = new ArrayList<>();
     /** Streams that have ended but may still have lines to forward. */
@@ -130,7 +130,7 @@ final class LogAggregator implements AutoCloseable {
         this.broker = broker;
         this.ids = ids;
         this.options = options;
-        this.marks = new LogMarks(positions);
+        this.readPositions = new LogMarks(positions);
         this.lines = new MergedLines(
                 LogLimits.MAX_QUEUED_LINES,
                 options.getFollow() ? Optional.of(LogLimits.REORDER_DELAY) : Optional.empty());
@@ -201,7 +201,7 @@ final class LogAggregator implements AutoCloseable {
             var request = LogRequest.newBuilder().setId(ids.next()).setOptions(taskOptions);
             for (var task : group) {
                 request.addTaskIds(task.id().value());
-                marks.resume(task.id().value()).ifPresent(request::addRead);
+                readPositions.resume(task.id().value()).ifPresent(request::addRead);
             }
             var keys = group.stream().map(Task::key).toList();
             requestedTasks.addAll(keys);
@@ -293,7 +293,7 @@ final class LogAggregator implements AutoCloseable {
         }
         return warning.isPresent()
                 ? warning.map(text -> LogLine.newBuilder().setWarning(text).build())
-                : lines.next(timeout).filter(marks::accept);
+                : lines.next(timeout).filter(readPositions::accept);
     }
 
     /** Whether all lines have been read. */

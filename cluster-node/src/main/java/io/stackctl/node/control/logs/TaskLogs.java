@@ -50,7 +50,7 @@ public final class TaskLogs {
         var term = leadership.get();
         try (var aggregator = new LogAggregator(agents, broker, ids, request.getOptions(), request.getReadList())) {
             var state = publisher.state();
-            aggregator.requestLogs(state, targets(principal.visible(state), request));
+            aggregator.requestLogs(state, targets(principal.visibleState(state), request));
             while (!client.isClosed() && (request.getOptions().getFollow() || !aggregator.isFinished())) {
                 var line = aggregator.next(aggregator.pollInterval());
                 requireLeader(term);
@@ -100,7 +100,7 @@ public final class TaskLogs {
         aggregator.check(state);
         if (expectsMore) {
             try {
-                aggregator.requestLogs(state, targets(principal.visible(state), request));
+                aggregator.requestLogs(state, targets(principal.visibleState(state), request));
             } catch (StatusException gone) {
                 // The target was removed, but lines from its last tasks may still arrive.
             }

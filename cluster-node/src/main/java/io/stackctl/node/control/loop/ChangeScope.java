@@ -33,7 +33,7 @@ final class ChangeScope {
                 .flatMap(Optional::stream)
                 .filter(stack -> !principal.grant().covers(stack))
                 .findFirst()
-                .map(stack -> RequestError.of(RequestError.Kind.DENIED, principal.deniedStack(stack)));
+                .map(stack -> RequestError.of(RequestError.Kind.DENIED, principal.stackDenialMessage(stack)));
     }
 
     /**

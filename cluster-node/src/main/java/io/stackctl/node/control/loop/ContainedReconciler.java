@@ -102,7 +102,7 @@ final class ContainedReconciler {
         var due = retries.entrySet().stream()
                 .filter(retry -> !observed.now().isBefore(retry.getValue()))
                 .map(Map.Entry::getKey)
-                .limit(ContainmentLimits.RETRIES_PER_TURN)
+                .limit(ContainmentLimits.MAX_RETRIES_PER_ITERATION)
                 .toList();
         for (var workload : due) {
             var others = new TreeSet<>(Workload.all(state));

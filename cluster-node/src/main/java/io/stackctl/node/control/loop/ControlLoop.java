@@ -322,7 +322,7 @@ public final class ControlLoop implements AutoCloseable {
                 continue;
             }
             var batch = nextBatch(leadership, wakeAt);
-            if (batch.isEmpty() && wakeAt.filter(clock.now()::isBefore).isPresent() && !clock.wallStepped()) {
+            if (batch.isEmpty() && wakeAt.filter(clock.now()::isBefore).isPresent() && !clock.wallClockWasAdjusted()) {
                 continue;
             }
             if (batch.stream().anyMatch(message -> message instanceof Message.LeaderStopped)) {
@@ -352,7 +352,7 @@ public final class ControlLoop implements AutoCloseable {
             batch.add(message);
             counted += message instanceof Message.RevisionApplied || message instanceof Message.UpdateDelayed ? 0 : 1;
             if (message instanceof Message.LeaderStopped
-                    || counted == LoopLimits.MESSAGES_PER_TURN
+                    || counted == LoopLimits.MAX_MESSAGES_PER_ITERATION
                     || batch.size() == LoopLimits.QUEUE_CAPACITY) {
                 break;
             }

@@ -15,7 +15,7 @@ final class LeaderClock {
      * The smallest change of the offset that counts as a wall clock adjustment. Smaller differences arise from reading
      * two clocks one after the other.
      */
-    private static final Duration MIN_STEP = Duration.ofMillis(500);
+    private static final Duration MIN_ADJUSTMENT = Duration.ofMillis(500);
 
     private final InstantSource wallClock;
     private final Instant origin;
@@ -42,18 +42,18 @@ final class LeaderClock {
 
     /** How far the wall clock is ahead of {@link #now}. Changes only when the wall clock is set. For the control loop's thread only. */
     Duration wallOffset() {
-        if (wallStepped()) {
+        if (wallClockWasAdjusted()) {
             wallOffset = Duration.between(now(), wallClock.instant());
         }
         return wallOffset;
     }
 
     /** Whether the wall clock has been set since the last call of {@link #wallOffset}. */
-    boolean wallStepped() {
+    boolean wallClockWasAdjusted() {
         return Duration.between(now(), wallClock.instant())
                         .minus(wallOffset)
                         .abs()
-                        .compareTo(MIN_STEP)
+                        .compareTo(MIN_ADJUSTMENT)
                 >= 0;
     }
 }

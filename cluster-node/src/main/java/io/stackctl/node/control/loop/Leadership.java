@@ -60,7 +60,7 @@ final class Leadership {
      */
     private boolean ownChangesPending;
 
-    private boolean lost;
+    private boolean leadershipLost;
 
     /**
      * Starts a term.
@@ -91,7 +91,7 @@ final class Leadership {
 
     /** Whether a proposal failed permanently or its result is unknown. Nothing more may be proposed in this term. */
     boolean isLost() {
-        return lost;
+        return leadershipLost;
     }
 
     Instant now() {
@@ -138,14 +138,14 @@ final class Leadership {
         var housekeeping = newIteration(List.of());
         runHousekeeping(housekeeping);
         commitLeaderChanges(housekeeping);
-        if (!lost) {
+        if (!leadershipLost) {
             var reconciliation = newIteration(List.of());
             var _ = tick(reconciliation);
             if (commit(reconciliation).isPresent()) {
-                isolateRefusal();
+                quarantineRejectedWorkloads();
             }
         }
-        if (!lost) {
+        if (!leadershipLost) {
             var quarantineUpdate = newIteration(List.of());
             updateQuarantines(quarantineUpdate);
             commitLeaderChanges(quarantineUpdate);
@@ -156,7 +156,7 @@ final class Leadership {
      * Quarantines the workloads whose changes the Raft log rejects, which it finds by proposing the reconciler's
      * changes for subsets of the workloads. The parts that the log accepts are committed.
      */
-    private void isolateRefusal() throws InterruptedException {
+    private void quarantineRejectedWorkloads() throws InterruptedException {
         reconciler.reset();
         FailingWorkloads.find(
                         Workload.all(store.state()), quarantines.workloads(), Activity.COMMIT, this::proposeWithout)
@@ -164,7 +164,7 @@ final class Leadership {
     }
 
     private Optional<Bug> proposeWithout(SortedSet<Workload> skipped) throws InterruptedException {
-        if (lost) {
+        if (leadershipLost) {
             return Optional.empty();
         }
         var iteration = newIteration(List.of());
@@ -281,9 +281,9 @@ final class Leadership {
             case Message.SessionEnded(var node, var session, var expectedDowntime, var silence) ->
                 liveness.sessionEnded(
                                 node, session, expectedDowntime, clock.now().minus(silence))
-                        .ifPresent(backBy -> iteration.add(
+                        .ifPresent(returnDeadline -> iteration.add(
                                 "node " + node + " is stopping",
-                                NodeReports.daemonStopped(iteration.draft(), node, backBy, clock.now())));
+                                NodeReports.daemonStopped(iteration.draft(), node, returnDeadline, clock.now())));
             case Message.Fence(var reached) -> iteration.whenDone((_, _) -> reached.run());
             case Message.Probed(var node, var result) -> liveness.probed(node, result, clock.now());
             case Message.RevisionApplied(var node, var latest) -> liveness.revisionApplied(node, latest.get());
@@ -359,7 +359,7 @@ final class Leadership {
 
     private void stepDown(LoopIteration iteration, String reason) {
         LOG.warn("stepping down as leader in term {}: {}", term, reason);
-        lost = true;
+        leadershipLost = true;
         iteration.outcomeUnknown(reason);
     }
 

@@ -13,7 +13,7 @@ public final class LoopLimits {
      * Maximum messages per control loop iteration, and therefore per transaction. {@code RevisionApplied} and
      * {@code UpdateDelayed} messages change no state and do not count.
      */
-    public static final int MESSAGES_PER_TURN = 1024;
+    public static final int MAX_MESSAGES_PER_ITERATION = 1024;
 
     /**
      * How long an iteration waits to batch messages from nodes, per node of the cluster. The wait grows with the

@@ -32,7 +32,7 @@ final class NodeLiveness {
     private final Map<NodeId, Instant> lastReached = new HashMap<>();
 
     /** The most recent time at which any node connected for the first time in this term. */
-    private Instant lastConnected;
+    private Instant latestFirstConnectionAt;
 
     /** The reconciler's view of {@link #records}. Kept sorted, because it is copied in every control loop iteration. */
     private final SortedMap<NodeId, Observed.NodeSight> observations = new TreeMap<>();
@@ -67,13 +67,13 @@ final class NodeLiveness {
 
     NodeLiveness(Instant termStart) {
         this.termStart = termStart;
-        this.lastConnected = termStart;
+        this.latestFirstConnectionAt = termStart;
     }
 
     void sessionStarted(NodeId node, long session, Instant now) {
         var existing = records.get(node);
         if (existing == null || existing.session == 0) {
-            lastConnected = now;
+            latestFirstConnectionAt = now;
         }
         record(node, new LivenessRecord(session, true, Optional.empty(), Optional.empty(), now, now, Revision.ZERO));
     }
@@ -101,7 +101,7 @@ final class NodeLiveness {
         if (requested.isNegative()) {
             return Duration.ZERO;
         }
-        return requested.compareTo(Limits.GOODBYE_GRACE) < 0 ? requested : Limits.GOODBYE_GRACE;
+        return requested.compareTo(Limits.ANNOUNCED_SHUTDOWN_GRACE) < 0 ? requested : Limits.ANNOUNCED_SHUTDOWN_GRACE;
     }
 
     /**
@@ -159,7 +159,7 @@ final class NodeLiveness {
                 changes.add(put(node, Node.State.READY, "", now));
             } else if (!connected
                     && node.status().state() != Node.State.DOWN
-                    && !now.isBefore(downAt(state, node, liveness))) {
+                    && !now.isBefore(markDownAt(state, node, liveness))) {
                 changes.add(put(node, Node.State.DOWN, "no session with its daemon", now));
             }
         }
@@ -172,7 +172,7 @@ final class NodeLiveness {
                 .values()
                 .filter(node -> node.status().state() != Node.State.DOWN)
                 .filter(node -> !recordOf(node).map(LivenessRecord::connected).orElse(false))
-                .map(node -> downAt(state, node, recordOf(node)))
+                .map(node -> markDownAt(state, node, recordOf(node)))
                 .min(Instant::compareTo);
     }
 
@@ -185,7 +185,7 @@ final class NodeLiveness {
      * its host becomes unreachable. A daemon that vanished unannounced gets a grace period only while its host refuses
      * connections to the port, which shows that the host is up.
      */
-    private Instant downAt(ClusterState state, Node node, Optional<LivenessRecord> liveness) {
+    private Instant markDownAt(ClusterState state, Node node, Optional<LivenessRecord> liveness) {
         boolean hadSession = liveness.map(existing -> existing.session > 0).orElse(false);
         var lastContact = hadSession ? liveness.orElseThrow().lastContact : later(node.createdAt(), termStart);
         var expectedDowntime = liveness.flatMap(LivenessRecord::expectedDowntime);
@@ -245,7 +245,7 @@ final class NodeLiveness {
         return later(
                 termStart.plus(NodeLimits.reconnectTimeout(nodes)),
                 Collections.min(List.of(
-                        lastConnected.plus(NodeLimits.nextConnectionTimeout(nodes)),
+                        latestFirstConnectionAt.plus(NodeLimits.nextConnectionTimeout(nodes)),
                         termStart.plus(NodeLimits.maxReconnectTimeout(nodes)))));
     }
 

@@ -56,14 +56,14 @@ final class NodeReports {
      * Stores the announced shutdown in the cluster state, so that the next leader also waits for the node. The stopping
      * daemon may be the current leader.
      */
-    static List<Change> daemonStopped(ClusterState state, NodeId id, Instant backBy, Instant now) {
+    static List<Change> daemonStopped(ClusterState state, NodeId id, Instant returnDeadline, Instant now) {
         return state.nodes().get(id).stream()
                 .<Change>map(node -> new Change.PutNode(node.with(
                         new Node.NodeStatus(
                                 node.status().state(),
                                 "its daemon was stopped",
                                 node.status().address(),
-                                Optional.of(backBy)),
+                                Optional.of(returnDeadline)),
                         now)))
                 .toList();
     }

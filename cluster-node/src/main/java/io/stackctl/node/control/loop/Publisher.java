@@ -46,7 +46,7 @@ public final class Publisher implements Store.Listener {
     private volatile LastChanges lastChanges = LastChanges.everything(Revision.ZERO);
 
     private volatile List<String> managers = List.of();
-    private volatile EnteringTasks entering = EnteringTasks.NONE;
+    private volatile SoonServingTasks soonServing = SoonServingTasks.NONE;
     private volatile boolean closed;
     private final ContainedNodeStates containedStates;
     private final TermStartState termStart = new TermStartState();
@@ -126,7 +126,7 @@ public final class Publisher implements Store.Listener {
      * its own node is ready to accept it, so that node gets the revision first: the other nodes are waiting for it.
      */
     public boolean shouldDelay(NodeId node) {
-        var current = entering;
+        var current = soonServing;
         return !current.urgent()
                 && !current.tasks().isEmpty()
                 && !current.tasks().containsValue(node);
@@ -139,10 +139,10 @@ public final class Publisher implements Store.Listener {
      * @param urgent whether the latest revision takes other tasks out of service, which every node must learn
      *     immediately
      */
-    private record EnteringTasks(Map<TaskKey, NodeId> tasks, boolean urgent) {
-        static final EnteringTasks NONE = new EnteringTasks(Map.of(), false);
+    private record SoonServingTasks(Map<TaskKey, NodeId> tasks, boolean urgent) {
+        static final SoonServingTasks NONE = new SoonServingTasks(Map.of(), false);
 
-        EnteringTasks next(ClusterState after, List<Change> changes) {
+        SoonServingTasks next(ClusterState after, List<Change> changes) {
             var next = new HashMap<TaskKey, NodeId>();
             var candidates = new HashSet<>(tasks.keySet());
             boolean anyLeaving = false;
@@ -160,7 +160,7 @@ public final class Publisher implements Store.Listener {
                         .flatMap(Task::node)
                         .ifPresent(node -> next.put(key, node));
             }
-            return new EnteringTasks(next, anyLeaving);
+            return new SoonServingTasks(next, anyLeaving);
         }
     }
 
@@ -172,7 +172,7 @@ public final class Publisher implements Store.Listener {
     public void applied(ClusterState before, ClusterState after, Transaction transaction) {
         termStart.applied(after);
         if (hasNodeStates) {
-            entering = entering.next(after, transaction.changes());
+            soonServing = soonServing.next(after, transaction.changes());
             var next = containedStates.next(nodeStates, after, transaction.changes());
             publish(
                     after,
@@ -186,7 +186,7 @@ public final class Publisher implements Store.Listener {
 
     @Override
     public void restored(ClusterState state) {
-        entering = EnteringTasks.NONE;
+        soonServing = SoonServingTasks.NONE;
         termStart.restored(state);
         publish(state, loop.inSafeMode() ? Optional.empty() : containedStates.compute(state));
     }

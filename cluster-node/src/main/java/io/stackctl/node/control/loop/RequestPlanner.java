@@ -94,10 +94,10 @@ final class RequestPlanner {
     private void liftQuarantines(Request<?> request, ClusterState draft, List<Change> changes) {
         var revision = draft.revision().next();
         changes.forEach(change ->
-                AffectedWorkloads.of(draft, change).ifPresent(workload -> quarantines.changed(workload, revision)));
+                AffectedWorkloads.of(draft, change).ifPresent(workload -> quarantines.recordChange(workload, revision)));
         if (request instanceof QuarantineRetry<?> retry) {
             StackPhase.find(draft, retry.stack(), false)
-                    .ifPresent(stack -> quarantines.changed(new Workload.OfStack(stack.id()), revision));
+                    .ifPresent(stack -> quarantines.recordChange(new Workload.OfStack(stack.id()), revision));
         }
     }
 

@@ -31,7 +31,7 @@ public final class StatusReports {
         statuses.forEach((key, reported) -> state.tasks()
                 .get(key)
                 .filter(task -> task.node().equals(Optional.of(node)))
-                .flatMap(task -> task.hearing(sanitize(reported, now).withAnonymousVolumes(volumes(state, reported))))
+                .flatMap(task -> task.hearing(sanitize(reported, now).withAnonymousVolumes(sanitizedAnonymousVolumes(state, reported))))
                 .ifPresent(task -> changes.add(new Change.PutTask(task))));
         return changes;
     }
@@ -50,7 +50,7 @@ public final class StatusReports {
                 reported.warnings().stream().map(StatusReports::truncate).toList());
     }
 
-    private static SortedMap<String, String> volumes(ClusterState state, Status reported) {
+    private static SortedMap<String, String> sanitizedAnonymousVolumes(ClusterState state, Status reported) {
         var volumes = new TreeMap<String, String>();
         if (state.settings().format() >= ANONYMOUS_VOLUMES_FORMAT) {
             reported.anonymousVolumes().entrySet().stream()

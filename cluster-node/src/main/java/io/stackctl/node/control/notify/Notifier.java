@@ -110,7 +110,7 @@ public final class Notifier implements AutoCloseable {
     private void deliver(String name) {
         try {
             for (var next = firstQueued(name); next.isPresent() && loop.isLeader(); next = firstQueued(name)) {
-                if (!attempt(name, next.get())) {
+                if (!attemptDelivery(name, next.get())) {
                     return;
                 }
             }
@@ -120,7 +120,7 @@ public final class Notifier implements AutoCloseable {
     }
 
     /** Makes one attempt, records it, and waits until the next is due. Returns false if this manager is stopping. */
-    private boolean attempt(String name, Webhook.Notification notification) throws InterruptedException {
+    private boolean attemptDelivery(String name, Webhook.Notification notification) throws InterruptedException {
         var before = state.get();
         var webhook =
                 before.webhooks().get(name).filter(stored -> stored.queue().contains(notification));
@@ -141,7 +141,7 @@ public final class Notifier implements AutoCloseable {
         // Keep trying to commit the result, even during an election, so that this manager does not post again if it is
         // reelected.
         var id = newId();
-        while (isFirst(name, notification)
+        while (isFirstInQueue(name, notification)
                 && !commit(
                         id, name, (stored, _) -> NotificationQueue.recordAttempt(stored, notification.id(), failure, at))) {
             if (!sleep(limits.pollInterval())) {
@@ -156,7 +156,7 @@ public final class Notifier implements AutoCloseable {
             }
             // Stop waiting if the queue has changed: a webhook that replaces this one under the same name must not wait
             // for the old one's retry delay.
-        } while (System.nanoTime() - due < 0 && isFirst(name, notification));
+        } while (System.nanoTime() - due < 0 && isFirstInQueue(name, notification));
         return true;
     }
 
@@ -167,7 +167,7 @@ public final class Notifier implements AutoCloseable {
                 .flatMap(webhook -> webhook.queue().stream().findFirst());
     }
 
-    private boolean isFirst(String name, Webhook.Notification notification) {
+    private boolean isFirstInQueue(String name, Webhook.Notification notification) {
         return firstQueued(name).equals(Optional.of(notification));
     }
 

@@ -22,7 +22,7 @@ final class WebhookSender {
         this.web = new WebClient(environment, timeout, Duration.ZERO, 0);
     }
 
-    static Bytes seal(ClusterState state, String name, String url) {
+    static Bytes encryptUrl(ClusterState state, String name, String url) {
         return vault(state).seal(encryptionContext(name), url.getBytes(StandardCharsets.UTF_8));
     }
 

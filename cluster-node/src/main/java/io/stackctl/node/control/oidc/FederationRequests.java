@@ -57,7 +57,7 @@ final class FederationRequests {
                                 + " trust rules has been reached; remove some with: stackctl swarm trust rm");
             }
             return put(trust.with(
-                    new Federation(plus(rules, rule), trust.federation().exchangesAt(context.now()))));
+                    new Federation(append(rules, rule), trust.federation().exchangesAt(context.now()))));
         }
 
         @Override
@@ -148,7 +148,7 @@ final class FederationRequests {
                     ? put(state.with(changes)
                             .trust()
                             .orElseThrow()
-                            .with(new Federation(federation.rules(), plus(current, exchange))))
+                            .with(new Federation(federation.rules(), append(current, exchange))))
                     : admitted;
         }
 
@@ -179,7 +179,7 @@ final class FederationRequests {
         }
     }
 
-    private static <T> List<T> plus(List<T> list, T last) {
+    private static <T> List<T> append(List<T> list, T last) {
         return Stream.concat(list.stream(), Stream.of(last)).toList();
     }
 

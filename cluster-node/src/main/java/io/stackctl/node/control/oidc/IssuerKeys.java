@@ -52,18 +52,18 @@ final class IssuerKeys {
                 System.getenv(), OidcLimits.FETCH_TIMEOUT, OidcLimits.RETRY_TIMEOUT, OidcLimits.MAX_DOCUMENT_BYTES);
         try {
             var document = JSONObjectUtils.parse(web.get(URI.create(discovery.toString()), Optional.empty()));
-            var keys = JSONObjectUtils.getString(document, "jwks_uri");
+            var jwksUri = JSONObjectUtils.getString(document, "jwks_uri");
             if (!issuer.equals(JSONObjectUtils.getString(document, "issuer"))) {
                 throw new IOException("its discovery document names another issuer");
             }
             // Require the scheme of the discovery URL, so that a remote issuer cannot direct the manager to a plain
             // HTTP port on the manager's own host.
-            if (keys == null
-                    || !TrustRule.isSecure(keys)
-                    || !URI.create(keys).getScheme().equals(discovery.getProtocol())) {
+            if (jwksUri == null
+                    || !TrustRule.isSecure(jwksUri)
+                    || !URI.create(jwksUri).getScheme().equals(discovery.getProtocol())) {
                 throw new IOException("its discovery document has no https:// jwks_uri");
             }
-            return new Resource(web.get(URI.create(keys), Optional.empty()), "application/json");
+            return new Resource(web.get(URI.create(jwksUri), Optional.empty()), "application/json");
         } catch (ParseException malformed) {
             throw new IOException("its discovery document is not valid JSON", malformed);
         }

@@ -59,14 +59,14 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
      */
     String certificateName(TrustRule rule) {
         return rule.name()
-                + claim(names(rule).run)
+                + claim(claimNames(rule).run)
                         .filter(run -> run.matches("\\d{1,20}"))
                         .map(run -> "+" + run)
                         .orElse("");
     }
 
     private boolean satisfies(TrustRule rule) {
-        var names = names(rule);
+        var names = claimNames(rule);
         var id = Long.toString(rule.repositoryId());
 
         return rule.issuer().equals(claims.getIssuer())
@@ -94,7 +94,7 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
      * GitHub and {@code HOST/PROJECT//PATH@REF} on GitLab. A file of another repository never matches.
      */
     private boolean runsWorkflow(TrustRule rule, String path) {
-        var actual = claim(names(rule).workflow).orElse("");
+        var actual = claim(claimNames(rule).workflow).orElse("");
         var file = path + "@refs/";
         return switch (rule.provider()) {
             case GITHUB ->
@@ -114,7 +114,7 @@ record JobToken(JWTClaimsSet claims, Instant usableUntil) {
         };
     }
 
-    private static ClaimNames names(TrustRule rule) {
+    private static ClaimNames claimNames(TrustRule rule) {
         return switch (rule.provider()) {
             case GITHUB -> GITHUB;
             case GITLAB -> GITLAB;

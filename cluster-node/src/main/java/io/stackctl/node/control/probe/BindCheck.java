@@ -66,14 +66,14 @@ public final class BindCheck {
         var impossible = new ArrayList<String>();
         var partial = new ArrayList<String>();
         for (var binds : required) {
-            var lacking = binds.nodes.stream()
+            var nodesMissingSources = binds.nodes.stream()
                     .filter(node ->
                             binds.sources.stream().anyMatch(missing.getOrDefault(node.id(), Set.of())::contains))
                     .toList();
-            if (lacking.size() == binds.nodes.size()) {
-                impossible.add(describe(binds, lacking, missing));
-            } else if (!lacking.isEmpty()) {
-                partial.add(describe(binds, lacking, missing)
+            if (nodesMissingSources.size() == binds.nodes.size()) {
+                impossible.add(describe(binds, nodesMissingSources, missing));
+            } else if (!nodesMissingSources.isEmpty()) {
+                partial.add(describe(binds, nodesMissingSources, missing)
                         + "; tasks fail there unless a placement constraint excludes them");
             }
         }
@@ -151,10 +151,10 @@ public final class BindCheck {
         return missing;
     }
 
-    private static String describe(RequiredBinds required, List<Node> lacking, Map<NodeId, Set<String>> missing) {
+    private static String describe(RequiredBinds required, List<Node> nodesMissingSources, Map<NodeId, Set<String>> missing) {
         var parts = new ArrayList<String>();
         for (var source : new TreeSet<>(required.sources)) {
-            var nodes = lacking.stream()
+            var nodes = nodesMissingSources.stream()
                     .filter(node -> missing.getOrDefault(node.id(), Set.of()).contains(source))
                     .map(node -> node.description().hostname())
                     .sorted()

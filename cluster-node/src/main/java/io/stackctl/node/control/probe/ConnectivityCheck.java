@@ -73,7 +73,7 @@ public final class ConnectivityCheck {
     public ProbeNodesReply run(ClusterState state, Optional<NodeId> onlyNode) throws InterruptedException {
         checkLock.lockInterruptibly();
         try {
-            return new Survey(ids.next(), pairs(members(state), onlyNode))
+            return new Survey(ids.next(), pairs(checkableNodes(state), onlyNode))
                     .run()
                     .setPort(state.settings().dataPathPort())
                     .setWireguardPort(state.settings().wireguardPort())
@@ -84,7 +84,7 @@ public final class ConnectivityCheck {
     }
 
     /** Returns the nodes that are ready and support connectivity checks. */
-    private static List<Node> members(ClusterState state) {
+    private static List<Node> checkableNodes(ClusterState state) {
         return state.settings().joinsNodes()
                 ? state.nodes()
                         .values()
@@ -105,7 +105,7 @@ public final class ConnectivityCheck {
         int count = members.size();
         var pairs = new ArrayList<Pair>();
         int targetsPerNode = Math.min(
-                Math.min(count - 1, SurveyLimits.MAX_TARGETS),
+                Math.min(count - 1, SurveyLimits.MAX_TARGETS_PER_NODE),
                 Math.max(1, SurveyLimits.MAX_NETWORK_PATHS / Math.max(1, count)));
         for (int index = 0; index < count; index++) {
             for (int step = 1; step <= targetsPerNode && onlyNode.isEmpty(); step++) {
@@ -116,7 +116,7 @@ public final class ConnectivityCheck {
                 .filter(node -> onlyNode.equals(Optional.of(node.id())))
                 .forEach(node -> members.stream()
                         .filter(other -> !other.equals(node))
-                        .limit(SurveyLimits.PROBE_PARTNERS)
+                        .limit(SurveyLimits.SINGLE_NODE_CHECK_TARGETS)
                         .forEach(other -> pairs.addAll(List.of(new Pair(node, other), new Pair(other, node)))));
         return pairs;
     }

@@ -14,10 +14,10 @@ final class SurveyLimits {
     static final int MAX_NETWORK_PATHS = 512;
 
     /** Maximum network paths tested by one node. */
-    static final int MAX_TARGETS = 32;
+    static final int MAX_TARGETS_PER_NODE = 32;
 
     /** Number of other nodes that a single node is tested against, in both directions. */
-    static final int PROBE_PARTNERS = 3;
+    static final int SINGLE_NODE_CHECK_TARGETS = 3;
 
     /** How long a change waits for nodes to report whether its new ports are free. */
     static final Duration PORT_CHECK_TIMEOUT = Duration.ofSeconds(2);

@@ -37,7 +37,7 @@ public final class ClientCertificateRequests {
             if (trust.isEmpty()) {
                 return refused(RequestError.Kind.CONFLICT, "this cluster has no certificates yet");
             }
-            if (!survivesRotation(client, trust.get())) {
+            if (!survivesRootRotation(client, trust.get())) {
                 return refused(
                         RequestError.Kind.CONFLICT,
                         "the swarm's root certificate is being rotated; request the certificate again");
@@ -90,12 +90,12 @@ public final class ClientCertificateRequests {
 
         @Override
         public List<ContentRequests.Removal> replyToRetry(Answered result) {
-            return ContentRequests.removed(namesOrIds);
+            return ContentRequests.successfulRemovals(namesOrIds);
         }
     }
 
     /** Whether a certificate stays valid after the current root rotation completes. */
-    public static boolean survivesRotation(Trust.Client client, Trust trust) {
+    public static boolean survivesRootRotation(Trust.Client client, Trust trust) {
         return client.root().equals(JoinToken.digestInHex(trust.issuingRoot()));
     }
 
@@ -131,7 +131,7 @@ public final class ClientCertificateRequests {
 
         @Override
         public List<ContentRequests.Removal> replyToRetry(Answered result) {
-            return ContentRequests.removed(namesOrIds);
+            return ContentRequests.successfulRemovals(namesOrIds);
         }
     }
 

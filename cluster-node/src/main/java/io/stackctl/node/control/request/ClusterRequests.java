@@ -123,7 +123,7 @@ public final class ClusterRequests {
             if (autolock.isEmpty() || autolock.get() == locked) {
                 return trust;
             }
-            return trust.withUnlockKey(locked ? Optional.empty() : Optional.of(sealed(state, newUnlockKey)));
+            return trust.withUnlockKey(locked ? Optional.empty() : Optional.of(sealUnlockKey(state, newUnlockKey)));
         }
 
         @Override
@@ -132,7 +132,7 @@ public final class ClusterRequests {
         }
     }
 
-    private static Bytes sealed(ClusterState state, UnlockKey key) {
+    private static Bytes sealUnlockKey(ClusterState state, UnlockKey key) {
         return UnlockKeys.seal(state.settings().contentKey().orElseThrow(), key);
     }
 
@@ -149,7 +149,7 @@ public final class ClusterRequests {
                 return new Planned.Refused<>(
                         RequestError.of(RequestError.Kind.CONFLICT, "cannot rotate because autolock is not turned on"));
             }
-            var trust = state.trust().get().withUnlockKey(Optional.of(sealed(state, newUnlockKey)));
+            var trust = state.trust().get().withUnlockKey(Optional.of(sealUnlockKey(state, newUnlockKey)));
             return new Planned.Accepted<>(List.of(new Change.PutTrust(trust)), _ -> true);
         }
 

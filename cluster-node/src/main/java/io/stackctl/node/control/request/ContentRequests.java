@@ -133,19 +133,19 @@ public final class ContentRequests {
 
         @Override
         public List<Removal> replyToRetry(Answered result) {
-            return removed(namesOrIds);
+            return successfulRemovals(namesOrIds);
         }
     }
 
     /** Returns a successful result for each name. */
-    static List<Removal> removed(List<String> namesOrIds) {
+    static List<Removal> successfulRemovals(List<String> namesOrIds) {
         return namesOrIds.stream()
                 .map(name -> new Removal(name, Optional.empty()))
                 .toList();
     }
 
     /** Returns the names of the services whose current spec references the secret or config. */
-    public static List<String> users(
+    public static List<String> referencingServices(
             ClusterState state, String name, Function<ServiceSpec, List<FileReference>> files) {
         return state.services()
                 .values()

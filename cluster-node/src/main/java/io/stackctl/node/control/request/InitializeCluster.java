@@ -118,7 +118,7 @@ public record InitializeCluster(
                 .withImageCleanup(true);
         var description = new Node.Description(
                 hostname, new Platform("", ""), 0, 0, Immutable.emptyMap(), LogFormat.HIGHEST, Optional.empty());
-        var first = new Node(
+        var firstNode = new Node(
                 node,
                 incarnation,
                 Node.Role.MANAGER,
@@ -128,12 +128,12 @@ public record InitializeCluster(
                 new Node.NodeStatus(Node.State.UNKNOWN, "", address),
                 context.now(),
                 context.now());
-        var sealed = trust.withUnlockKey(unlockKey.map(key -> UnlockKeys.seal(contentKey, key)));
+        var trustWithUnlockKey = trust.withUnlockKey(unlockKey.map(key -> UnlockKeys.seal(contentKey, key)));
         return new Planned.Accepted<>(
                 List.of(
                         new Change.PutSettings(settings.waitingForVolumes(settings.locatesVolumes())),
-                        new Change.PutTrust(sealed),
-                        new Change.PutNode(first)),
+                        new Change.PutTrust(trustWithUnlockKey),
+                        new Change.PutNode(firstNode)),
                 _ -> true);
     }
 

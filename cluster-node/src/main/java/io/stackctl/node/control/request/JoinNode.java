@@ -54,7 +54,7 @@ public record JoinNode(
         if (tooSmall.isPresent()) {
             return new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, tooSmall.get()));
         }
-        var joined = new Node(
+        var newNode = new Node(
                 node,
                 1,
                 role,
@@ -64,7 +64,7 @@ public record JoinNode(
                 new Node.NodeStatus(Node.State.UNKNOWN, "", address),
                 context.now(),
                 context.now());
-        return new Planned.Accepted<>(List.of(new Change.PutNode(joined)), _ -> true);
+        return new Planned.Accepted<>(List.of(new Change.PutNode(newNode)), _ -> true);
     }
 
     @Override

@@ -39,13 +39,13 @@ final class LoginChanges {
             if (change instanceof Change.PutService(var service)
                     && !before.services().contains(service.id())
                     && !after.logins().contains(service.id())) {
-                inherited(after, service).ifPresent(logins -> all.add(new Change.PutLogins(logins)));
+                inheritedLogins(after, service).ifPresent(logins -> all.add(new Change.PutLogins(logins)));
             }
         }
         return all;
     }
 
-    private static Optional<ServiceLogins> inherited(ClusterState state, Service derived) {
+    private static Optional<ServiceLogins> inheritedLogins(ClusterState state, Service derived) {
         var spec = state.spec(derived);
         var registry = ImageRegistry.of(spec.container().image());
         return RunOnce.source(spec)

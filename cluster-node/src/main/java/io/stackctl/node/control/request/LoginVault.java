@@ -43,7 +43,7 @@ public final class LoginVault {
     public RegistryLogin open(ClusterState state, String service, String registry, SealedLogin login) {
         try {
             return open(service, registry, login);
-        } catch (IllegalStateException underOwnName) {
+        } catch (IllegalStateException failure) {
             var formerNames = state.services()
                     .values()
                     .filter(job -> job.name().equals(service))
@@ -52,11 +52,11 @@ public final class LoginVault {
             for (var former : formerNames) {
                 try {
                     return open(former, registry, login);
-                } catch (IllegalStateException underFormerName) {
-                    underOwnName.addSuppressed(underFormerName);
+                } catch (IllegalStateException formerNameFailure) {
+                    failure.addSuppressed(formerNameFailure);
                 }
             }
-            throw underOwnName;
+            throw failure;
         }
     }
 

@@ -91,7 +91,7 @@ public final class NetworkRequests {
 
         @Override
         public List<ContentRequests.Removal> replyToRetry(Answered result) {
-            return ContentRequests.removed(namesOrIds);
+            return ContentRequests.successfulRemovals(namesOrIds);
         }
     }
 }

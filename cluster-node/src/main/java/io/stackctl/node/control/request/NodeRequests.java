@@ -12,7 +12,7 @@ import io.stackctl.node.control.loop.ContentBudget;
 import io.stackctl.node.control.loop.LogFormatSelector;
 import io.stackctl.node.control.loop.Request;
 import io.stackctl.node.control.loop.RequestError;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.trust.TrustLimits;
 import java.time.Duration;
 import java.util.Collections;
@@ -180,7 +180,7 @@ public final class NodeRequests {
          */
         private static Duration blockDuration(ClusterState state, Node target) {
             if (target.incarnation() > 1) {
-                return DisasterLimits.MANAGER_BLOCK_DURATION;
+                return DisasterRecoveryLimits.MANAGER_BLOCK_DURATION;
             }
             var lifetime = state.trust().map(Trust::certificateLife).orElse(Trust.CERTIFICATE_LIFE);
             var maxLifetime = lifetime.compareTo(Trust.CERTIFICATE_LIFE) > 0 ? lifetime : Trust.CERTIFICATE_LIFE;

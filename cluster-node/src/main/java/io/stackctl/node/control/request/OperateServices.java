@@ -51,9 +51,9 @@ public record OperateServices(RequestId id, ServiceOperations.Operation operatio
             if (refusal.isPresent()) {
                 return new Planned.Refused<>(PlanRefusals.refusal(List.of(refusal.get())));
             }
-            var idle = ServiceOperations.idle(name, selected, operation);
-            if (idle.isPresent()) {
-                return new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, idle.get()));
+            var noEffectReason = ServiceOperations.idle(name, selected, operation);
+            if (noEffectReason.isPresent()) {
+                return new Planned.Refused<>(RequestError.of(RequestError.Kind.CONFLICT, noEffectReason.get()));
             }
             selected.stream().filter(service -> !services.contains(service)).forEach(services::add);
         }

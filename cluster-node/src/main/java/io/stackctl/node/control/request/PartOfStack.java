@@ -29,9 +29,9 @@ public record PartOfStack<T>(Request<T> request, String stack, boolean removes) 
 
     @Override
     public Planned<T> plan(ClusterState state, Context context) {
-        var busy = StackPlanner.busy(state, stack).filter(_ -> !removes);
-        if (busy.isPresent()) {
-            return new Planned.Refused<>(PlanRefusals.refusal(List.of(busy.get())));
+        var busyRefusal = StackPlanner.busy(state, stack).filter(_ -> !removes);
+        if (busyRefusal.isPresent()) {
+            return new Planned.Refused<>(PlanRefusals.refusal(List.of(busyRefusal.get())));
         }
         return switch (request.plan(state, context)) {
             case Planned.Refused<T> refused -> refused;

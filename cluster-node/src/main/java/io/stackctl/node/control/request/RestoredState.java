@@ -6,7 +6,7 @@ import io.stackctl.cluster.Node;
 import io.stackctl.cluster.NodeId;
 import io.stackctl.cluster.NodesNamed;
 import io.stackctl.cluster.Revision;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
  * other managers are removed. Stacks, workers, keys and tokens are unchanged.
  *
  * @param self the manager that this node becomes
- * @param dropped the other managers in the backup; after {@link #onNewHost}, also the restored manager's old node and
+ * @param removedNodes the other managers in the backup; after {@link #onNewHost}, also the restored manager's old node and
  *     the removed workers
  */
-public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
+public record RestoredState(ClusterState state, Node self, List<Node> removedNodes) {
     public RestoredState {
-        dropped = List.copyOf(dropped);
+        removedNodes = List.copyOf(removedNodes);
     }
 
     /** Thrown if the user named a node that cannot be restored. The message lists the valid choices. */
@@ -61,12 +61,12 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
                 new Node.NodeStatus(Node.State.UNKNOWN, "", address),
                 before.createdAt(),
                 now);
-        var dropped = ForceNewCluster.otherManagers(backup, self.id());
+        var removedNodes = ForceNewCluster.otherManagers(backup, self.id());
         var state = backup.with(List.of(new Change.PutNode(self)))
-                .with(ForceNewCluster.removalChanges(backup, dropped, now))
+                .with(ForceNewCluster.removalChanges(backup, removedNodes, now))
                 .restoredAs(
-                        new Revision(backup.revision().value() + DisasterLimits.RESTORE_REVISION_BUMP), backup.at());
-        return new RestoredState(state, self, dropped);
+                        new Revision(backup.revision().value() + DisasterRecoveryLimits.RESTORE_REVISION_BUMP), backup.at());
+        return new RestoredState(state, self, removedNodes);
     }
 
     /**
@@ -85,14 +85,14 @@ public record RestoredState(ClusterState state, Node self, List<Node> dropped) {
                 now,
                 now);
         var after = state.with(ForceNewCluster.removalChanges(state, List.of(self), now));
-        var removed = new ArrayList<>(dropped);
+        var removed = new ArrayList<>(removedNodes);
         removed.add(self);
         for (var worker : after.nodes().values().filter(keep.negate()).toList()) {
             removed.add(worker);
             after = after.with(List.of(
                     new Change.RemoveNode(worker.id()),
                     new Change.PutSettings(after.settings()
-                            .withRemovedNode(worker.id(), now.plus(DisasterLimits.MANAGER_BLOCK_DURATION), now))));
+                            .withRemovedNode(worker.id(), now.plus(DisasterRecoveryLimits.MANAGER_BLOCK_DURATION), now))));
         }
         return new RestoredState(after.with(new Change.PutNode(renamed)), renamed, removed);
     }

@@ -74,8 +74,8 @@ public final class ServiceRequests {
     }
 
     /**
-     * Updates a service. With {@code recordUnchanged}, an update that changes nothing still replaces the previous spec;
-     * see {@link #withUnchangedRecorded}.
+     * Updates a service. With {@code recordNoOp}, an update that changes nothing still replaces the previous spec;
+     * see {@link #recordNoOpUpdate}.
      */
     public record Update(
             RequestId id,
@@ -83,7 +83,7 @@ public final class ServiceRequests {
             SpecVersion basedOn,
             ServiceSpec spec,
             boolean start,
-            boolean recordUnchanged,
+            boolean recordNoOp,
             boolean allowPending,
             SortedMap<String, SortedMap<String, SealedLogin>> logins)
             implements Request<Result> {
@@ -96,7 +96,7 @@ public final class ServiceRequests {
         public Planned<Result> plan(ClusterState state, Context context) {
             var live = Lookup.service(state, service.value());
             if (live.isEmpty()) {
-                return unknown(state, spec.name());
+                return unknownServiceRefusal(state, spec.name());
             }
             if (!spec.name().equals(live.get().name())) {
                 return invalid("renaming services is not supported");
@@ -105,7 +105,7 @@ public final class ServiceRequests {
             var outcome = start && live.get().stopped()
                     ? ServicePlans.updateAndStart(state, live.get(), basedOn, spec, allowPending, planContext)
                     : ServicePlans.update(state, live.get(), basedOn, spec, allowPending, planContext);
-            return planned(recordUnchanged ? withUnchangedRecorded(live.get(), outcome) : outcome, state, logins);
+            return planned(recordNoOp ? recordNoOpUpdate(live.get(), outcome) : outcome, state, logins);
         }
 
         /**
@@ -113,7 +113,7 @@ public final class ServiceRequests {
          * the status of a rollback. An unfinished rollout keeps its previous spec, because a failed rollout is rolled
          * back to that spec.
          */
-        private static ServicePlans.Outcome withUnchangedRecorded(Service live, ServicePlans.Outcome outcome) {
+        private static ServicePlans.Outcome recordNoOpUpdate(Service live, ServicePlans.Outcome outcome) {
             boolean finished =
                     live.progress() instanceof Progress.Settled || live.progress() instanceof Progress.RolledBack;
             var after = live.withPrevious(live.version()).with(Progress.SETTLED);
@@ -145,7 +145,7 @@ public final class ServiceRequests {
             return Lookup.service(state, nameOrId)
                     .map(live -> planned(
                             ServicePlans.rollback(state, live, planContext(context)), state, Immutable.emptyMap()))
-                    .orElseGet(() -> unknown(state, nameOrId));
+                    .orElseGet(() -> unknownServiceRefusal(state, nameOrId));
         }
 
         @Override
@@ -183,7 +183,7 @@ public final class ServiceRequests {
 
         @Override
         public List<ContentRequests.Removal> replyToRetry(Answered result) {
-            return ContentRequests.removed(namesOrIds);
+            return ContentRequests.successfulRemovals(namesOrIds);
         }
     }
 
@@ -215,7 +215,7 @@ public final class ServiceRequests {
         };
     }
 
-    private static Request.Planned<Result> unknown(ClusterState state, String nameOrId) {
+    private static Request.Planned<Result> unknownServiceRefusal(ClusterState state, String nameOrId) {
         return new Request.Planned.Refused<>(PlanRefusals.refusal(List.of(ServicePlans.unknown(state, nameOrId))));
     }
 

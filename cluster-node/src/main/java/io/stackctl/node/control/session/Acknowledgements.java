@@ -39,13 +39,13 @@ final class Acknowledgements {
     }
 
     /** Records that a revision with changes is being sent to the node. */
-    synchronized void sending(Revision revision) {
+    synchronized void recordSent(Revision revision) {
         sent = revision;
         unchangedThrough = revision;
     }
 
     /** Records a revision with no changes for the node. Returns it if the node thereby counts as having applied it. */
-    synchronized Optional<Revision> skipped(Revision revision) {
+    synchronized Optional<Revision> recordSkipped(Revision revision) {
         unchangedThrough = revision;
         return isUpToDate() ? Optional.of(revision) : Optional.empty();
     }
@@ -56,7 +56,7 @@ final class Acknowledgements {
     }
 
     /** Records that the node has applied a revision. Returns the newest revision that thereby counts as applied. */
-    synchronized Revision applied(Revision revision) {
+    synchronized Revision recordApplied(Revision revision) {
         acknowledged = revision;
         return revision.compareTo(sent) >= 0 && unchangedThrough.compareTo(revision) > 0 ? unchangedThrough : revision;
     }

@@ -24,7 +24,7 @@ import io.stackctl.node.limits.NodeLimits;
 import io.stackctl.node.trust.Caller;
 import io.stackctl.node.trust.ClockSkew;
 import io.stackctl.node.trust.PeerAddress;
-import io.stackctl.node.trust.Removal;
+import io.stackctl.node.trust.UnknownNodeErrors;
 import io.stackctl.wire.ConditionReport;
 import io.stackctl.wire.DecodeException;
 import io.stackctl.wire.Nanos;
@@ -195,7 +195,7 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
                 case HELLO -> handleHello(message.getHello());
                 case REPORTS -> handleReports(requireSession(), message.getReports());
                 case APPLIED ->
-                    requireSession().applied(new Revision(message.getApplied().getRevision()));
+                    requireSession().recordApplied(new Revision(message.getApplied().getRevision()));
                 case DESCRIBED -> handleDescription(requireSession().node(), message.getDescribed());
                 case CERTIFIED ->
                     loop.post(new Message.CertificateReported(
@@ -241,15 +241,15 @@ public final class AgentService extends AgentsGrpc.AgentsImplBase {
             }
             var stored = publisher.state().nodes().get(node);
             if (stored.isEmpty()) {
-                throw Removal.refusal(node, publisher.state());
+                throw UnknownNodeErrors.refusal(node, publisher.state());
             }
-            var holder = session(node).flatMap(AgentSession::openSession);
-            if (holder.isPresent()) {
-                duplicates.admit(node, Caller.host(caller), holder.get());
+            var existingSession = session(node).flatMap(AgentSession::openSession);
+            if (existingSession.isPresent()) {
+                duplicates.admit(node, Caller.host(caller), existingSession.get());
             }
             var description = description(hello.getDescription());
             var local = caller instanceof Caller.Local;
-            var peer = new AgentSession.Peer(
+            var peer = new AgentSession.ConnectedNode(
                     node,
                     !local,
                     Caller.host(caller),

@@ -46,9 +46,9 @@ public final class AgentSession {
      * The first log format whose nodes support longer heartbeat intervals. Older nodes give up on a manager after
      * {@link Limits#MIN_MANAGER_TIMEOUT}, whatever the interval.
      */
-    private static final int SLOW_HEARTBEAT_FORMAT = 7;
+    private static final int LONG_HEARTBEAT_INTERVAL_FORMAT = 7;
 
-    private static final Duration MESSAGE_PAUSE = Duration.ofMillis(100);
+    private static final Duration FRESH_MESSAGE_GAP = Duration.ofMillis(100);
 
     private final NodeId node;
     private final AssignmentFeed assignments;
@@ -85,7 +85,7 @@ public final class AgentSession {
     private final HeartbeatInterval heartbeatInterval;
 
     /**
-     * The number of messages that arrived at least {@code MESSAGE_PAUSE} after the previous one, and so were not
+     * The number of messages that arrived at least {@code FRESH_MESSAGE_GAP} after the previous one, and so were not
      * waiting in a backlog.
      */
     private final AtomicLong freshMessages = new AtomicLong();
@@ -100,7 +100,7 @@ public final class AgentSession {
      * @param acceptsHostQueries whether it responds to host queries
      * @param maxLogFormat the highest log format whose fields it knows; it rejects messages with newer fields
      */
-    public record Peer(
+    public record ConnectedNode(
             NodeId node,
             boolean remote,
             String source,
@@ -115,7 +115,7 @@ public final class AgentSession {
      * @param number the session's sequence number on this manager
      */
     public AgentSession(
-            Peer peer,
+            ConnectedNode connectedNode,
             long number,
             Publisher publisher,
             ControlLoop loop,
@@ -123,14 +123,14 @@ public final class AgentSession {
             Outbox<ManagerMessage> outbox,
             Function<NodeId, Optional<Integer>> voterIncarnation) {
         this.membershipFeed = new MembershipFeed(voterIncarnation);
-        this.remote = peer.remote();
-        this.source = peer.source();
-        this.acceptsCommands = peer.acceptsCommands();
-        this.acceptsHostQueries = peer.acceptsHostQueries();
-        this.maxLogFormat = peer.maxLogFormat();
-        this.node = peer.node();
+        this.remote = connectedNode.remote();
+        this.source = connectedNode.source();
+        this.acceptsCommands = connectedNode.acceptsCommands();
+        this.acceptsHostQueries = connectedNode.acceptsHostQueries();
+        this.maxLogFormat = connectedNode.maxLogFormat();
+        this.node = connectedNode.node();
         this.assignments = new AssignmentFeed(
-                peer.acceptsChunks(), peer.maxLogFormat(), publisher.comparisons(), publisher.quarantines());
+                connectedNode.acceptsChunks(), connectedNode.maxLogFormat(), publisher.comparisons(), publisher.quarantines());
         this.number = number;
         this.publisher = publisher;
         this.loop = loop;
@@ -199,7 +199,7 @@ public final class AgentSession {
      * not count as silence.
      */
     void messageArrived() {
-        if (silence().compareTo(MESSAGE_PAUSE) >= 0) {
+        if (silence().compareTo(FRESH_MESSAGE_GAP) >= 0) {
             freshMessages.incrementAndGet();
         }
         handlingMessage = true;
@@ -228,8 +228,8 @@ public final class AgentSession {
      * may have leased tasks that are not visible here, so the short standard interval applies.
      */
     private Duration desiredHeartbeat(Pictures nodeStates) {
-        return maxLogFormat >= SLOW_HEARTBEAT_FORMAT && publisher.hasNodeStates()
-                ? HeartbeatInterval.scaled(nodeStates, node)
+        return maxLogFormat >= LONG_HEARTBEAT_INTERVAL_FORMAT && publisher.hasNodeStates()
+                ? HeartbeatInterval.scaledToClusterSize(nodeStates, node)
                 : HeartbeatInterval.standard(nodeStates.state());
     }
 
@@ -244,8 +244,8 @@ public final class AgentSession {
     }
 
     /** Records that the node's DNS and load balancers have applied a revision. */
-    void applied(Revision revision) throws InterruptedException {
-        if (acknowledgements.offer(acknowledgements.applied(revision))) {
+    void recordApplied(Revision revision) throws InterruptedException {
+        if (acknowledgements.offer(acknowledgements.recordApplied(revision))) {
             loop.post(new Message.RevisionApplied(node, acknowledgements::read));
         }
     }
@@ -317,7 +317,7 @@ public final class AgentSession {
             boolean newRevision = !lastCheckedRevision.equals(Revision.ZERO)
                     && !nodeStates.state().revision().equals(lastCheckedRevision);
             if (newRevision && publisher.shouldDelay(node)) {
-                nodeStates = publisher.awaitAfter(nodeStates.state().revision(), PollIntervals.HEAD_START);
+                nodeStates = publisher.awaitAfter(nodeStates.state().revision(), PollIntervals.TASK_NODE_HEAD_START);
             }
             if (!sendMembership(nodeStates) || !sendChunk(nodeStates.state())) {
                 return;
@@ -375,7 +375,7 @@ public final class AgentSession {
         }
         heartbeatInterval.announce(heartbeat);
         return send(ManagerMessage.newBuilder()
-                .setMembership(FieldFormats.without(update.get(), maxLogFormat))
+                .setMembership(FieldFormats.withoutNewerFields(update.get(), maxLogFormat))
                 .build());
     }
 
@@ -387,13 +387,13 @@ public final class AgentSession {
     }
 
     /** Returns false if the session has ended. */
-    private boolean sendRevision(Pictures seen) throws InterruptedException {
-        if (!publisher.hasNodeStates() || leasedTasksMayBeReplaced(seen)) {
-            lastCheckedRevision = seen.state().revision();
+    private boolean sendRevision(Pictures observedStates) throws InterruptedException {
+        if (!publisher.hasNodeStates() || leasedTasksMayBeReplaced(observedStates)) {
+            lastCheckedRevision = observedStates.state().revision();
             return true;
         }
         if (lastSentState.isPresent() && !publisher.changedSince(lastSentState.get())) {
-            skip(seen.state());
+            skipRevision(observedStates.state());
             return true;
         }
         Pictures latest;
@@ -416,14 +416,14 @@ public final class AgentSession {
             record(Bug.of(thrown));
             return true;
         }
-        if (!lastCheckedRevision.equals(seen.state().revision()) && !sendMembership(latest)) {
+        if (!lastCheckedRevision.equals(observedStates.state().revision()) && !sendMembership(latest)) {
             return false;
         }
         if (update.isEmpty()) {
-            skip(latest.state());
+            skipRevision(latest.state());
             return true;
         }
-        acknowledgements.sending(lastCheckedRevision);
+        acknowledgements.recordSent(lastCheckedRevision);
         startPause(latest.state(), PollIntervals.UPDATE_DELAY_PER_NODE, Duration.ZERO);
         return send(ManagerMessage.newBuilder().setAssignments(update.get()).build());
     }
@@ -465,12 +465,12 @@ public final class AgentSession {
     }
 
     /** Passes over a revision that changes nothing for the node. */
-    private void skip(ClusterState state) throws InterruptedException {
+    private void skipRevision(ClusterState state) throws InterruptedException {
         lastCheckedRevision = state.revision();
-        if (acknowledgements.skipped(lastCheckedRevision).isPresent() && acknowledgements.offer(lastCheckedRevision)) {
+        if (acknowledgements.recordSkipped(lastCheckedRevision).isPresent() && acknowledgements.offer(lastCheckedRevision)) {
             postToLoop(new Message.RevisionApplied(node, acknowledgements::read));
         }
-        startPause(state, PollIntervals.CHECK_DELAY_PER_NODE, PollIntervals.IDLE);
+        startPause(state, PollIntervals.CHECK_DELAY_PER_NODE, PollIntervals.IDLE_SESSION_DELAY);
     }
 
     private Optional<Assignments> nextAssignments(Pictures nodeStates) {

@@ -29,10 +29,10 @@ import java.util.TreeSet;
  */
 final class AssignmentFeed {
     /** Nodes with an older log format accept DNS records and published ports only as complete lists. */
-    private static final int DETAILED_FORMAT = 2;
+    private static final int FINE_GRAINED_DELTA_FORMAT = 2;
 
     /** Nodes with an older log format accept the nodes of the routing mesh only as a complete list. */
-    private static final int PARTIAL_TRANSIT_FORMAT = 7;
+    private static final int MESH_NODE_DELTA_FORMAT = 7;
 
     private final int maxLogFormat;
     private final Comparisons comparisons;
@@ -46,7 +46,7 @@ final class AssignmentFeed {
     private final Quarantines quarantines;
 
     /** Secrets and configs that the node needs but that could not be decrypted. Every revision retries them. */
-    private SortedSet<AssignedFile.ContentKey> withheld = new TreeSet<>();
+    private SortedSet<AssignedFile.ContentKey> undecryptableContents = new TreeSet<>();
 
     /**
      * Creates the feed.
@@ -84,16 +84,16 @@ final class AssignmentFeed {
     Optional<Assignments> next(NodePicture nodeState, ClusterState state) {
         complete = false;
         var logins = AssignedLogins.of(state, nodeState);
-        if (!withheld.isEmpty()) {
-            return withoutFailingParts(nodeState, logins, state);
+        if (!undecryptableContents.isEmpty()) {
+            return nextOmittingUnsendable(nodeState, logins, state);
         }
         return Bug.attempt(
                 () -> {
-                    var message = next(nodeState, logins, withheld, state);
+                    var message = next(nodeState, logins, undecryptableContents, state);
                     complete = true;
                     return message.map(assignments -> withResumePoint(assignments, state));
                 },
-                _ -> withoutFailingParts(nodeState, logins, state));
+                _ -> nextOmittingUnsendable(nodeState, logins, state));
     }
 
     private Assignments withResumePoint(Assignments message, ClusterState state) {
@@ -106,10 +106,10 @@ final class AssignmentFeed {
                 : message;
     }
 
-    private Optional<Assignments> withoutFailingParts(
+    private Optional<Assignments> nextOmittingUnsendable(
             NodePicture nodeState, SortedMap<ServiceId, ServiceLogins> logins, ClusterState state) {
         var encodable = guard.encodable(nodeState, lastSent, state);
-        var undecryptable = guard.undecryptable(missing(contentsOf(Optional.of(encodable))), encodable, state);
+        var undecryptable = guard.undecryptable(unsentContents(contentsOf(Optional.of(encodable))), encodable, state);
         return next(encodable, guard.decryptable(logins, state), undecryptable, state);
     }
 
@@ -123,7 +123,7 @@ final class AssignmentFeed {
         boolean credentialsUnchanged = logins.equals(sentLogins);
         boolean unchanged = delta.filter(PictureDelta::isEmpty).isPresent()
                 && credentialsUnchanged
-                && undecryptable.equals(withheld);
+                && undecryptable.equals(undecryptableContents);
         // Send the first message of a resumed session even without changes, to confirm that the agent's state is
         // current.
         boolean resumed = sequence == 0 && delta.isPresent();
@@ -136,36 +136,36 @@ final class AssignmentFeed {
             AssignedLogins.add(message, logins, state);
         }
         var referenced = contentsOf(Optional.of(nodeState));
-        var unsent = missing(referenced);
+        var unsent = unsentContents(referenced);
         unsent.removeAll(undecryptable);
         contents.add(message, unsent, referenced, state);
         message.setPrecedence(state.precedence())
                 .setSequence(sequence + 1)
                 .setResumed(resumed)
                 .setRevision(nodeState.revision().value());
-        var built = maxLogFormat < LogFormat.HIGHEST ? FieldFormats.without(message.build(), maxLogFormat) : message.build();
+        var built = maxLogFormat < LogFormat.HIGHEST ? FieldFormats.withoutNewerFields(message.build(), maxLogFormat) : message.build();
         sequence++;
         lastSent = Optional.of(nodeState);
         sentLogins = logins;
-        withheld = undecryptable;
+        undecryptableContents = undecryptable;
         return Optional.of(built);
     }
 
     /** Returns the referenced secrets and configs that have not been sent to the node. */
-    private SortedSet<AssignedFile.ContentKey> missing(SortedSet<AssignedFile.ContentKey> referenced) {
+    private SortedSet<AssignedFile.ContentKey> unsentContents(SortedSet<AssignedFile.ContentKey> referenced) {
         var sent = contentsOf(lastSent);
-        sent.removeAll(withheld);
+        sent.removeAll(undecryptableContents);
         var missing = new TreeSet<>(referenced);
         missing.removeAll(sent);
         return missing;
     }
 
     private Optional<Transit> knownTransit() {
-        return lastSent.filter(_ -> maxLogFormat >= PARTIAL_TRANSIT_FORMAT).flatMap(NodePicture::transit);
+        return lastSent.filter(_ -> maxLogFormat >= MESH_NODE_DELTA_FORMAT).flatMap(NodePicture::transit);
     }
 
     private PictureDelta delta(NodePicture before, NodePicture after) {
-        return maxLogFormat < DETAILED_FORMAT
+        return maxLogFormat < FINE_GRAINED_DELTA_FORMAT
                 ? PictureDelta.between(before, after)
                 : PictureDelta.inDetail(before, after, comparisons);
     }

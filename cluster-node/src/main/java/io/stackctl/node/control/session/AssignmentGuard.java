@@ -137,9 +137,9 @@ final class AssignmentGuard {
         return failing;
     }
 
-    private void report(ClusterState state, ServiceId service, boolean needed, Bug bug) {
+    private void report(ClusterState state, ServiceId service, boolean shouldQuarantine, Bug bug) {
         Workload.of(state, service)
-                .filter(_ -> needed)
+                .filter(_ -> shouldQuarantine)
                 .ifPresentOrElse(
                         workload -> quarantines.report(state, workload, Activity.ASSIGN, bug),
                         () -> quarantines.record(Activity.ASSIGN, "an outdated task", bug));

@@ -34,12 +34,12 @@ final class DuplicateNodes {
      */
     record OpenSession(long session, String source, long messages) {}
 
-    private record Claim(NodeId node, long session, String source) {}
+    private record Contender(NodeId node, long session, String source) {}
 
     private record Attempts(long messagesBefore, long lastAt, boolean logged) {}
 
     private final LongSupplier nanos;
-    private final Map<Claim, Attempts> claims = new HashMap<>();
+    private final Map<Contender, Attempts> attemptsByContender = new HashMap<>();
 
     DuplicateNodes(LongSupplier nanos) {
         this.nanos = nanos;
@@ -56,11 +56,11 @@ final class DuplicateNodes {
             return;
         }
         long now = nanos.getAsLong();
-        claims.values().removeIf(attempts -> now - attempts.lastAt() > FORGET_AFTER.toNanos());
-        var claim = new Claim(node, openSession.session(), source);
-        var earlier = claims.getOrDefault(claim, new Attempts(openSession.messages(), now, false));
+        attemptsByContender.values().removeIf(attempts -> now - attempts.lastAt() > FORGET_AFTER.toNanos());
+        var contender = new Contender(node, openSession.session(), source);
+        var earlier = attemptsByContender.getOrDefault(contender, new Attempts(openSession.messages(), now, false));
         boolean isDuplicate = openSession.messages() - earlier.messagesBefore() >= DUPLICATE_THRESHOLD;
-        claims.put(claim, new Attempts(earlier.messagesBefore(), now, isDuplicate));
+        attemptsByContender.put(contender, new Attempts(earlier.messagesBefore(), now, isDuplicate));
         var other = openSession.source().isEmpty() ? "the leader" : "the host at " + openSession.source();
         if (!isDuplicate) {
             throw Status.UNAVAILABLE

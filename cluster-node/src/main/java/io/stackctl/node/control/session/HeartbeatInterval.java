@@ -23,8 +23,8 @@ final class HeartbeatInterval {
     }
 
     /** Returns the interval for a node that supports the longer intervals of large clusters. */
-    static Duration scaled(Pictures nodeStates, NodeId node) {
-        var scaled = NodeLimits.heartbeat(nodeStates.state().nodes().size());
+    static Duration scaledToClusterSize(Pictures nodeStates, NodeId node) {
+        var scaled = NodeLimits.heartbeatInterval(nodeStates.state().nodes().size());
         return scaled.equals(Limits.HEARTBEAT_INTERVAL) || hasLeases(nodeStates, node)
                 ? standard(nodeStates.state())
                 : scaled;

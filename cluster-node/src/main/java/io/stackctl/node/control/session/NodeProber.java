@@ -74,8 +74,8 @@ final class NodeProber implements AutoCloseable {
 
     private void probe(Node node) {
         int nodes = publisher.state().nodes().size();
-        var interval = NodeLimits.heartbeat(nodes);
-        var timeout = Collections.max(List.of(Limits.GOODBYE_GRACE, NodeLimits.maxReconnectTimeout(nodes)));
+        var interval = NodeLimits.heartbeatInterval(nodes);
+        var timeout = Collections.max(List.of(Limits.ANNOUNCED_SHUTDOWN_GRACE, NodeLimits.maxReconnectTimeout(nodes)));
         PeerAddress.parse(node.status().address())
                 .map(address -> new NodeProbe(node.id(), address, interval, timeout, loop, () -> needsNoProbe(node.id())))
                 .ifPresent(

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
  */
 /** The pause in which a session batches revisions. It grows while the manager is short of CPU time. */
 final class SessionPause {
-    private static final int LATENESS_WEIGHT = 8;
+    private static final int WAKE_UP_DELAY_WEIGHT = 8;
 
     /**
      * Caps a pause at this multiple of its base length. This keeps pauses short in a small cluster, whose few sessions
@@ -23,24 +23,24 @@ final class SessionPause {
     /** A {@link System#nanoTime} value. */
     private long deadline = System.nanoTime();
 
-    private Duration lateness = Duration.ZERO;
+    private Duration wakeUpDelay = Duration.ZERO;
 
     /** Starts a pause. {@code base} is its length on an idle host. */
     void start(Duration base, Duration minimum, Duration maximum) {
         deadline = System.nanoTime()
-                + Math.max(minimum.toNanos(), length(base, lateness, maximum).toNanos());
+                + Math.max(minimum.toNanos(), length(base, wakeUpDelay, maximum).toNanos());
     }
 
-    static Duration length(Duration base, Duration lateness, Duration maximum) {
+    static Duration length(Duration base, Duration wakeUpDelay, Duration maximum) {
         return Collections.min(
-                List.of(base.plus(lateness.multipliedBy(LATENESS_WEIGHT)), base.multipliedBy(MAX_MULTIPLE), maximum));
+                List.of(base.plus(wakeUpDelay.multipliedBy(WAKE_UP_DELAY_WEIGHT)), base.multipliedBy(MAX_MULTIPLE), maximum));
     }
 
     void awaitEnd() throws InterruptedException {
         long remaining = deadline - System.nanoTime();
         if (remaining > 0) {
             TimeUnit.NANOSECONDS.sleep(remaining);
-            lateness = Duration.ofNanos(Math.max(0, System.nanoTime() - deadline));
+            wakeUpDelay = Duration.ofNanos(Math.max(0, System.nanoTime() - deadline));
         }
     }
 }

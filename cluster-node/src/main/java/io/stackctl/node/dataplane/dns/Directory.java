@@ -32,5 +32,5 @@ public interface Directory {
     List<String> domains(String network);
 
     /** Returns the result of a reverse lookup of an address on the network. */
-    Optional<String> host(String network, InetAddress address);
+    Optional<String> reverseLookup(String network, InetAddress address);
 }

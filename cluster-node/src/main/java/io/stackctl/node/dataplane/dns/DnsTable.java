@@ -43,7 +43,7 @@ public record DnsTable(Map<InetAddress, Client> clients, Map<String, Zone> zones
     }
 
     @Override
-    public Optional<String> host(String network, InetAddress address) {
+    public Optional<String> reverseLookup(String network, InetAddress address) {
         return Optional.ofNullable(zones.get(network))
                 .flatMap(zone -> Optional.ofNullable(zone.hosts().get(address)));
     }

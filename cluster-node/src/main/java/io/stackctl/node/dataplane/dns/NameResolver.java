@@ -42,7 +42,7 @@ final class NameResolver {
     }
 
     /** Returns the key for the client's share of the query and connection limits: its stack, or else its service. */
-    String stack(InetAddress source) {
+    String fairShareKey(InetAddress source) {
         return client(source)
                 .flatMap(client -> client.stack()
                         .or(() -> client.task().map(task -> task.service().value())))
@@ -95,14 +95,14 @@ final class NameResolver {
                     .map(domain -> name.substring(0, name.length() - domain.length() - 1));
             Stream.concat(Stream.of(name), unqualified)
                     .filter(candidate -> directory.hasService(network, stripTasksPrefix(candidate))
-                            && !isShortName(client, candidate))
+                            && !isShortNameInOwnStack(client, candidate))
                     .forEach(candidate ->
                             found.addAll(resolve(List.of(network), candidate, Optional.empty(), client.task())));
         }
         return found;
     }
 
-    private boolean isShortName(Client client, String name) {
+    private boolean isShortNameInOwnStack(Client client, String name) {
         return client.stack()
                 .filter(stack -> name.contains("_")
                         ? client.networks().stream()
@@ -163,7 +163,7 @@ final class NameResolver {
 
     private Result hostName(List<String> networks, String name) {
         Function<InetAddress, Stream<String>> hosts =
-                address -> networks.stream().flatMap(network -> directory.host(network, address).stream());
+                address -> networks.stream().flatMap(network -> directory.reverseLookup(network, address).stream());
         return ReverseName.address(name).stream()
                 .flatMap(hosts)
                 .findFirst()

@@ -25,8 +25,8 @@ final class Responder {
     }
 
     /** Returns the key for the client's share of the query and connection limits: its stack, or else its service. */
-    String stack(InetAddress client) {
-        return names.map(resolver -> resolver.stack(client)).orElse("");
+    String fairShareKey(InetAddress client) {
+        return names.map(resolver -> resolver.fairShareKey(client)).orElse("");
     }
 
     /** Returns the number of queries for names in the cluster. */
@@ -76,7 +76,7 @@ final class Responder {
             case NameResolver.Result.Unknown() ->
                 // A UDP client is told to retry over TCP, so fetching the complete response for it would be wasted.
                 upstream.forward(
-                        resolver.stack(client),
+                        resolver.fairShareKey(client),
                         query,
                         resolver.externalDns(client),
                         tcp,

@@ -36,7 +36,7 @@ public record Frontend(
      * Returns the stack name, which is the key for the port's share of the connection limits. It is taken from the
      * service's name, {@code STACK_SERVICE}, because nodes know only that name.
      */
-    String stack() {
+    String fairShareKey() {
         return service.split("_", 2)[0];
     }
 }

@@ -59,7 +59,7 @@ public final class IngressProxy implements AutoCloseable {
         for (Frontend frontend : frontends) {
             Frontend first = wanted.putIfAbsent(frontend.port(), frontend);
             if (first != null) {
-                failures.add(publishedBy(first, frontend));
+                failures.add(alreadyPublishedFailure(first, frontend));
             }
         }
         return wanted;
@@ -85,14 +85,14 @@ public final class IngressProxy implements AutoCloseable {
     private BindFailure failure(Frontend frontend, Throwable cause, Map<PublishedPort, Frontend> wanted) {
         PublishedPort port = frontend.port();
         return listeners.keySet().stream()
-                .filter(served -> BindReason.isInUse(cause) && served.overlaps(port))
+                .filter(served -> BindFailureReason.isInUse(cause) && served.overlaps(port))
                 .findFirst()
                 .flatMap(served -> Optional.ofNullable(wanted.get(served)))
-                .map(holder -> publishedBy(holder, frontend))
-                .orElseGet(() -> new BindFailure(port, frontend.service(), BindReason.of(port, cause)));
+                .map(holder -> alreadyPublishedFailure(holder, frontend))
+                .orElseGet(() -> new BindFailure(port, frontend.service(), BindFailureReason.of(port, cause)));
     }
 
-    private static BindFailure publishedBy(Frontend holder, Frontend frontend) {
+    private static BindFailure alreadyPublishedFailure(Frontend holder, Frontend frontend) {
         PublishedPort port = frontend.port();
         String reason = "port %d/%s is published by service %s (%s)"
                 .formatted(
@@ -122,8 +122,8 @@ public final class IngressProxy implements AutoCloseable {
     }
 
     /** Returns a user-facing line that names the other program using the port. */
-    public Optional<String> holder(PublishedPort port) {
-        return serves(port) ? Optional.empty() : Ports.holder(port);
+    public Optional<String> describePortUser(PublishedPort port) {
+        return serves(port) ? Optional.empty() : Ports.describePortUser(port);
     }
 
     private boolean serves(PublishedPort port) {

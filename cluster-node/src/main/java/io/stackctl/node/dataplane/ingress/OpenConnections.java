@@ -33,12 +33,12 @@ final class OpenConnections {
     }
 
     /** Adds a TCP connection. A drain waits for it to end. */
-    Entry connection(String backend, Runnable close) {
+    Entry addConnection(String backend, Runnable close) {
         return add(new Entry(backend, true, close));
     }
 
     /** Adds a UDP flow. A drain does not wait for it, because a flow has no end and only goes idle. */
-    Entry flow(String backend, Runnable close) {
+    Entry addFlow(String backend, Runnable close) {
         return add(new Entry(backend, false, close));
     }
 

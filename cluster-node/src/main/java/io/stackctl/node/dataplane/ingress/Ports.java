@@ -16,12 +16,12 @@ public final class Ports {
      * @return a user-facing line explaining why the port cannot be bound; empty if it is free
      */
     public static Optional<String> probe(PublishedPort port) {
-        return failure(port).map(cause -> BindReason.of(port, cause));
+        return failure(port).map(cause -> BindFailureReason.of(port, cause));
     }
 
     /** Like {@link #probe}, but reports only a port that is in use, not an address that this host lacks. */
-    static Optional<String> holder(PublishedPort port) {
-        return failure(port).filter(BindReason::isInUse).map(cause -> BindReason.of(port, cause));
+    static Optional<String> describePortUser(PublishedPort port) {
+        return failure(port).filter(BindFailureReason::isInUse).map(cause -> BindFailureReason.of(port, cause));
     }
 
     private static Optional<IOException> failure(PublishedPort port) {

@@ -32,7 +32,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     /** Connections that wait for a first backend. */
     private final Map<TcpConnection, FairLimit.Permit> held = new ConcurrentHashMap<>();
 
-    private volatile String stack;
+    private volatile String fairShareKey;
 
     private volatile Optional<Duration> holdTimeout;
     private volatile boolean proxyProtocol;
@@ -41,7 +41,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     TcpAcceptor(ProxyContext proxy, BackendLists backendLists, Frontend frontend) {
         this.proxy = proxy;
         this.backendLists = backendLists;
-        this.stack = frontend.stack();
+        this.fairShareKey = frontend.fairShareKey();
         this.holdTimeout = frontend.holdTimeout();
         this.proxyProtocol = frontend.proxyProtocol();
     }
@@ -53,7 +53,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         client.pipeline().addLast(end);
         var backends = backendLists.select(
                 client.localAddress().getAddress(), client.remoteAddress().getAddress());
-        var permit = proxy.connectionLimit().tryAcquire(stack);
+        var permit = proxy.connectionLimit().tryAcquire(fairShareKey);
         permit.ifPresent(acquired -> client.closeFuture().addListener(_ -> acquired.close()));
         if (backends.isEmpty() || permit.isEmpty()) {
             end.reset();
@@ -105,7 +105,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
      * Returns the PROXY protocol header to send to a backend before any client data. Empty for a connection that
      * another node forwarded, because that node has already sent the header.
      */
-    Optional<ByteBuf> header(SocketChannel client) {
+    Optional<ByteBuf> proxyProtocolHeader(SocketChannel client) {
         return proxyProtocol
                         && !proxy.transit()
                                 .get()
@@ -128,7 +128,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
         if (closed || held.size() >= proxy.settings().maxHeldPerPort()) {
             return false;
         }
-        var permit = proxy.holdLimit().tryAcquire(stack);
+        var permit = proxy.holdLimit().tryAcquire(fairShareKey);
         if (permit.isEmpty()) {
             return false;
         }
@@ -166,7 +166,7 @@ final class TcpAcceptor extends ChannelInitializer<SocketChannel> implements Acc
     public void use(Frontend frontend) {
         holdTimeout = frontend.holdTimeout();
         proxyProtocol = frontend.proxyProtocol();
-        stack = frontend.stack();
+        fairShareKey = frontend.fairShareKey();
         backendLists.use(frontend);
         held.keySet().forEach(connection -> {
             if (!connection.backends().isEmpty()) {

@@ -61,7 +61,7 @@ final class TcpConnection {
     }
 
     private void tryBackend(Backend backend) {
-        OpenConnections.Entry entry = proxy.openConnections().connection(backend.id(), this::drop);
+        OpenConnections.Entry entry = proxy.openConnections().addConnection(backend.id(), this::drop);
         if (!backends.contains(backend)) {
             // The backend was removed before this connection was counted, so a drain may have seen no connections and
             // finished.
@@ -86,7 +86,7 @@ final class TcpConnection {
             }
             socket.closeFuture().addListener(_ -> entry.end());
             if (client.channel().isOpen()) {
-                acceptor.header((SocketChannel) client.channel()).ifPresent(header -> {
+                acceptor.proxyProtocolHeader((SocketChannel) client.channel()).ifPresent(header -> {
                     var _ = socket.writeAndFlush(header);
                 });
                 RelayEnd.join(client, socket.pipeline().get(RelayEnd.class));

@@ -31,7 +31,7 @@ final class UdpFlow {
         this.backend = backend;
         this.loop = loop;
         this.reply = reply;
-        this.entry = proxy.openConnections().flow(backend.id(), () -> loop.execute(this::close));
+        this.entry = proxy.openConnections().addFlow(backend.id(), () -> loop.execute(this::close));
         this.connected = new Bootstrap()
                 .group(loop)
                 .channelFactory(() ->

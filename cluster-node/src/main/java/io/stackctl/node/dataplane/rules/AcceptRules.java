@@ -48,19 +48,19 @@ final class AcceptRules {
                     "-p", "icmpv6", "--icmpv6-type", type, "-m", "physdev", "--physdev-is-bridged", "-j", "ACCEPT"))
             .toList();
 
-    private final List<HostProgram> variants;
+    private final List<HostProgram> iptablesVariants;
 
-    AcceptRules(List<HostProgram> variants) {
-        this.variants = variants;
+    AcceptRules(List<HostProgram> iptablesVariants) {
+        this.iptablesVariants = iptablesVariants;
     }
 
     /** A host can have both nftables and legacy iptables rules, and a packet must pass both. */
     static AcceptRules find() {
-        return new AcceptRules(variants());
+        return new AcceptRules(iptablesVariants());
     }
 
     /** Returns the iptables programs whose IPv4 rules are in use. */
-    static List<HostProgram> variants() {
+    static List<HostProgram> iptablesVariants() {
         var current = HostProgram.find("iptables-nft").or(() -> HostProgram.find("iptables"));
         return Stream.concat(current.stream(), legacy().stream()).toList();
     }
@@ -100,7 +100,7 @@ final class AcceptRules {
     boolean ensure() {
         boolean forwarded = false;
         boolean dropped = false;
-        for (var variant : variants) {
+        for (var variant : iptablesVariants) {
             // When nothing is missing, this is the only process spawned.
             var listing = list(variant);
             var chains = new FilterChains(listing.orElse(""));
@@ -176,7 +176,7 @@ final class AcceptRules {
      */
     boolean ensureForwarded() {
         boolean succeeded = true;
-        for (var variant : variants) {
+        for (var variant : iptablesVariants) {
             for (var rule : NEIGHBOR_RULES) {
                 var _ = ensure(variant, DOCKER_USER, rule) || ensure(variant, FORWARD, rule);
             }
@@ -212,7 +212,7 @@ final class AcceptRules {
     }
 
     void remove() {
-        for (var variant : variants) {
+        for (var variant : iptablesVariants) {
             // INPUT is listed twice, because it may have a second copy of the rule.
             for (var chain : List.of(INPUT, INPUT, DOCKER_USER)) {
                 var _ = tryRun(variant, "-D", chain, RULE);
@@ -222,7 +222,7 @@ final class AcceptRules {
 
     /** Removes the rules added by {@link #ensureForwarded}. */
     void removeForwarded() {
-        for (var variant : variants) {
+        for (var variant : iptablesVariants) {
             for (var chain : List.of(DOCKER_USER, FORWARD)) {
                 var _ = tryRun(variant, "-D", chain, RULE);
                 NEIGHBOR_RULES.forEach(rule -> tryRun(variant, "-D", chain, rule));

@@ -16,7 +16,7 @@ import java.util.Optional;
  *     forwards to the host's resolvers
  * @param services the task addresses behind each virtual IP, on any node; a virtual IP without tasks rejects
  *     connections immediately
- * @param starting for a virtual IP without serving tasks, the starting tasks that clients in the same stack reach
+ * @param startingTasks for a virtual IP without serving tasks, the starting tasks that clients in the same stack reach
  *     instead of being rejected
  */
 public record BridgeRules(
@@ -25,7 +25,7 @@ public record BridgeRules(
         boolean internal,
         Optional<Subnet> standaloneRange,
         Table<Ipv4Address, List<Ipv4Address>> services,
-        Table<Ipv4Address, StartingTasks<Ipv4Address>> starting) {
+        Table<Ipv4Address, StartingTasks<Ipv4Address>> startingTasks) {
     /** Creates rules without starting tasks. */
     public BridgeRules(
             String name,

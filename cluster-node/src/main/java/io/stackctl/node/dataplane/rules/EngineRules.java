@@ -21,16 +21,16 @@ public final class EngineRules {
     private static final Pattern JUMP = Pattern.compile("(?m)^-A FORWARD .*-j DOCKER(?!-USER)");
 
     private final Optional<HostProgram> nft;
-    private final List<HostProgram> variants;
+    private final List<HostProgram> iptablesVariants;
 
-    /** {@code variants} holds the iptables programs whose rules are in use. */
-    EngineRules(Optional<HostProgram> nft, List<HostProgram> variants) {
+    /** {@code iptablesVariants} holds the iptables programs whose rules are in use. */
+    EngineRules(Optional<HostProgram> nft, List<HostProgram> iptablesVariants) {
         this.nft = nft;
-        this.variants = variants;
+        this.iptablesVariants = iptablesVariants;
     }
 
     public static EngineRules find() {
-        return new EngineRules(HostProgram.find("nft"), AcceptRules.variants());
+        return new EngineRules(HostProgram.find("nft"), AcceptRules.iptablesVariants());
     }
 
     /**
@@ -40,13 +40,13 @@ public final class EngineRules {
      * @throws IOException if the rules cannot be listed
      */
     public Optional<String> problem(List<NetworkAssignment> networks) throws IOException {
-        if (variants.isEmpty()
+        if (iptablesVariants.isEmpty()
                 || (nft.isPresent() && new EngineTable(nft.get()).forwarding().isPresent())) {
             return Optional.empty();
         }
         var problem = "the firewall rules of Docker Engine are gone, so tasks have no outbound traffic, networks are "
                 + "not isolated from each other, and new networks fail";
-        for (var iptables : variants) {
+        for (var iptables : iptablesVariants) {
             var filter = list(iptables, "filter");
             var nat = filter.contains(CHAIN) ? list(iptables, "nat") : "";
             if (nat.contains(CHAIN)) {

@@ -32,14 +32,14 @@ public final class Firewall {
     private final boolean enabled;
     private final ConntrackSync connections = new ConntrackSync();
 
-    private Optional<Parts> parts = Optional.empty();
+    private Optional<Components> components = Optional.empty();
     private Optional<NodeRules> applied = Optional.empty();
     private Optional<Forwarding> forwarding = Optional.empty();
     private boolean firstApply = true;
     private boolean stale;
     private String unavailableReason = "";
 
-    private record Parts(
+    private record Components(
             KernelTable table,
             ServiceBridges bridges,
             AcceptRules accept,
@@ -67,13 +67,13 @@ public final class Firewall {
      * restarting the daemon.
      */
     public synchronized boolean isAvailable() {
-        if (enabled && parts.isEmpty()) {
-            parts = find();
+        if (enabled && components.isEmpty()) {
+            components = find();
         }
-        return parts.isPresent();
+        return components.isPresent();
     }
 
-    private Optional<Parts> find() {
+    private Optional<Components> find() {
         var nft = HostProgram.find("nft");
         var ip = HostProgram.find("ip");
         if (nft.isEmpty() || ip.isEmpty()) {
@@ -82,24 +82,24 @@ public final class Firewall {
         if (!BridgeFilter.ensureLoaded()) {
             return unavailable("the kernel has no br_netfilter module");
         }
-        IntUnaryOperator firstTarget = size -> ThreadLocalRandom.current().nextInt(size);
-        var table = new KernelTable(nft.get(), name, Tunnels.TRANSIT, firstTarget);
+        IntUnaryOperator pickFirstTarget = size -> ThreadLocalRandom.current().nextInt(size);
+        var table = new KernelTable(nft.get(), name, Tunnels.TRANSIT, pickFirstTarget);
         try {
             table.probe();
         } catch (IOException failure) {
             return unavailable(String.valueOf(failure.getMessage()));
         }
-        return Optional.of(new Parts(
+        return Optional.of(new Components(
                 table,
                 new ServiceBridges(ip.get()),
                 AcceptRules.find(),
                 new EngineTable(nft.get()),
                 new MacRewriteTable(nft.get(), name),
                 new TableNames(nft.get()),
-                new Ipv6Firewall(nft.get(), ip.get(), name, firstTarget)));
+                new Ipv6Firewall(nft.get(), ip.get(), name, pickFirstTarget)));
     }
 
-    private Optional<Parts> unavailable(String reason) {
+    private Optional<Components> unavailable(String reason) {
         if (!reason.equals(unavailableReason)) {
             LOG.warn("this host cannot route connections to tasks with nftables: {}", reason);
             unavailableReason = reason;
@@ -110,12 +110,12 @@ public final class Firewall {
     /** Returns which external connections the engine's firewall allows through to a task. */
     public synchronized Forwarding forwarding() {
         if (forwarding.isEmpty() && isAvailable()) {
-            forwarding = Optional.of(detectForwarding(parts.orElseThrow(), Optional.empty()));
+            forwarding = Optional.of(detectForwarding(components.orElseThrow(), Optional.empty()));
         }
         return forwarding.orElse(Forwarding.NONE);
     }
 
-    private static Forwarding detectForwarding(Parts active, Optional<Forwarding> previous) {
+    private static Forwarding detectForwarding(Components active, Optional<Forwarding> previous) {
         var detected =
                 new ForwardingDetector(() -> forwarding(active), ForwardingDetector.RETRY_DELAY).detect(previous);
         if (detected == Forwarding.NONE && !previous.equals(Optional.of(detected))) {
@@ -127,7 +127,7 @@ public final class Firewall {
         return detected;
     }
 
-    private static Forwarding forwarding(Parts active) {
+    private static Forwarding forwarding(Components active) {
         boolean accepted = active.accept().ensure();
         try {
             return active.engine().forwarding().orElse(accepted ? Forwarding.ALL : Forwarding.NONE);
@@ -141,7 +141,7 @@ public final class Firewall {
         if (!isAvailable()) {
             return;
         }
-        var active = parts.orElseThrow();
+        var active = components.orElseThrow();
         stale = true;
         if (firstApply) {
             active.names().removeAbandoned(name);
@@ -160,13 +160,13 @@ public final class Firewall {
 
     /** Whether the latest rules or virtual IPs failed to apply, so that connections may still use older rules. */
     public synchronized boolean isStale() {
-        return stale || parts.filter(active -> active.ipv6().isStale()).isPresent();
+        return stale || components.filter(active -> active.ipv6().isStale()).isPresent();
     }
 
     /** {@link #apply(NodeRules)} for networks that have IPv6 addresses. */
     public synchronized void apply(Ipv6Rules rules) throws IOException {
         if (isAvailable()) {
-            parts.orElseThrow().ipv6().apply(rules, connections);
+            components.orElseThrow().ipv6().apply(rules, connections);
         }
     }
 
@@ -184,7 +184,7 @@ public final class Firewall {
     }
 
     private synchronized void resetConnectionsServedBy(Stream<InetAddress> addresses) {
-        if (parts.isPresent()) {
+        if (components.isPresent()) {
             connections.resetConnections(addresses.toList());
         }
     }
@@ -200,7 +200,7 @@ public final class Firewall {
     /** {@code macAddresses} holds the MAC addresses of local standalone containers. */
     public synchronized void setMacAddresses(Map<Ipv4Address, String> macAddresses) throws IOException {
         if (isAvailable()) {
-            parts.orElseThrow().macRewrites().apply(macAddresses);
+            components.orElseThrow().macRewrites().apply(macAddresses);
         }
     }
 
@@ -210,7 +210,7 @@ public final class Firewall {
      * lock that updates need.
      */
     public void check() throws IOException {
-        var active = activeParts();
+        var active = activeComponents();
         if (active.isPresent()) {
             var detected = detectForwarding(active.get(), Optional.of(forwarding()));
             synchronized (this) {
@@ -224,7 +224,7 @@ public final class Firewall {
 
     /** Looks for problems in all of the host's firewall rules, without blocking updates. Both ports are UDP ports. */
     public FirewallFaults faults(int resolverPort, Optional<Integer> tunnelPort) {
-        var active = activeParts();
+        var active = activeComponents();
         var nft = HostProgram.find("nft");
         if (active.isEmpty() || nft.isEmpty()) {
             return FirewallFaults.NONE;
@@ -232,7 +232,7 @@ public final class Firewall {
         try {
             return new FirewallFaults(
                     DroppingChains.find(IncomingFilter.rules(nft.get()), resolverPort, tunnelPort),
-                    active.get().table().closeWait(),
+                    active.get().table().closeWaitTimeout(),
                     ConnectionTable.accessError());
         } catch (IOException unreadable) {
             LOG.warn("cannot read the host's firewall rules: {}", unreadable.getMessage());
@@ -240,14 +240,14 @@ public final class Firewall {
         }
     }
 
-    private synchronized Optional<Parts> activeParts() {
-        return firstApply ? Optional.empty() : parts;
+    private synchronized Optional<Components> activeComponents() {
+        return firstApply ? Optional.empty() : components;
     }
 
     /** Removes the rules when the node leaves the cluster. Keeps the rules that other daemons on this host need. */
     public synchronized void remove() throws IOException {
         if (isAvailable()) {
-            var active = parts.orElseThrow();
+            var active = components.orElseThrow();
             active.table().remove();
             active.ipv6().remove();
             setMacAddresses(Map.of());

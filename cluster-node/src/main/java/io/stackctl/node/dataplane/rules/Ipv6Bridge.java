@@ -14,7 +14,7 @@ import java.util.SortedMap;
  * @param name the bridge's name
  * @param internal whether containers can reach only each other
  * @param services the task addresses behind each virtual IP; a virtual IP without tasks rejects connections immediately
- * @param starting for a virtual IP without serving tasks, the starting tasks that clients in the same stack reach
+ * @param startingTasks for a virtual IP without serving tasks, the starting tasks that clients in the same stack reach
  *     instead of being rejected
  */
 public record Ipv6Bridge(
@@ -22,7 +22,7 @@ public record Ipv6Bridge(
         Ipv6Subnet subnet,
         boolean internal,
         SortedMap<Ipv6Address, List<Ipv6Address>> services,
-        Table<Ipv6Address, StartingTasks<Ipv6Address>> starting) {
+        Table<Ipv6Address, StartingTasks<Ipv6Address>> startingTasks) {
     /** Creates a bridge without starting tasks. */
     public Ipv6Bridge(
             String name, Ipv6Subnet subnet, boolean internal, SortedMap<Ipv6Address, List<Ipv6Address>> services) {

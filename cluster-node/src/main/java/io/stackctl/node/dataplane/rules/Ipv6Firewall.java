@@ -13,8 +13,8 @@ final class Ipv6Firewall {
     /** Whether other firewalls allow connections to published ports. */
     private boolean forwardingAllowed;
 
-    Ipv6Firewall(HostProgram nft, HostProgram ip, String table, IntUnaryOperator firstTarget) {
-        this.table = new Ipv6Table(nft, table, firstTarget);
+    Ipv6Firewall(HostProgram nft, HostProgram ip, String table, IntUnaryOperator pickFirstTarget) {
+        this.table = new Ipv6Table(nft, table, pickFirstTarget);
         this.bridges = new Ipv6Bridges(ip);
     }
 

@@ -13,9 +13,9 @@ final class Ipv6Table {
 
     private final HostProgram nft;
     private final String table;
-    private final IntUnaryOperator firstTarget;
+    private final IntUnaryOperator pickFirstTarget;
     private final TableCheck tableCheck;
-    private boolean longTimeouts = true;
+    private boolean supportsConnectionTimeouts = true;
     private boolean mayExist = true;
     private boolean stale;
     private Ipv6Rules desired = Ipv6Rules.NONE;
@@ -23,12 +23,12 @@ final class Ipv6Table {
 
     /**
      * @param table the table's name
-     * @param firstTarget picks the first target of a new rule, given the number of targets
+     * @param pickFirstTarget picks the first target of a new rule, given the number of targets
      */
-    Ipv6Table(HostProgram nft, String table, IntUnaryOperator firstTarget) {
+    Ipv6Table(HostProgram nft, String table, IntUnaryOperator pickFirstTarget) {
         this.nft = nft;
         this.table = table;
-        this.firstTarget = firstTarget;
+        this.pickFirstTarget = pickFirstTarget;
         this.tableCheck = new TableCheck(nft, Ipv6Text.FAMILY, table);
     }
 
@@ -42,8 +42,8 @@ final class Ipv6Table {
             remove();
             return;
         }
-        var next = Ipv6Text.of(table, rules, longTimeouts);
-        var changes = applied.map(before -> next.updateScript(before, firstTarget));
+        var next = Ipv6Text.of(table, rules, supportsConnectionTimeouts);
+        var changes = applied.map(before -> next.updateScript(before, pickFirstTarget));
         mayExist = true;
         if (changes.isEmpty() || !(changes.get().isEmpty() || tryApply(changes.get()))) {
             stale |= applied.isPresent();
@@ -76,14 +76,14 @@ final class Ipv6Table {
 
     private Ruleset replace(Ruleset next) throws IOException {
         try {
-            TableLoader.load(nft, next, firstTarget);
+            TableLoader.load(nft, next, pickFirstTarget);
             return next;
         } catch (IOException failure) {
             var withoutTimeouts = Ipv6Text.of(table, desired, false);
-            if (!longTimeouts || !tryApply(withoutTimeouts.replaceScript(firstTarget))) {
+            if (!supportsConnectionTimeouts || !tryApply(withoutTimeouts.replaceScript(pickFirstTarget))) {
                 throw failure;
             }
-            longTimeouts = false;
+            supportsConnectionTimeouts = false;
             return withoutTimeouts;
         }
     }

@@ -83,23 +83,23 @@ final class Ipv6Text {
     private final TreeMap<String, Table<String, String>> elements = new TreeMap<>();
     private Table<String, RoundRobinRule> balancers = Table.empty();
 
-    private Ipv6Text(boolean longTimeouts) {
-        this.rulePrefix = longTimeouts ? "ct timeout set \"patient\"" : "";
+    private Ipv6Text(boolean supportsConnectionTimeouts) {
+        this.rulePrefix = supportsConnectionTimeouts ? "ct timeout set \"patient\"" : "";
     }
 
     /**
      * Renders the whole table.
      *
      * @param table the table's name
-     * @param longTimeouts whether the kernel supports per-connection timeouts
+     * @param supportsConnectionTimeouts whether the kernel supports per-connection timeouts
      */
-    static Ruleset of(String table, Ipv6Rules rules, boolean longTimeouts) {
-        var text = new Ipv6Text(longTimeouts);
+    static Ruleset of(String table, Ipv6Rules rules, boolean supportsConnectionTimeouts) {
+        var text = new Ipv6Text(supportsConnectionTimeouts);
         text.addNetworks(rules);
         rules.bridges().forEach(text::addServices);
         rules.ports().forEach(text::addPort);
         return new Ruleset(
-                FAMILY, table, (longTimeouts ? LONG_TIMEOUTS : "") + SKELETON, text.balancers, text.elements);
+                FAMILY, table, (supportsConnectionTimeouts ? LONG_TIMEOUTS : "") + SKELETON, text.balancers, text.elements);
     }
 
     private void addNetworks(Ipv6Rules rules) {
@@ -121,7 +121,7 @@ final class Ipv6Text {
         bridge.services().forEach((service, tasks) -> {
             put("addresses", service.toString(), "");
             var balancer = tasks.isEmpty()
-                    ? bridge.starting().get(service).map(starting -> starting.toRule(FAMILY, rulePrefix))
+                    ? bridge.startingTasks().get(service).map(starting -> starting.toRule(FAMILY, rulePrefix))
                     : Optional.of(new RoundRobinRule(rulePrefix, tasks));
             if (balancer.isPresent()) {
                 put("services", quoted(bridge.name()) + " . " + service, "goto " + chain(service));

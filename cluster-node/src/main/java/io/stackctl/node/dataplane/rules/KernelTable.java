@@ -25,23 +25,23 @@ final class KernelTable {
 
     private final HostProgram nft;
     private final String table;
-    private final String transit;
-    private final IntUnaryOperator firstTarget;
+    private final String transitInterface;
+    private final IntUnaryOperator pickFirstTarget;
     private final TableCheck tableCheck;
-    private boolean longTimeouts = true;
+    private boolean supportsConnectionTimeouts = true;
     private Optional<NodeRules> desired = Optional.empty();
     private Optional<TableContent> applied = Optional.empty();
 
     /**
      * @param table the table's name, which is unique among the daemons on this host
-     * @param transit the interface over which nodes forward connections
-     * @param firstTarget picks the first target of a new rule, given the number of targets
+     * @param transitInterface the interface over which nodes forward connections
+     * @param pickFirstTarget picks the first target of a new rule, given the number of targets
      */
-    KernelTable(HostProgram nft, String table, String transit, IntUnaryOperator firstTarget) {
+    KernelTable(HostProgram nft, String table, String transitInterface, IntUnaryOperator pickFirstTarget) {
         this.nft = nft;
         this.table = table;
-        this.transit = transit;
-        this.firstTarget = firstTarget;
+        this.transitInterface = transitInterface;
+        this.pickFirstTarget = pickFirstTarget;
         this.tableCheck = new TableCheck(nft, "ip", table);
     }
 
@@ -60,7 +60,7 @@ final class KernelTable {
                 List.of(new PortRules("tcp", Optional.empty(), 1, true, target, 1, target)),
                 Immutable.sorted(List.<Ipv4Address>of()));
         var _ = nft.run(
-                TableContent.of(table, transit, rules, false).ruleset().replaceScript(firstTarget), "-c", "-f", "-");
+                TableContent.of(table, transitInterface, rules, false).ruleset().replaceScript(pickFirstTarget), "-c", "-f", "-");
     }
 
     /** Whether the table exists in the kernel, possibly from an earlier run of the daemon. */
@@ -71,11 +71,11 @@ final class KernelTable {
     /** Applies the rules. When this returns, new connections use them. */
     synchronized void apply(NodeRules rules) throws IOException {
         desired = Optional.of(rules);
-        var next = applied.map(previous -> previous.next(transit, rules))
-                .orElseGet(() -> TableContent.of(table, transit, rules, longTimeouts));
+        var next = applied.map(previous -> previous.next(transitInterface, rules))
+                .orElseGet(() -> TableContent.of(table, transitInterface, rules, supportsConnectionTimeouts));
         if (applied.isPresent()
                 && applied.get().ruleset().skeleton().equals(next.ruleset().skeleton())) {
-            var changes = next.ruleset().updateScript(applied.get().ruleset(), firstTarget);
+            var changes = next.ruleset().updateScript(applied.get().ruleset(), pickFirstTarget);
             if (changes.isEmpty() || tryApply(changes)) {
                 applied = Optional.of(next);
                 return;
@@ -98,16 +98,16 @@ final class KernelTable {
 
     private TableContent replace(NodeRules rules, TableContent next) throws IOException {
         try {
-            TableLoader.load(nft, next.ruleset(), firstTarget);
+            TableLoader.load(nft, next.ruleset(), pickFirstTarget);
             return next;
         } catch (IOException failure) {
-            var withoutTimeouts = TableContent.of(table, transit, rules, false);
-            if (!longTimeouts || !tryApply(withoutTimeouts.ruleset().replaceScript(firstTarget))) {
+            var withoutTimeouts = TableContent.of(table, transitInterface, rules, false);
+            if (!supportsConnectionTimeouts || !tryApply(withoutTimeouts.ruleset().replaceScript(pickFirstTarget))) {
                 throw failure;
             }
             LOG.warn("the kernel does not support per-connection timeouts; half-closed connections expire after "
                     + "net.netfilter.nf_conntrack_tcp_timeout_close_wait seconds");
-            longTimeouts = false;
+            supportsConnectionTimeouts = false;
             return withoutTimeouts;
         }
     }
@@ -135,10 +135,10 @@ final class KernelTable {
     }
 
     /** Returns the kernel's timeout for half-closed connections, or empty if our table sets the timeout. */
-    synchronized Optional<Duration> closeWait() throws IOException {
+    synchronized Optional<Duration> closeWaitTimeout() throws IOException {
         // Read by lines: the kernel returns a setting only to the first read, and readString starts by reading one
         // byte.
-        return longTimeouts
+        return supportsConnectionTimeouts
                 ? Optional.empty()
                 : Files.readAllLines(CLOSE_WAIT).stream()
                         .findFirst()

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 final class MacRewriteTable {
     private final HostProgram nft;
     private final String table;
-    private boolean removed;
+    private boolean tableRemoved;
 
     MacRewriteTable(HostProgram nft, String table) {
         this.nft = nft;
@@ -34,7 +34,7 @@ final class MacRewriteTable {
         });
         // Skip only a repeated removal. While there are rewrites, the table is replaced atomically on every call, in
         // case it was flushed.
-        if (removed && rewrites.isEmpty()) {
+        if (tableRemoved && rewrites.isEmpty()) {
             return;
         }
         // Create the table only if there are rewrites: it adds a lookup for every frame, and most hosts do not need it.
@@ -60,7 +60,7 @@ final class MacRewriteTable {
                 throw refusal;
             }
         }
-        removed = rewrites.isEmpty();
+        tableRemoved = rewrites.isEmpty();
     }
 
     private static String removal(String table) {

@@ -15,21 +15,21 @@ import java.util.SortedSet;
  * @param localAddress this node's transit address, to which other nodes forward connections to published ports
  * @param nodes maps the transit address of each node, including this one, to the source address of that node's packets
  * @param wireguardPort the UDP port on which every node receives traffic of encrypted networks
- * @param encrypted the VXLAN IDs whose packets are genuine only if they arrive through WireGuard
+ * @param encryptedVxlanIds the VXLAN IDs whose packets are genuine only if they arrive through WireGuard
  */
 public record OverlayPaths(
         int port,
         Ipv4Address localAddress,
         SortedMap<Ipv4Address, Ipv4Address> nodes,
         int wireguardPort,
-        SortedSet<Integer> encrypted) {
+        SortedSet<Integer> encryptedVxlanIds) {
     /** Creates paths without encrypted networks. */
     public OverlayPaths(int port, Ipv4Address localAddress, SortedMap<Ipv4Address, Ipv4Address> nodes) {
         this(port, localAddress, nodes, ClusterSettings.WIREGUARD_PORT, Collections.emptySortedSet());
     }
 
     public OverlayPaths {
-        encrypted = Immutable.sorted(encrypted);
+        encryptedVxlanIds = Immutable.sorted(encryptedVxlanIds);
         nodes = Immutable.sorted((Map<Ipv4Address, Ipv4Address>) nodes);
     }
 }

@@ -15,7 +15,7 @@ import java.util.Optional;
  * @param transitPort the port on this node's transit address to which other nodes forward connections
  * @param transitTargets the targets for connections that other nodes forward: local tasks, or other nodes as in {@code
  *     destinations}
- * @param waitingVips virtual IPs, each with a port, whose connections the daemon's socket holds while the service has
+ * @param vipsThatHoldConnections virtual IPs, each with a port, whose connections the daemon's socket holds while the service has
  *     no serving task
  */
 public record PortRules(
@@ -26,11 +26,11 @@ public record PortRules(
         List<Target> destinations,
         int transitPort,
         List<Target> transitTargets,
-        List<Target> waitingVips) {
+        List<Target> vipsThatHoldConnections) {
     public PortRules {
         destinations = bound ? List.copyOf(destinations) : List.of();
         transitTargets = List.copyOf(transitTargets);
-        waitingVips = bound ? List.copyOf(waitingVips) : List.of();
+        vipsThatHoldConnections = bound ? List.copyOf(vipsThatHoldConnections) : List.of();
     }
 
     /** Creates rules for a service whose virtual IPs reject connections while no task is serving. */

@@ -20,13 +20,13 @@ record RoundRobinRule(String prefix, List<?> targets) {
     /**
      * Renders the rule.
      *
-     * @param firstTarget picks the first target, given the number of targets; the kernel resets its counter whenever the rule
+     * @param pickFirstTarget picks the first target, given the number of targets; the kernel resets its counter whenever the rule
      *     is replaced, so a fixed order would favor the first target
      */
-    String text(IntUnaryOperator firstTarget) {
+    String text(IntUnaryOperator pickFirstTarget) {
         int size = targets.size();
         var text = new StringBuilder(prefix + " dnat to numgen inc mod " + size + " map { ");
-        int offset = firstTarget.applyAsInt(size);
+        int offset = pickFirstTarget.applyAsInt(size);
         for (int i = 0; i < size; i++) {
             text.append(i == 0 ? "" : ", ").append(i).append(" : ").append(targets.get((offset + i) % size));
         }

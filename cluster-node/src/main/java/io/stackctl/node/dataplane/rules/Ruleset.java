@@ -45,15 +45,15 @@ record Ruleset(
     }
 
     /**
-     * Returns a script that atomically replaces the table. {@code firstTarget} picks the index at which each
+     * Returns a script that atomically replaces the table. {@code pickFirstTarget} picks the index at which each
      * round-robin rule starts; see {@link RoundRobinRule#text}.
      */
-    String replaceScript(IntUnaryOperator firstTarget) {
-        return removeScript(family, table) + declaration() + content(firstTarget);
+    String replaceScript(IntUnaryOperator pickFirstTarget) {
+        return removeScript(family, table) + declaration() + content(pickFirstTarget);
     }
 
     /** Like {@link #replaceScript}, but keeps the table itself. {@code existingChains} lists its current chains. */
-    String refillScript(List<String> existingChains, IntUnaryOperator firstTarget) {
+    String refillScript(List<String> existingChains, IntUnaryOperator pickFirstTarget) {
         var text = new StringBuilder("flush table " + name() + "\n").append(declaration());
         SET.matcher(skeleton)
                 .results()
@@ -62,7 +62,7 @@ record Ruleset(
         existingChains.stream()
                 .filter(chain -> !skeletonChains.contains(chain) && !balancers.contains(chain))
                 .forEach(chain -> text.append("delete chain %s %s\n".formatted(name(), chain)));
-        return text.append(content(firstTarget)).toString();
+        return text.append(content(pickFirstTarget)).toString();
     }
 
     /** Returns the names of the chains declared in nftables text. */
@@ -74,9 +74,9 @@ record Ruleset(
         return "table " + name() + " {\n" + skeleton + "}\n";
     }
 
-    private String content(IntUnaryOperator firstTarget) {
+    private String content(IntUnaryOperator pickFirstTarget) {
         var text = new StringBuilder();
-        balancers.forEach((name, balancer) -> text.append(addChain(name, balancer, firstTarget)));
+        balancers.forEach((name, balancer) -> text.append(addChain(name, balancer, pickFirstTarget)));
         elements.forEach((set, all) -> {
             var entries = new TreeMap<String, String>();
             all.forEach(entries::put);
@@ -99,9 +99,9 @@ record Ruleset(
     }
 
     /** Returns a script that atomically turns {@code before} into this ruleset; empty if they are equal. */
-    String updateScript(Ruleset before, IntUnaryOperator firstTarget) {
+    String updateScript(Ruleset before, IntUnaryOperator pickFirstTarget) {
         if (!table.equals(before.table) || !skeleton.equals(before.skeleton)) {
-            return replaceScript(firstTarget);
+            return replaceScript(pickFirstTarget);
         }
         var text = new StringBuilder();
         var removedChains = new ArrayList<String>();
@@ -109,8 +109,8 @@ record Ruleset(
                 balancers,
                 (name, balancer) -> text.append(
                         before.balancers.contains(name)
-                                ? "flush chain %s %s\n".formatted(name(), name) + rule(name, balancer, firstTarget)
-                                : addChain(name, balancer, firstTarget)),
+                                ? "flush chain %s %s\n".formatted(name(), name) + rule(name, balancer, pickFirstTarget)
+                                : addChain(name, balancer, pickFirstTarget)),
                 removedChains::add);
         var added = new StringBuilder();
         var sets = new TreeSet<>(before.elements.keySet());
@@ -139,12 +139,12 @@ record Ruleset(
         return elements.getOrDefault(set, Table.empty());
     }
 
-    private String addChain(String name, RoundRobinRule balancer, IntUnaryOperator firstTarget) {
-        return "add chain %s %s\n".formatted(name(), name) + rule(name, balancer, firstTarget);
+    private String addChain(String name, RoundRobinRule balancer, IntUnaryOperator pickFirstTarget) {
+        return "add chain %s %s\n".formatted(name(), name) + rule(name, balancer, pickFirstTarget);
     }
 
-    private String rule(String name, RoundRobinRule balancer, IntUnaryOperator firstTarget) {
-        return "add rule %s %s %s\n".formatted(name(), name, balancer.text(firstTarget));
+    private String rule(String name, RoundRobinRule balancer, IntUnaryOperator pickFirstTarget) {
+        return "add rule %s %s %s\n".formatted(name(), name, balancer.text(pickFirstTarget));
     }
 
     private String element(String verb, String set, SortedMap<String, String> entries) {

@@ -61,7 +61,7 @@ final class ServiceBridges {
         if (hasAddresses()) {
             // Runs without the lock so that updates are not blocked. A concurrent update only causes its bridge to be
             // read again.
-            forgetIncomplete(HOST_ADDRESS
+            forgetBridgesMissingAddresses(HOST_ADDRESS
                     .matcher(ip.list("-oneline", "-4", "address", "show"))
                     .results()
                     .map(line -> line.group(1) + " " + line.group(2))
@@ -74,7 +74,7 @@ final class ServiceBridges {
     }
 
     /** Each element of {@code existing} is a bridge name followed by an address. */
-    private synchronized void forgetIncomplete(Set<String> existing) {
+    private synchronized void forgetBridgesMissingAddresses(Set<String> existing) {
         applied.entrySet()
                 .removeIf(bridge -> !bridge.getValue()
                         .services()

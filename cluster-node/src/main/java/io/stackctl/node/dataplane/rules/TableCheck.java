@@ -22,7 +22,7 @@ final class TableCheck {
 
     /**
      * {@code table} must have the set {@link TableText#BRIDGES} and a masquerade rule in the chain {@link
-     * TableText#LAST_CHAIN}.
+     * TableText#MASQUERADE_CHAIN}.
      */
     TableCheck(HostProgram nft, String family, String table) {
         this.nft = nft;
@@ -53,7 +53,7 @@ final class TableCheck {
             if (startedAt - checkedAt < pause.toNanos()) {
                 return true;
             }
-            boolean hasRules = nft.run("", "list", "chain", family, table, TableText.LAST_CHAIN)
+            boolean hasRules = nft.run("", "list", "chain", family, table, TableText.MASQUERADE_CHAIN)
                     .contains("masquerade");
             checkedAt = System.nanoTime();
             pause = pauseAfter(Duration.ofNanos(checkedAt - startedAt));

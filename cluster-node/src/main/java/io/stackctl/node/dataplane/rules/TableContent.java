@@ -15,9 +15,9 @@ import java.util.TreeMap;
  * with thousands of services as with a few.
  *
  * @param rules the rules in the table
- * @param longTimeouts whether the kernel supports per-connection timeouts
+ * @param supportsConnectionTimeouts whether the kernel supports per-connection timeouts
  */
-record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
+record TableContent(NodeRules rules, boolean supportsConnectionTimeouts, Ruleset ruleset) {
     private static final NodeRules EMPTY = new NodeRules(
             Optional.empty(),
             Immutable.sorted(List.<EngineSubnet>of()),
@@ -28,14 +28,14 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
 
     /**
      * @param table the table's name
-     * @param transit the interface over which nodes forward connections
+     * @param transitInterface the interface over which nodes forward connections
      */
-    static TableContent of(String table, String transit, NodeRules rules, boolean longTimeouts) {
+    static TableContent of(String table, String transitInterface, NodeRules rules, boolean supportsConnectionTimeouts) {
         var empty = new Ruleset(table, "", Table.empty(), Immutable.emptyMap());
-        return new TableContent(EMPTY, longTimeouts, empty).next(transit, rules);
+        return new TableContent(EMPTY, supportsConnectionTimeouts, empty).next(transitInterface, rules);
     }
 
-    TableContent next(String transit, NodeRules after) {
+    TableContent next(String transitInterface, NodeRules after) {
         boolean sameSkeleton = !ruleset.skeleton().isEmpty()
                 && rules.paths().equals(after.paths())
                 && rules.resolverPort() == after.resolverPort()
@@ -47,10 +47,10 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
         change.updateSmallSets(after);
         return new TableContent(
                 after,
-                longTimeouts,
+                supportsConnectionTimeouts,
                 new Ruleset(
                         ruleset.table(),
-                        sameSkeleton ? ruleset.skeleton() : TableText.skeleton(transit, after, longTimeouts),
+                        sameSkeleton ? ruleset.skeleton() : TableText.skeleton(transitInterface, after, supportsConnectionTimeouts),
                         change.balancers,
                         change.elements));
     }
@@ -63,7 +63,7 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
 
     /** Accumulates changes to chains and sets. */
     private final class Change {
-        private final String rulePrefix = longTimeouts ? TableText.SET_LONG_TIMEOUTS : "";
+        private final String rulePrefix = supportsConnectionTimeouts ? TableText.SET_LONG_TIMEOUTS : "";
         private final SortedMap<String, Table<String, String>> elements;
         private Table<String, RoundRobinRule> balancers;
 
@@ -104,10 +104,10 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
                                 bridge.services(),
                                 (address, _) -> putService(bridge, address),
                                 address -> removeService(name, address));
-                previous.map(BridgeRules::starting)
+                previous.map(BridgeRules::startingTasks)
                         .orElse(Table.empty())
                         .forEachChange(
-                                bridge.starting(),
+                                bridge.startingTasks(),
                                 (address, _) -> putService(bridge, address),
                                 address -> putService(bridge, address));
             });
@@ -120,7 +120,7 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             }
             put("addresses", address.toString(), "");
             var balancer = tasks.get().isEmpty()
-                    ? bridge.starting().get(address).map(starting -> starting.toRule("ip", rulePrefix))
+                    ? bridge.startingTasks().get(address).map(starting -> starting.toRule("ip", rulePrefix))
                     : Optional.of(new RoundRobinRule(rulePrefix, tasks.get()));
             if (balancer.isEmpty()) {
                 remove("services", quoted(bridge.name()) + " . " + address);
@@ -188,7 +188,7 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             if (!port.transitTargets().isEmpty()) {
                 put("passed", port.protocol() + " . " + port.transitPort(), "goto " + transitChain(port));
             }
-            port.waitingVips().forEach(service -> put("waiting", service.toString(), Integer.toString(port.number())));
+            port.vipsThatHoldConnections().forEach(service -> put("waiting", service.toString(), Integer.toString(port.number())));
         }
 
         void updateTasks(NodeRules after) {
@@ -212,7 +212,7 @@ record TableContent(NodeRules rules, boolean longTimeouts, Ruleset ruleset) {
             }
             replace(
                     "containers",
-                    after.engineSubnets().stream().map(guest -> quoted(guest.device())).toList());
+                    after.engineSubnets().stream().map(engineSubnet -> quoted(engineSubnet.device())).toList());
             replace("guests", after.engineSubnets().stream().map(EngineSubnet::subnet).toList());
             var bridges = after.bridges();
             replace(

@@ -19,19 +19,19 @@ final class TableLoader {
 
     private TableLoader() {}
 
-    /** {@code firstTarget} picks the index at which each round-robin rule starts; see {@link RoundRobinRule#text}. */
-    static void load(HostProgram nft, Ruleset ruleset, IntUnaryOperator firstTarget) throws IOException {
+    /** {@code pickFirstTarget} picks the index at which each round-robin rule starts; see {@link RoundRobinRule#text}. */
+    static void load(HostProgram nft, Ruleset ruleset, IntUnaryOperator pickFirstTarget) throws IOException {
         try {
             var chains = chains(nft, ruleset);
             if (!chains.isEmpty()) {
-                var _ = nft.run(ruleset.refillScript(chains, firstTarget), "-f", "-");
+                var _ = nft.run(ruleset.refillScript(chains, pickFirstTarget), "-f", "-");
                 return;
             }
         } catch (IOException mismatch) {
             // Refilling fails if another version of the daemon declared a set or hook differently.
             LOG.debug("deleting and recreating the table {}: {}", ruleset.table(), mismatch.getMessage());
         }
-        var _ = nft.run(ruleset.replaceScript(firstTarget), "-f", "-");
+        var _ = nft.run(ruleset.replaceScript(pickFirstTarget), "-f", "-");
     }
 
     private static List<String> chains(HostProgram nft, Ruleset ruleset) throws IOException {

@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
 /** Renders the hooks and sets of a node's table in nftables syntax. */
 final class TableText {
     /** The chain with the masquerade rules. It is created last. */
-    static final String LAST_CHAIN = "answered";
+    static final String MASQUERADE_CHAIN = "answered";
 
     /** The set of the node's own bridges. */
     static final String BRIDGES = "bridges";
@@ -60,47 +60,47 @@ final class TableText {
 
     static final String SET_LONG_TIMEOUTS = "ct timeout set \"patient\"";
 
-    private final String transit;
+    private final String transitInterface;
     private final NodeRules rules;
-    private final boolean longTimeouts;
+    private final boolean supportsConnectionTimeouts;
 
     /**
-     * @param transit the interface over which nodes forward connections
-     * @param longTimeouts whether the kernel supports per-connection timeouts
+     * @param transitInterface the interface over which nodes forward connections
+     * @param supportsConnectionTimeouts whether the kernel supports per-connection timeouts
      */
-    private TableText(String transit, NodeRules rules, boolean longTimeouts) {
-        this.transit = transit;
+    private TableText(String transitInterface, NodeRules rules, boolean supportsConnectionTimeouts) {
+        this.transitInterface = transitInterface;
         this.rules = rules;
-        this.longTimeouts = longTimeouts;
+        this.supportsConnectionTimeouts = supportsConnectionTimeouts;
     }
 
     /** Renders the hooks and sets. {@link TableContent} adds everything that depends on services and tasks. */
-    static String skeleton(String transit, NodeRules rules, boolean longTimeouts) {
-        return new TableText(transit, rules, longTimeouts).skeleton();
+    static String skeleton(String transitInterface, NodeRules rules, boolean supportsConnectionTimeouts) {
+        return new TableText(transitInterface, rules, supportsConnectionTimeouts).skeleton();
     }
 
     private String skeleton() {
         var paths = rules.paths();
-        return (longTimeouts ? LONG_TIMEOUTS : "")
+        return (supportsConnectionTimeouts ? LONG_TIMEOUTS : "")
                 + SETS
                 + paths.map(this::overlayChains).orElse("")
                 + chain("asked", "nat hook prerouting priority -110", dnatRules())
                 + chain("refused", "filter hook input priority -10", rejectRules())
                 + chain("unheard", "filter hook output priority -150", dropUnreachableRules())
-                + (longTimeouts ? chain("proxied", "filter hook output priority -150", proxyTimeoutRules()) : "")
+                + (supportsConnectionTimeouts ? chain("proxied", "filter hook output priority -150", proxyTimeoutRules()) : "")
                 + chain(
                         "fitted",
                         "filter hook forward priority -150",
                         List.of(
                                 "oifname @bridges tcp flags syn tcp option maxseg size set rt mtu",
-                                "oifname \"" + transit + "\" tcp flags syn tcp option maxseg size set rt mtu"))
+                                "oifname \"" + transitInterface + "\" tcp flags syn tcp option maxseg size set rt mtu"))
                 + (rules.markRequired()
                         ? chain(
                                 "marked",
                                 "filter hook forward priority -120",
                                 List.of(HAS_OUR_MARK + " meta mark set " + ConnectionMark.text(ConnectionMark.OURS)))
                         : "")
-                + chain(LAST_CHAIN, "nat hook postrouting priority 90", masqueradeRules());
+                + chain(MASQUERADE_CHAIN, "nat hook postrouting priority 90", masqueradeRules());
     }
 
     private static String chain(String name, String type, List<String> lines) {
@@ -120,7 +120,7 @@ final class TableText {
         var zone = others.isEmpty()
                 ? List.<String>of()
                 : List.of("iifname \"%s\" ct original zone set ether saddr map { %s }"
-                        .formatted(transit, byNode(others, node -> Integer.toString(ConnectionMark.number(node)))));
+                        .formatted(transitInterface, byNode(others, node -> Integer.toString(ConnectionMark.nodeNumber(node)))));
         var transitAction = others.isEmpty()
                 ? "drop"
                 : "ip daddr %s ct mark set ether saddr map { %s } accept"
@@ -130,17 +130,17 @@ final class TableText {
         var restoreMark = HAS_OUR_MARK + " ct mark and " + ConnectionMark.text(~ConnectionMark.MASK)
                 + " != 0 meta mark set ct mark";
         // Packets of encrypted networks must use WireGuard, whatever happens to the host's interfaces.
-        var dropUnencrypted = paths.encrypted().isEmpty()
+        var dropUnencrypted = paths.encryptedVxlanIds().isEmpty()
                 ? ""
                 : "name != \"%s\" udp dport %d @th,96,24 { %s } counter drop"
                         .formatted(
                                 Tunnels.WIREGUARD,
                                 paths.port(),
-                                paths.encrypted().stream()
+                                paths.encryptedVxlanIds().stream()
                                         .map(ConnectionMark::text)
                                         .collect(Collectors.joining(", ")));
         // WireGuard authenticates senders itself, so let its packets through a firewall that blocks the port.
-        var wireguard = paths.encrypted().isEmpty()
+        var wireguard = paths.encryptedVxlanIds().isEmpty()
                 ? ""
                 : "udp dport %d fib daddr type local ip saddr @nodes ct mark set %s"
                         .formatted(paths.wireguardPort(), ConnectionMark.text(ConnectionMark.OURS));
@@ -162,8 +162,8 @@ final class TableText {
                         "filter hook prerouting priority -150",
                         lines(
                                 "ct direction reply accept",
-                                "iifname \"" + transit + "\" " + transitAction,
-                                "iifname \"" + transit + "\" counter drop",
+                                "iifname \"" + transitInterface + "\" " + transitAction,
+                                "iifname \"" + transitInterface + "\" counter drop",
                                 "iifname != \"lo\" ip daddr @transits counter drop",
                                 "iifname != \"lo\" ip saddr @transits counter drop",
                                 wireguard,
@@ -178,7 +178,7 @@ final class TableText {
                 + chain(
                         "returned",
                         "filter hook prerouting priority -120",
-                        List.of("iifname \"" + transit + "\" meta mark set 0", "ct direction reply " + restoreMark))
+                        List.of("iifname \"" + transitInterface + "\" meta mark set 0", "ct direction reply " + restoreMark))
                 + chain("back", "route hook output priority -150", List.of("ct direction reply " + restoreMark))
                 // Clear the packet mark, or it would route the encapsulated packet into the tunnel again.
                 + chain(
@@ -186,7 +186,7 @@ final class TableText {
                         "filter hook postrouting priority 0",
                         lines(
                                 dropUnencrypted.isEmpty() ? "" : "fib saddr type local oif" + dropUnencrypted,
-                                "oifname \"" + transit + "\" meta mark set 0"));
+                                "oifname \"" + transitInterface + "\" meta mark set 0"));
     }
 
     private static String byNode(List<Ipv4Address> nodes, Function<Ipv4Address, String> value) {
@@ -207,11 +207,11 @@ final class TableText {
                 : "ip saddr @joined meta l4proto { tcp, udp } th dport 53 ct mark set %s redirect to :%d"
                         .formatted(ConnectionMark.text(ConnectionMark.OURS), rules.resolverPort());
         return lines(
-                "iifname \"" + transit + "\" meta l4proto . th dport vmap @passed",
-                "iifname \"" + transit + "\" return",
+                "iifname \"" + transitInterface + "\" meta l4proto . th dport vmap @passed",
+                "iifname \"" + transitInterface + "\" return",
                 "iifname . ip daddr vmap @services",
                 // No task is serving, so the published port's socket holds the connection.
-                longTimeouts ? "ip daddr @addresses " + SET_LONG_TIMEOUTS : "",
+                supportsConnectionTimeouts ? "ip daddr @addresses " + SET_LONG_TIMEOUTS : "",
                 "ip daddr @addresses meta l4proto tcp ct mark set " + ConnectionMark.text(ConnectionMark.OURS)
                         + " redirect to :ip daddr . tcp dport map @waiting",
                 resolver,
@@ -224,13 +224,13 @@ final class TableText {
 
     private List<String> rejectRules() {
         return lines(
-                "iifname \"" + transit + "\" ct state established,related accept",
+                "iifname \"" + transitInterface + "\" ct state established,related accept",
                 // The proxy accepts these connections when the engine blocks forwarding to tasks.
-                "iifname \"" + transit + "\" ct status dnat accept",
+                "iifname \"" + transitInterface + "\" ct status dnat accept",
                 // Connectivity probes between nodes.
-                "iifname \"" + transit + "\" meta l4proto { tcp, udp } th dport " + ProbeLimits.PORT + " accept",
-                "iifname \"" + transit + "\" meta l4proto tcp reject with tcp reset",
-                "iifname \"" + transit + "\" reject",
+                "iifname \"" + transitInterface + "\" meta l4proto { tcp, udp } th dport " + ProbeLimits.PORT + " accept",
+                "iifname \"" + transitInterface + "\" meta l4proto tcp reject with tcp reset",
+                "iifname \"" + transitInterface + "\" reject",
                 "ip daddr @addresses meta l4proto tcp reject with tcp reset",
                 "ip daddr @addresses meta l4proto udp reject",
                 // Accept connections to a virtual IP that were redirected to the daemon's socket to wait for a serving
@@ -246,7 +246,7 @@ final class TableText {
      */
     private List<String> proxyTimeoutRules() {
         return List.of(
-                "ct state new oifname \"" + transit + "\" " + SET_LONG_TIMEOUTS,
+                "ct state new oifname \"" + transitInterface + "\" " + SET_LONG_TIMEOUTS,
                 "ct state new oifname @bridges " + SET_LONG_TIMEOUTS);
     }
 
@@ -266,7 +266,7 @@ final class TableText {
         return lines(
                 "ip saddr . ip daddr @selves masquerade",
                 "ct mark and 0xffff0000 != " + ConnectionMark.text(ConnectionMark.OURS) + " return",
-                "oifname \"" + transit + "\" ip saddr @nodes masquerade",
+                "oifname \"" + transitInterface + "\" ip saddr @nodes masquerade",
                 "ip saddr @guests masquerade",
                 "oifname @internal masquerade");
     }

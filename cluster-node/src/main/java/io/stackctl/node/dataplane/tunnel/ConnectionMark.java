@@ -19,10 +19,10 @@ public final class ConnectionMark {
      * address, which is unique because the transit network is never larger than a /16.
      */
     public static int of(Ipv4Address transit) {
-        return OURS | number(transit);
+        return OURS | nodeNumber(transit);
     }
 
-    public static int number(Ipv4Address transit) {
+    public static int nodeNumber(Ipv4Address transit) {
         return transit.bits() & ~MASK;
     }
 

@@ -88,7 +88,7 @@ public final class HostProgram {
         for (var failure : executeBatch(all)) {
             if (!mayFail.contains(failure.command())) {
                 batches.restart();
-                throw refusal(failure.text(), failure.command());
+                throw commandFailed(failure.text(), failure.command());
             }
         }
     }
@@ -109,7 +109,7 @@ public final class HostProgram {
         }
         var errors = applyChanges(statements);
         if (!errors.isEmpty()) {
-            throw refusal(String.join("\n", errors), "-i");
+            throw commandFailed(String.join("\n", errors), "-i");
         }
     }
 
@@ -160,12 +160,12 @@ public final class HostProgram {
     private Result executeChecked(String input, String... arguments) throws IOException {
         var result = execute(input, arguments);
         if (result.code() != 0) {
-            throw refusal(result.allOutput(), String.join(" ", arguments));
+            throw commandFailed(result.allOutput(), String.join(" ", arguments));
         }
         return result;
     }
 
-    private CommandFailedException refusal(String text, String command) {
+    private CommandFailedException commandFailed(String text, String command) {
         var output = text.strip();
         return new CommandFailedException(name() + " " + command + " failed: "
                 + output.substring(0, Math.min(output.length(), MAX_OUTPUT_LENGTH)));

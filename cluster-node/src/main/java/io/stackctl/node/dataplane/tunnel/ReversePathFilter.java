@@ -18,7 +18,7 @@ final class ReversePathFilter {
      * an operator can change at any time, so the value is chosen on each call: off if the host's is off, and loose
      * otherwise.
      */
-    static void loosen(String device) throws IOException {
+    static void allowAsymmetricRouting(String device) throws IOException {
         var host = Files.readString(IPV4_CONF.resolve("all/rp_filter")).strip();
         var deviceSetting = IPV4_CONF.resolve(device).resolve("rp_filter");
         var wanted = host.equals("0") ? "0" : "2";

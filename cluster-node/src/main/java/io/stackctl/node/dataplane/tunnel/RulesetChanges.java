@@ -18,7 +18,7 @@ final class RulesetChanges {
      * The number of lines in the error that ends each batch (see {@link Coprocess}): the message, the input line, and a
      * position marker.
      */
-    private static final int ERROR_LINES = 3;
+    private static final int END_MARKER_LINES = 3;
 
     private final Coprocess process;
     private boolean usable = true;
@@ -37,18 +37,18 @@ final class RulesetChanges {
     synchronized boolean canApply(String statements) {
         if (usable && !probed) {
             probed = true;
-            usable = isQuiet();
+            usable = runsWithoutEcho();
         }
         return usable && statements.length() <= MAX_SCRIPT_LENGTH;
     }
 
-    private boolean isQuiet() {
+    private boolean runsWithoutEcho() {
         try {
-            boolean quiet = process.execute(List.of()).size() == ERROR_LINES;
-            if (!quiet) {
+            boolean noEcho = process.execute(List.of()).size() == END_MARKER_LINES;
+            if (!noEcho) {
                 process.stop();
             }
-            return quiet;
+            return noEcho;
         } catch (IOException unsupported) {
             return false;
         }
@@ -61,6 +61,6 @@ final class RulesetChanges {
     List<String> apply(String statements) throws IOException {
         var output =
                 process.execute(List.of(String.join("; ", statements.lines().toList())));
-        return output.subList(0, output.size() - ERROR_LINES);
+        return output.subList(0, output.size() - END_MARKER_LINES);
     }
 }

@@ -34,7 +34,7 @@ final class TransitDevice {
     /** The configuration applied to the kernel for this node and the other nodes. */
     private record AppliedConfiguration(
             Ipv4Address localAddress, int port, int prefix, ForwardingEntries entries, ReturnRoutes routes) {
-        boolean belongsTo(Transit transit) {
+        boolean matches(Transit transit) {
             return localAddress.equals(transit.own()) && port == transit.port() && prefix == transit.prefix();
         }
     }
@@ -106,7 +106,7 @@ final class TransitDevice {
         }
         lastApplied = Optional.empty();
         stale = false;
-        if (applied.filter(before -> before.belongsTo(transit)).isEmpty() && belongsTo(owner)) {
+        if (applied.filter(before -> before.matches(transit)).isEmpty() && belongsTo(owner)) {
             applied = Optional.empty();
             if (!deviceMatches(transit)) {
                 remove();
@@ -158,6 +158,6 @@ final class TransitDevice {
 
     /** Forwarded client traffic arrives on a different interface than this node's route to the client. */
     private static void loosenReversePathFilter() throws IOException {
-        ReversePathFilter.loosen(NAME);
+        ReversePathFilter.allowAsymmetricRouting(NAME);
     }
 }

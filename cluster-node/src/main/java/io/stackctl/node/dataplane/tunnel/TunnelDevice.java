@@ -55,7 +55,7 @@ final class TunnelDevice {
     }
 
     /** Returns the UDP ports and the local address, which cannot be changed on an existing device. */
-    static List<String> settings(Optional<NodePicture> state) {
+    static List<String> immutableSettings(Optional<NodePicture> state) {
         return state.flatMap(NodePicture::transit)
                 .map(transit -> List.of(
                         Integer.toString(transit.port()),

@@ -49,7 +49,7 @@ public final class Tunnels implements NetworkJoiner {
     private final Map<NetworkId, RemoteAddresses> remoteAddresses = new HashMap<>();
     private Optional<NodePicture> latest = Optional.empty();
     /** True until a manager has confirmed that {@link #latest} is still current. */
-    private boolean unconfirmed;
+    private boolean stateIsUnconfirmed;
 
     /** Whether a tunnel failed to apply the address locations in {@link #latest}. */
     private boolean stale;
@@ -156,7 +156,7 @@ public final class Tunnels implements NetworkJoiner {
     private boolean awaitsAddressConfirmation() throws IOException {
         var savedAddress = transitNetwork()
                 .map(Tunnels::underlayAddress)
-                .filter(candidate -> unconfirmed && !candidate.equals(address));
+                .filter(candidate -> stateIsUnconfirmed && !candidate.equals(address));
         return savedAddress.isPresent()
                 && Underlay.findInterface(savedAddress.get()).isEmpty()
                 && !(ip.isPresent() && wireguard.hasAddress(ip.get(), savedAddress.get()));
@@ -236,7 +236,7 @@ public final class Tunnels implements NetworkJoiner {
      * @throws IOException if a step failed; all other steps are still applied
      */
     public synchronized void apply(NodePicture nodeState) throws IOException {
-        unconfirmed = false;
+        stateIsUnconfirmed = false;
         applyAll(nodeState);
     }
 
@@ -245,13 +245,13 @@ public final class Tunnels implements NetworkJoiner {
      * address since then.
      */
     public synchronized void resume(NodePicture nodeState) throws IOException {
-        unconfirmed = true;
+        stateIsUnconfirmed = true;
         applyAll(nodeState);
     }
 
     private void applyAll(NodePicture nodeState) throws IOException {
         boolean first = latest.isEmpty();
-        if (!TunnelDevice.settings(latest).equals(TunnelDevice.settings(Optional.of(nodeState)))) {
+        if (!TunnelDevice.immutableSettings(latest).equals(TunnelDevice.immutableSettings(Optional.of(nodeState)))) {
             // The port, and this node's address for encrypted networks, are fixed when a device is created, so
             // recreate all devices.
             forwardingByNetwork.clear();

@@ -41,7 +41,7 @@ final class WireguardDevice {
      * The IPv4 dummy address (RFC 7600). With reverse path filtering, the kernel drops all traffic from an interface
      * without an address.
      */
-    private static final String DUMMY = "192.0.0.8";
+    private static final String DUMMY_ADDRESS = "192.0.0.8";
 
     /** Peers changed per call, to stay within the command line limit. */
     private static final int MAX_PEERS_PER_CALL = 200;
@@ -158,9 +158,9 @@ final class WireguardDevice {
             start(ip, listenPort, mtu);
         }
         // Behind NAT no other interface has the address, and the kernel sends only from local addresses.
-        var localAddress = Underlay.findInterface(address).isEmpty() ? address : DUMMY;
+        var localAddress = Underlay.findInterface(address).isEmpty() ? address : DUMMY_ADDRESS;
         setAddress(ip, NAME, localAddress);
-        ReversePathFilter.loosen(NAME);
+        ReversePathFilter.allowAsymmetricRouting(NAME);
     }
 
     /**

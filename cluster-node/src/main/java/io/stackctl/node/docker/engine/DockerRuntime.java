@@ -223,7 +223,7 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public Optional<GatewayRank> rank(NetworkId network) {
+    public Optional<GatewayRank> gatewayRank(NetworkId network) {
         return networks.rank(network);
     }
 
@@ -343,7 +343,7 @@ public final class DockerRuntime implements ContainerRuntime {
     }
 
     @Override
-    public boolean holdsPaused(String container) {
+    public boolean isPausedByDaemon(String container) {
         return paused.contains(container);
     }
 

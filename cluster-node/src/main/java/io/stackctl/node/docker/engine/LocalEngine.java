@@ -98,7 +98,7 @@ public final class LocalEngine implements AutoCloseable {
      *
      * @param version the client's API version; empty for the engine's newest
      * @return the edited objects as JSON
-     * @throws RuntimeFailure also if the response exceeds {@link EngineLimits#MAX_EDITED_CHARS}
+     * @throws RuntimeFailure also if the response exceeds {@link EngineLimits#MAX_REWRITTEN_RESPONSE_CHARS}
      */
     public List<String> getAndEdit(
             Optional<String> version, List<String> path, Map<String, String> query, Consumer<ObjectNode> edit)
@@ -117,7 +117,7 @@ public final class LocalEngine implements AutoCloseable {
                 edit.accept(object);
                 edited.add(object.toString());
                 size += edited.getLast().length();
-                if (size > EngineLimits.MAX_EDITED_CHARS) {
+                if (size > EngineLimits.MAX_REWRITTEN_RESPONSE_CHARS) {
                     throw new RuntimeFailure(RuntimeFailure.Kind.REFUSED, "the response to " + call + " is too large");
                 }
             }

@@ -63,9 +63,9 @@ public final class ContainerLogs {
                 long completeLines = 0;
                 while (skipLine(history)) {
                     lines++;
-                    completeLines += history.count() > EXTRA_CHUNKS ? 1 : 0;
+                    completeLines += history.chunksRead() > EXTRA_CHUNKS ? 1 : 0;
                 }
-                if (history.count() < chunks || completeLines >= query.tail()) {
+                if (history.chunksRead() < chunks || completeLines >= query.tail()) {
                     return new TailRange(chunks, history.firstTimestamp(), Math.max(0, lines - query.tail()));
                 }
             }

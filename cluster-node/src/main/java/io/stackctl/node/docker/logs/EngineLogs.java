@@ -16,7 +16,7 @@ final class EngineLogs implements LogStream {
     private final EngineLogChunkReader chunks;
     private final LogLines lines;
     private OptionalLong firstTimestamp = OptionalLong.empty();
-    private long count;
+    private long chunksRead;
     private long linesToSkip;
     private boolean ended;
     private volatile boolean closed;
@@ -59,22 +59,22 @@ final class EngineLogs implements LogStream {
             ended = true;
             return;
         }
-        firstTimestamp = count == 0 ? chunk.get().nanos() : firstTimestamp;
-        count++;
+        firstTimestamp = chunksRead == 0 ? chunk.get().nanos() : firstTimestamp;
+        chunksRead++;
         lines.add(chunk.get());
     }
 
     /** Waits for the first chunk and returns its timestamp. */
     OptionalLong firstTimestamp() throws RuntimeFailure {
-        if (count == 0 && !ended) {
+        if (chunksRead == 0 && !ended) {
             read();
         }
         return firstTimestamp;
     }
 
     /** The number of chunks read. */
-    long count() {
-        return count;
+    long chunksRead() {
+        return chunksRead;
     }
 
     /** Skips the next {@code number} lines. */

@@ -34,10 +34,10 @@ public final class SubpathMounts {
     }
 
     /**
-     * Bind-mounts the subpath onto its reserved source. {@code pinned} is the path of an open file descriptor for the
+     * Bind-mounts the subpath onto its reserved source. {@code descriptorPath} is the path of an open file descriptor for the
      * subpath.
      */
-    public void mountIfReserved(int index, Path pinned) throws IOException {
+    public void mountIfReserved(int index, Path descriptorPath) throws IOException {
         var source = source(index);
         if (!Files.exists(source)) {
             return;
@@ -45,12 +45,12 @@ public final class SubpathMounts {
         // An earlier attempt may have mounted it.
         var _ = MountCommand.run("umount", "-l", source.toString());
         Files.delete(source);
-        if (Files.isDirectory(pinned)) {
+        if (Files.isDirectory(descriptorPath)) {
             Files.createDirectory(source);
         } else {
             Files.createFile(source);
         }
-        MountCommand.require("mount", "--no-canonicalize", "--bind", pinned.toString(), source.toString());
+        MountCommand.require("mount", "--no-canonicalize", "--bind", descriptorPath.toString(), source.toString());
     }
 
     private Path source(int index) {

@@ -141,7 +141,7 @@ public final class EngineNetworks {
 
     private void create(NetworkAssignment network, String name) throws RuntimeFailure {
         if (network.ipv6().isPresent()) {
-            new RouterAdvertisements(Path.of("/")).keepAccepting();
+            new RouterAdvertisements(Path.of("/")).acceptWhileForwarding();
         }
         try {
             var request = NetworkRequest.of(network, name, owner);

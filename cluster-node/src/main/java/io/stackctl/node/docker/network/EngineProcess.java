@@ -18,15 +18,15 @@ import tools.jackson.databind.node.MissingNode;
  * A running dockerd process, used to read settings that its API does not expose.
  *
  * @param directory its directory in {@code /proc}
- * @param file its parsed daemon.json
+ * @param daemonJson its parsed daemon.json
  */
-public record EngineProcess(Path directory, List<String> arguments, JsonNode file) {
+public record EngineProcess(Path directory, List<String> arguments, JsonNode daemonJson) {
     /**
      * Finds the process by its data root, because the process name is ambiguous (containers may also run dockerd) and
      * the API socket may be owned by systemd.
      */
-    public static Optional<EngineProcess> find(Path processes, String dataRoot) {
-        try (var all = Files.list(processes)) {
+    public static Optional<EngineProcess> find(Path procDirectory, String dataRoot) {
+        try (var all = Files.list(procDirectory)) {
             return all.filter(EngineProcess::isEngine)
                     .flatMap(directory -> read(directory).stream())
                     .filter(engine -> engine.hasDataRoot(dataRoot))
@@ -91,17 +91,17 @@ public record EngineProcess(Path directory, List<String> arguments, JsonNode fil
 
     /** Whether the engine installs its usual firewall rules, including NAT for new networks. */
     boolean managesFirewall() {
-        var defaults = file.path("default-network-opts") + " " + arguments;
+        var defaults = daemonJson.path("default-network-opts") + " " + arguments;
         return !defaults.contains("enable_ip_masquerade")
                 && !defaults.contains("gateway_mode_ipv4")
-                && file.path("iptables").asBoolean(true)
+                && daemonJson.path("iptables").asBoolean(true)
                 && arguments.stream().noneMatch(argument -> argument.matches("(?i)--iptables=(0|f|false)"));
     }
 
     /** Reads a setting from the flags or the file. The engine refuses to start if it is set in both. */
     List<String> setting(String flag, String key) {
         var fromFlags = flag(arguments, flag);
-        var value = file.path(key);
+        var value = daemonJson.path(key);
         var fromFile = value.isArray() ? value.valueStream() : Stream.of(value);
         return fromFlags.isEmpty()
                 ? fromFile.filter(JsonNode::isString).map(JsonNode::asString).toList()
@@ -110,7 +110,7 @@ public record EngineProcess(Path directory, List<String> arguments, JsonNode fil
 
     /** Whether a flag or the file gives the setting any value. */
     public boolean hasSetting(String flag, String key) {
-        return !setting(flag, key).isEmpty() || !file.path(key).isEmpty();
+        return !setting(flag, key).isEmpty() || !daemonJson.path(key).isEmpty();
     }
 
     private static List<String> flag(List<String> arguments, String name) {

@@ -36,7 +36,7 @@ final class RouterAdvertisements {
     }
 
     /** Call before creating a network. */
-    void keepAccepting() {
+    void acceptWhileForwarding() {
         for (var device : devicesWithAdvertisedRoute()) {
             var setting = root.resolve("proc/sys/net/ipv6/conf").resolve(device).resolve("accept_ra");
             try {

@@ -36,7 +36,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
 
     private Optional<Exchange> exchange = Optional.empty();
     /** Whether the current request has been fully received. */
-    private boolean received;
+    private boolean requestReceived;
 
     private volatile boolean inputEnded;
     /** Whether further input is discarded. */
@@ -101,7 +101,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     private void onContent(Exchange current, HttpContent chunk) {
         var result = chunk.decoderResult();
         if (!result.isFailure()) {
-            received = chunk instanceof LastHttpContent;
+            requestReceived = chunk instanceof LastHttpContent;
             current.onContent(chunk);
             return;
         }
@@ -115,7 +115,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void begin(HttpRequest request) {
-        received = false;
+        requestReceived = false;
         if (request.decoderResult().isFailure()) {
             ReferenceCountUtil.release(request);
             refuse(
@@ -168,7 +168,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
         reply.headers().forEach(response.headers()::set);
         response.headers().set(HttpHeaderNames.CONTENT_LENGTH, body.length);
         response.headers().set(HttpHeaderNames.CONNECTION, "close");
-        channel.writeAndFlush(response).addListener(_ -> finished(false));
+        channel.writeAndFlush(response).addListener(_ -> finishExchange(false));
     }
 
     /**
@@ -176,9 +176,9 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
      *
      * @param reusable whether the client may send another request on this connection
      */
-    void finished(boolean reusable) {
+    void finishExchange(boolean reusable) {
         exchange = Optional.empty();
-        if (!received && !inputEnded) {
+        if (!requestReceived && !inputEnded) {
             linger();
         } else if (!reusable || inputEnded) {
             close();
@@ -205,7 +205,7 @@ final class ClientConnection extends ChannelInboundHandlerAdapter {
             inputEnded = true;
             if (lingering || exchange.isEmpty()) {
                 close();
-            } else if (received) {
+            } else if (requestReceived) {
                 exchange.get().onInputEnded();
             } else {
                 // The request is incomplete, so there is nothing to respond to.

@@ -37,9 +37,9 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     private final HttpRequest request;
     private final Optional<Bytes> bufferedBody;
     private Optional<DuplexChannel> engine = Optional.empty();
-    private boolean sent;
+    private boolean requestSent;
     /** Whether the engine has stopped reading the request. It may still have responded. */
-    private boolean inputClosed;
+    private boolean engineStoppedReading;
 
     private boolean responding;
     /** Whether the last response was informational (1xx), so that another response follows. */
@@ -121,14 +121,14 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     @Override
     public void onContent(HttpContent chunk) {
         boolean last = chunk instanceof LastHttpContent;
-        if (inputClosed || engine.isEmpty()) {
+        if (engineStoppedReading || engine.isEmpty()) {
             chunk.release();
             continueReading(last);
             return;
         }
         engine.get().writeAndFlush(chunk).addListener(written -> {
-            inputClosed |= !written.isSuccess();
-            sent |= last;
+            engineStoppedReading |= !written.isSuccess();
+            requestSent |= last;
             continueReading(last);
             if (last && client.isInputEnded()) {
                 onInputEnded();
@@ -145,7 +145,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
     /** Propagates the half-close, so that the engine cancels work that it only does for a connected client. */
     @Override
     public void onInputEnded() {
-        if (sent && !finished) {
+        if (requestSent && !finished) {
             engine.ifPresent(channel -> {
                 var _ = channel.shutdownOutput();
             });
@@ -225,7 +225,7 @@ final class EngineExchange extends ChannelInboundHandlerAdapter implements Excha
                 close();
             } else if (completesResponse) {
                 close();
-                client.finished(reusable);
+                client.finishExchange(reusable);
             } else if (!finished) {
                 engine.orElseThrow().read();
             }

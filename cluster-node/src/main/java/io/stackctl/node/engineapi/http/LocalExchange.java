@@ -142,7 +142,7 @@ final class LocalExchange implements Exchange {
     private void finishAfter(ChannelFuture last) {
         last.addListener(written -> {
             if (written.isSuccess()) {
-                client.finished(HttpUtil.isKeepAlive(request));
+                client.finishExchange(HttpUtil.isKeepAlive(request));
             } else {
                 var _ = client.channel().close();
             }

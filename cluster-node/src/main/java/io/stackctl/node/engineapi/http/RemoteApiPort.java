@@ -25,7 +25,7 @@ public final class RemoteApiPort implements AutoCloseable {
                 .group(server.loops().group())
                 .channelFactory(() -> server.loops().newServerSocket(Optional.ofNullable(address.getAddress())))
                 .option(ChannelOption.SO_REUSEADDR, true)
-                .handler(gate.watcher())
+                .handler(gate.connectionTracker())
                 .childOption(ChannelOption.ALLOCATOR, server.loops().allocator())
                 .childOption(ChannelOption.AUTO_READ, false)
                 .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)

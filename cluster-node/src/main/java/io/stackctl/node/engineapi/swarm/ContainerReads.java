@@ -50,7 +50,7 @@ final class ContainerReads implements SwarmEndpoints.Group {
                                 .json());
             }
             var containers =
-                    String.join(",", engine.getAndEdit(path.version(), path.segments(), query, networks::edit));
+                    String.join(",", engine.getAndEdit(path.version(), path.segments(), query, networks::translateContainer));
             return new ApiResponse.Buffered(
                     200,
                     Bodies.JSON_HEADERS,

@@ -28,10 +28,10 @@ final class ContentReads {
     private static final List<String> FILTER_KEYS = List.of("id", "name", "names", Filters.LABEL);
 
     private final String kind;
-    private final List<Content> all;
+    private final List<SecretOrConfig> all;
 
     /** A secret or config. {@code content} is present only for a config. */
-    record Content(
+    record SecretOrConfig(
             String id,
             String name,
             ContentVersion version,
@@ -39,7 +39,7 @@ final class ContentReads {
             Optional<Bytes> content,
             Instant createdAt) {}
 
-    private ContentReads(String kind, Stream<Content> all) {
+    private ContentReads(String kind, Stream<SecretOrConfig> all) {
         this.kind = kind;
         this.all = all.toList();
     }
@@ -63,7 +63,7 @@ final class ContentReads {
                 state.secrets()
                         .values()
                         .filter(secret -> !isBeingRemoved(state, secret.stack()))
-                        .map(secret -> new Content(
+                        .map(secret -> new SecretOrConfig(
                                 secret.id().value(),
                                 secret.name(),
                                 secret.version(),
@@ -78,7 +78,7 @@ final class ContentReads {
                 state.configs()
                         .values()
                         .filter(config -> !isBeingRemoved(state, config.stack()))
-                        .map(config -> new Content(
+                        .map(config -> new SecretOrConfig(
                                 config.id().value(),
                                 config.name(),
                                 config.version(),
@@ -91,19 +91,19 @@ final class ContentReads {
      * Returns the newest object of each name. Docker has one object per name; older versions are kept for services that
      * still use them or may roll back to them.
      */
-    private Stream<Content> newest() {
-        var newest = new TreeMap<String, Content>();
+    private Stream<SecretOrConfig> newest() {
+        var newest = new TreeMap<String, SecretOrConfig>();
         all.stream()
-                .sorted(Comparator.comparing(Content::createdAt))
+                .sorted(Comparator.comparing(SecretOrConfig::createdAt))
                 .forEach(content -> newest.put(content.name(), content));
         return newest.values().stream();
     }
 
-    Content find(String nameOrId) throws ApiException {
+    SecretOrConfig find(String nameOrId) throws ApiException {
         var byId = all.stream().filter(content -> content.id().equals(nameOrId)).findFirst();
         return byId.isPresent()
                 ? byId.get()
-                : ObjectResolver.resolve(kind, nameOrId, this::newest, Content::id, Content::name);
+                : ObjectResolver.resolve(kind, nameOrId, this::newest, SecretOrConfig::id, SecretOrConfig::name);
     }
 
     List<Fields> list(ApiPath path) throws ApiException {
@@ -118,7 +118,7 @@ final class ContentReads {
      * For secrets and configs, unlike other objects, Docker requires only one of the id, name and names filters to
      * match, and ignores the case of names.
      */
-    private static boolean matchesIdOrName(Filters filters, Content content) {
+    private static boolean matchesIdOrName(Filters filters, SecretOrConfig content) {
         var name = content.name().toLowerCase(Locale.ROOT);
         return !(filters.has("id") || filters.has("name") || filters.has("names"))
                 || filters.get("id").stream().anyMatch(content.id()::startsWith)
@@ -126,7 +126,7 @@ final class ContentReads {
                 || filters.get("names").stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    static Fields render(Content content) {
+    static Fields render(SecretOrConfig content) {
         return ContentDetails.of(
                         content.id(),
                         content.name(),

@@ -114,7 +114,7 @@ final class ContentWrites implements SwarmEndpoints.Group {
         return Bodies.empty(200);
     }
 
-    private boolean hasData(ContentReads.Content content, ObjectKind kind, Bytes data)
+    private boolean hasData(ContentReads.SecretOrConfig content, ObjectKind kind, Bytes data)
             throws ApiException, InterruptedException {
         var bytes = data.toArray();
         var key = cluster.state().settings().contentKey();

@@ -47,8 +47,8 @@ final class EngineEventFeed implements AutoCloseable {
     void copyTo(ApiResponse.Sink client) throws IOException, InterruptedException {
         while (!closed) {
             try (var events = engine.events(
-                    text(since),
-                    until.map(EngineEventFeed::text).orElse(""),
+                    formatTimestamp(since),
+                    until.map(EngineEventFeed::formatTimestamp).orElse(""),
                     filters.with(NETWORK, List.of()).json())) {
                 stream = Optional.of(events);
                 if (!closed) {
@@ -65,7 +65,7 @@ final class EngineEventFeed implements AutoCloseable {
         }
     }
 
-    private static String text(Instant time) {
+    private static String formatTimestamp(Instant time) {
         return String.format(Locale.ROOT, "%d.%09d", time.getEpochSecond(), time.getNano());
     }
 

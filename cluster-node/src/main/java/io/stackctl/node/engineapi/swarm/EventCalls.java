@@ -78,7 +78,7 @@ final class EventCalls implements SwarmEndpoints.Group {
 
     private static Optional<Instant> time(ApiPath path, String name) throws ApiException {
         var text = path.parameter(name).orElse("");
-        return text.isEmpty() ? Optional.empty() : Optional.of(LogCalls.time(text));
+        return text.isEmpty() ? Optional.empty() : Optional.of(LogCalls.parseUnixTime(text));
     }
 
     /** Returns true once the {@code until} time has passed, and false if this node is no longer a manager. */

@@ -129,17 +129,17 @@ final class Filters {
      *
      * @param allowed the enumeration's constants, in lower case
      */
-    List<String> constants(String key, List<String> allowed) throws ApiException {
-        var constants = new ArrayList<String>();
+    List<String> enumValues(String key, List<String> allowed) throws ApiException {
+        var enumValues = new ArrayList<String>();
         for (var wanted : get(key)) {
             var constant = wanted.toLowerCase(Locale.ROOT);
             if (allowed.contains(constant)) {
-                constants.add(constant);
+                enumValues.add(constant);
             } else if (!wanted.isEmpty()) {
                 throw new ApiException(500, "Invalid " + key + " filter: '" + wanted + "'");
             }
         }
-        return constants;
+        return enumValues;
     }
 
     /** Whether the labels of a swarm object match every filter. {@code key} and {@code key=} both match any value. */

@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 
 /** Handles the service and task log endpoints. */
 final class LogCalls implements SwarmEndpoints.Group {
-    private static final long NANOS = 1_000_000_000;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
 
     private final Cluster cluster;
     private final Logs logs;
@@ -104,14 +104,14 @@ final class LogCalls implements SwarmEndpoints.Group {
         if (text.isEmpty() || text.equals("0")) {
             return Optional.empty();
         }
-        return Optional.of(time(text));
+        return Optional.of(parseUnixTime(text));
     }
 
-    static Instant time(String text) throws ApiException {
+    static Instant parseUnixTime(String text) throws ApiException {
         try {
             int dot = text.indexOf('.');
             var fraction = dot < 0 ? "" : text.substring(dot + 1);
-            long nanos = fraction.isEmpty() ? 0 : Long.parseLong((fraction + "000000000").substring(0, 9)) % NANOS;
+            long nanos = fraction.isEmpty() ? 0 : Long.parseLong((fraction + "000000000").substring(0, 9)) % NANOS_PER_SECOND;
             return Instant.ofEpochSecond(Long.parseLong(dot < 0 ? text : text.substring(0, dot)), nanos);
         } catch (NumberFormatException | DateTimeException invalid) {
             throw new ApiException(500, "strconv.ParseInt: parsing \"" + text + "\": invalid syntax");

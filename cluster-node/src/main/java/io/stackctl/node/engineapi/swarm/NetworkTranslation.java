@@ -48,7 +48,7 @@ final class NetworkTranslation {
     }
 
     /** Rewrites the network IDs and names of one container in a list or inspect response. */
-    void edit(ObjectNode container) {
+    void translateContainer(ObjectNode container) {
         if (container.path("HostConfig") instanceof ObjectNode host) {
             var mode = host.path("NetworkMode").asString("");
             mappings.stream()

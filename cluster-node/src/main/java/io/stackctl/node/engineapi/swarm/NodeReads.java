@@ -39,8 +39,8 @@ final class NodeReads {
     List<Fields> list(ApiPath path) throws ApiException {
         var requested = Filters.of(path, FILTER_KEYS);
         var filters = requested
-                .with("role", requested.constants("role", List.of("manager", "worker")))
-                .with("membership", requested.constants("membership", List.of("accepted", "pending")));
+                .with("role", requested.enumValues("role", List.of("manager", "worker")))
+                .with("membership", requested.enumValues("membership", List.of("accepted", "pending")));
         return state.nodes()
                 .values()
                 .filter(node -> matches(node, filters))

@@ -36,7 +36,7 @@ final class PruneTime {
     /** {@code zone} applies to a date without an offset. */
     static Instant parse(String text, Instant now, ZoneId zone) throws ApiException {
         if (UNIX.matcher(text).matches()) {
-            return LogCalls.time(text);
+            return LogCalls.parseUnixTime(text);
         }
         if (!text.isEmpty() && AGE_PART.matcher(text).replaceAll("").isEmpty()) {
             return now.minusNanos((long) AGE_PART.matcher(text)

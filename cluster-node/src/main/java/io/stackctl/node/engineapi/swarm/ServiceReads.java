@@ -85,7 +85,7 @@ final class ServiceReads {
                 previous,
                 ServiceDetails.addresses(service, objects),
                 shownSpec -> SubmittedJson.of(shownSpec, objects, defaults));
-        if (service.progress() instanceof Progress.Settled && !replacedTasks(spec, previous)) {
+        if (service.progress() instanceof Progress.Settled && !lastUpdateReplacedTasks(spec, previous)) {
             fields.without("UpdateStatus");
         }
         if (spec.mode().job()) {
@@ -98,7 +98,7 @@ final class ServiceReads {
      * Whether the last update replaced tasks. An update that did not, such as scaling, must have no update status,
      * because clients that see a completed update do not wait for the tasks.
      */
-    private static boolean replacedTasks(ServiceSpec spec, Optional<ServiceSpec> previous) {
+    private static boolean lastUpdateReplacedTasks(ServiceSpec spec, Optional<ServiceSpec> previous) {
         return !spec.mode().job()
                 && !previous.filter(before -> spec.keepsTasksOf(before)
                                 && spec.placement()

@@ -71,9 +71,9 @@ final class ServiceWrites implements SwarmEndpoints.Group {
     private static ServiceSpec read(RequestObject body, ServiceSpec before, ClusterState state) throws ApiException {
         try {
             var spec = new SpecReader(before, new StateNames(state)).read(body);
-            return state.settings().format() < SubmittedJson.FORMAT
+            return state.settings().format() < SubmittedJson.MIN_LOG_FORMAT
                     ? spec
-                    : spec.withSubmitted(SubmittedJson.form(body, spec, new StateObjects(state)));
+                    : spec.withSubmitted(SubmittedJson.toSubmittedForm(body, spec, new StateObjects(state)));
         } catch (SpecException invalid) {
             throw ApiException.of(invalid);
         }
@@ -107,8 +107,8 @@ final class ServiceWrites implements SwarmEndpoints.Group {
             var running = state.spec(service);
             var submitted = new RequestObject("ServiceSpec", body);
             var spec = read(submitted, running, state);
-            check(service, running.mode(), spec);
-            var stack = isFromFile(submitted, state) ? StackLabel.of(spec.labels()) : Optional.<String>empty();
+            rejectNameOrModeChange(service, running.mode(), spec);
+            var stack = isFromComposeFile(submitted, state) ? StackLabel.of(spec.labels()) : Optional.<String>empty();
             // A stopped service is reported with 0 replicas, and clients send that value back with their update.
             boolean staysStopped =
                     service.stopped() && stack.isEmpty() && spec.mode().equals(new Mode.Replicated(0));
@@ -129,7 +129,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
      * Whether the spec was built from a compose file and not from the service's current spec. An inspected spec has
      * network IDs, whereas a compose file has network names. A manual update is not a stack deploy.
      */
-    private static boolean isFromFile(RequestObject spec, ClusterState state) throws ApiException {
+    private static boolean isFromComposeFile(RequestObject spec, ClusterState state) throws ApiException {
         try {
             var networks = spec.object("TaskTemplate").objects("Networks");
             for (var network : networks) {
@@ -143,7 +143,7 @@ final class ServiceWrites implements SwarmEndpoints.Group {
         }
     }
 
-    private static void check(Service service, Mode running, ServiceSpec spec) throws ApiException {
+    private static void rejectNameOrModeChange(Service service, Mode running, ServiceSpec spec) throws ApiException {
         if (!spec.name().equals(service.name())) {
             throw new ApiException(501, "rpc error: code = Unimplemented desc = renaming services is not supported");
         }

@@ -16,17 +16,17 @@ final class SpecHashVersion {
     private SpecHashVersion() {}
 
     static long of(Node node) {
-        return number(Objects.hash(node.role().name(), node.availability().name(), node.labels()));
+        return toPositiveVersion(Objects.hash(node.role().name(), node.availability().name(), node.labels()));
     }
 
     static long ofLabels(SortedMap<String, String> labels) {
-        return number(labels.hashCode());
+        return toPositiveVersion(labels.hashCode());
     }
 
     static long of(ClusterState state) {
         var settings = state.settings();
         var trust = state.trust();
-        return number(Objects.hash(
+        return toPositiveVersion(Objects.hash(
                 settings.taskHistory(),
                 settings.nodeDownAfter(),
                 trust.map(Trust::certificateLife),
@@ -35,7 +35,7 @@ final class SpecHashVersion {
     }
 
     /** Converts a hash to a positive number, because a zero would be omitted from the JSON. */
-    private static long number(int hash) {
+    private static long toPositiveVersion(int hash) {
         return Math.max(1, hash & NON_NEGATIVE_MASK);
     }
 }

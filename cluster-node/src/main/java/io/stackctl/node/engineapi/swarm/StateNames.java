@@ -8,11 +8,11 @@ import io.stackctl.cluster.SecretId;
 import io.stackctl.cluster.StoredConfig;
 import io.stackctl.cluster.StoredSecret;
 import io.stackctl.spec.ContentVersion;
-import io.stackctl.wire.engine.KnownNames;
+import io.stackctl.wire.engine.IdResolver;
 import java.util.Optional;
 
 /** Resolves the IDs in a spec against a cluster state. */
-record StateNames(ClusterState state) implements KnownNames {
+record StateNames(ClusterState state) implements IdResolver {
     @Override
     public String network(String nameOrId) {
         return state.networks().get(new NetworkId(nameOrId)).map(Network::name).orElse(nameOrId);

@@ -97,7 +97,7 @@ final class SwarmReads {
      * @param state the cluster state, if this node is a manager and could read it
      * @param problem why a manager could not read the state; empty if there is no problem
      */
-    static Fields local(LocalNode node, Optional<ClusterState> state, String problem) {
+    static Fields swarmInfo(LocalNode node, Optional<ClusterState> state, String problem) {
         var fields = new Fields()
                 .put("NodeID", Value.of(node.id()))
                 .put("NodeAddr", Value.of(NodeDetails.host(node.address())))

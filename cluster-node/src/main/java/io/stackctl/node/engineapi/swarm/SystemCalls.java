@@ -67,7 +67,7 @@ final class SystemCalls implements SwarmEndpoints.Group {
     private Fields swarm() throws InterruptedException {
         var node = cluster.self();
         if (!node.manager() || node.state() != LocalNode.State.ACTIVE) {
-            return SwarmReads.local(node, Optional.empty(), "");
+            return SwarmReads.swarmInfo(node, Optional.empty(), "");
         }
         Optional<ClusterState> state = Optional.empty();
         var problem = "";
@@ -76,6 +76,6 @@ final class SystemCalls implements SwarmEndpoints.Group {
         } catch (ApiException refused) {
             problem = String.valueOf(refused.getMessage());
         }
-        return SwarmReads.local(node, state, problem);
+        return SwarmReads.swarmInfo(node, state, problem);
     }
 }

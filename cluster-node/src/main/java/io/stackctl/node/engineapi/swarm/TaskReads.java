@@ -80,7 +80,7 @@ final class TaskReads {
 
     List<Fields> list(ApiPath path) throws ApiException {
         var requested = Filters.of(path, FILTER_KEYS);
-        var filters = requested.with(DESIRED, requested.constants(DESIRED, STATES));
+        var filters = requested.with(DESIRED, requested.enumValues(DESIRED, STATES));
         var services = new ArrayList<String>();
         for (var nameOrId : filters.get("service")) {
             services.add(service(nameOrId));
@@ -129,7 +129,7 @@ final class TaskReads {
         var service = state.services().get(task.service());
         return filters.anyMatch("id", task.id().value(), String::startsWith)
                 && filters.anyMatch("name", prefix -> fullName(state, task).startsWith(prefix))
-                && filters.anyMatch(DESIRED, stateName(task), String::equals)
+                && filters.anyMatch(DESIRED, desiredStateName(task), String::equals)
                 && filters.matchesLabels(Filters.LABEL, state.spec(task.spec()).labels())
                 && filters.anyMatch("runtime", "container", String::equals)
                 && filters.anyMatch(
@@ -159,7 +159,7 @@ final class TaskReads {
      * Returns the desired state for Docker clients. A task that is draining is already reported with the desired state
      * that it will have afterwards, so that a proxy that polls for tasks stops using it before it is stopped.
      */
-    private static String stateName(Task task) {
+    private static String desiredStateName(Task task) {
         var desired = switch (task.serving()) {
             case Serving.Leaving leaving -> leaving.end();
             case Serving.Draining draining -> draining.end();
@@ -174,7 +174,7 @@ final class TaskReads {
                 .object(
                         "Version",
                         new Fields().put("Index", Value.of(task.version().value())))
-                .text("DesiredState", stateName(task))
+                .text("DesiredState", desiredStateName(task))
                 .put("Volumes", Value.nothing());
         if (spec.mode().job()) {
             fields.object("JobIteration", new Fields().number("Index", ServiceReads.iteration(task.version())));

@@ -72,7 +72,7 @@ public final class ImageCleanup implements AutoCloseable {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(LoadLimits.CLEANUP_INTERVAL.toNanos());
                 try {
-                    collect();
+                    removeUnused();
                 } catch (RuntimeFailure | StatusException failure) {
                     LOG.debug("cannot remove unused images: {}", failure.getMessage());
                 }
@@ -83,7 +83,7 @@ public final class ImageCleanup implements AutoCloseable {
     }
 
     /** Removes images until there is enough space. Without a response from a manager, it removes nothing. */
-    public void collect() throws RuntimeFailure, StatusException {
+    public void removeUnused() throws RuntimeFailure, StatusException {
         var entries = pulled.all();
         if (entries.isEmpty() || !cleanupNeeded.getAsBoolean()) {
             return;

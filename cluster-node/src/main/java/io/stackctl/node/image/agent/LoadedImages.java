@@ -33,7 +33,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
     private final NodeId node;
     private final Supplier<? extends Channel> manager;
     private final EngineImages engine;
-    private final Thread collector = Thread.ofVirtual().name("image-collector").unstarted(this::keepCollecting);
+    private final Thread collector = Thread.ofVirtual().name("image-collector").unstarted(this::runCleanupLoop);
     private final Set<Thread> loadingThreads = ConcurrentHashMap.newKeySet();
 
     /** The engine's names of the loaded images, oldest first. Guarded by its own monitor. */
@@ -123,12 +123,12 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
         }
     }
 
-    private void keepCollecting() {
+    private void runCleanupLoop() {
         try {
             while (true) {
                 TimeUnit.NANOSECONDS.sleep(LoadLimits.CLEANUP_INTERVAL.toNanos());
                 try {
-                    collect();
+                    removeUnused();
                 } catch (RuntimeFailure | StatusException failure) {
                     LOG.debug("cannot remove unused images: {}", failure.getMessage());
                 }
@@ -139,7 +139,7 @@ public final class LoadedImages implements Images.Loader, AutoCloseable {
     }
 
     /** Removes the loaded images that no retained revision uses. */
-    void collect() throws RuntimeFailure, StatusException {
+    void removeUnused() throws RuntimeFailure, StatusException {
         var loaded = loadedNames();
         if (loaded.isEmpty()) {
             return;

@@ -233,7 +233,7 @@ public final class Images {
     private Duration rateLimitTimeout(TaskAssignment task) {
         var restart = task.spec().restart();
         boolean alwaysReplaced = restart.condition() != Restart.Condition.NONE && restart.maxAttempts() == 0;
-        return alwaysReplaced ? limits.rateLimitTimeout() : limits.lastAttemptTimeout();
+        return alwaysReplaced ? limits.rateLimitTimeout() : limits.limitedRestartsRateLimitTimeout();
     }
 
     private void fetch(PullKey key, String stack, SharedPull pull) {

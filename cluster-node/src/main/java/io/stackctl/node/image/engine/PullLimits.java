@@ -14,7 +14,7 @@ import java.time.Duration;
  * @param initialBackoff the pause after a registry first reports a rate limit; it doubles up to {@code maxBackoff}
  * @param rateLimitTimeout how long a task waits for a rate limit if it would then be replaced, possibly on a node that
  *     has the image
- * @param lastAttemptTimeout how long a task waits for a rate limit if its restart policy might not replace it; the
+ * @param limitedRestartsRateLimitTimeout how long a task waits for a rate limit if its restart policy might not replace it; the
  *     length of Docker Hub's rate limit window
  */
 public record PullLimits(
@@ -26,7 +26,7 @@ public record PullLimits(
         Duration initialBackoff,
         Duration maxBackoff,
         Duration rateLimitTimeout,
-        Duration lastAttemptTimeout) {
+        Duration limitedRestartsRateLimitTimeout) {
     public static final PullLimits DEFAULT = new PullLimits(
             Duration.ofSeconds(1),
             Duration.ofSeconds(3),

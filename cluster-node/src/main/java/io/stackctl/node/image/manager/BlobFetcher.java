@@ -50,7 +50,7 @@ final class BlobFetcher implements AutoCloseable {
      * Copies the blobs in the background and waits at most {@code wait}. Returns why this manager cannot store one of
      * them.
      */
-    Optional<String> request(List<String> digests, Duration wait) throws InterruptedException {
+    Optional<String> fetchAll(List<String> digests, Duration wait) throws InterruptedException {
         long deadline = System.nanoTime() + wait.toNanos();
         var refusal = Optional.<String>empty();
         for (var copy : start(digests)) {
@@ -92,7 +92,7 @@ final class BlobFetcher implements AutoCloseable {
      * also if no manager sent the blob.
      */
     Optional<String> fetch(String digest, long minSize) throws InterruptedException {
-        for (var source : managers.sources()) {
+        for (var source : managers.copySources()) {
             try {
                 var channel = managers.channel(source);
                 if (channel.isPresent() && store.size(digest).isEmpty()) {

@@ -17,7 +17,7 @@ import java.util.Optional;
 /** Receives one blob. gRPC delivers a part only after the previous part is written, which bounds the memory. */
 final class BlobUpload implements StreamObserver<UploadBlobPart> {
     private final BlobStore store;
-    private final BlobSurvey survey;
+    private final BlobInventoryClient inventoryClient;
     private final ServerCallStreamObserver<UploadBlobReply> client;
     private Optional<BlobWriter> writer = Optional.empty();
     private String digest = "";
@@ -31,9 +31,9 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
      * Must be constructed in the RPC method, because gRPC accepts the cancel and close handlers only until that method
      * returns.
      */
-    BlobUpload(BlobStore store, BlobSurvey survey, ServerCallStreamObserver<UploadBlobReply> client) {
+    BlobUpload(BlobStore store, BlobInventoryClient inventoryClient, ServerCallStreamObserver<UploadBlobReply> client) {
         this.store = store;
-        this.survey = survey;
+        this.inventoryClient = inventoryClient;
         this.client = client;
         client.setOnCancelHandler(this::close);
         client.setOnCloseHandler(this::close);
@@ -44,7 +44,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
         attempt(() -> {
             if (part.hasStart() && writer.isEmpty()) {
                 var start = part.getStart();
-                ImageService.requireSupport(survey.managers().state().get());
+                ImageService.requireSupport(inventoryClient.managers().state().get());
                 BlobErrors.requireDigests(List.of(start.getDigest()));
                 digest = start.getDigest();
                 writer = Optional.of(store.write(digest, start.getOffset(), start.getLeastSize()));
@@ -61,7 +61,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
         attempt(() -> {
             requireWriter().finish();
             // Replicate now, so that the blob survives a failure of this leader before the push completes.
-            survey.startReplication(digest);
+            inventoryClient.startReplication(digest);
             client.onNext(UploadBlobReply.getDefaultInstance());
             client.onCompleted();
         });
@@ -90,7 +90,7 @@ final class BlobUpload implements StreamObserver<UploadBlobPart> {
             if (failure instanceof BlobRefusal refusal && refusal.kind() == BlobRefusal.Kind.NO_ROOM) {
                 freeSpace(failure);
             }
-            fail(BlobErrors.of(survey.managers().ownName(), failure));
+            fail(BlobErrors.of(inventoryClient.managers().ownName(), failure));
         }
     }
 

@@ -6,7 +6,7 @@ import io.stackctl.cluster.RequestId;
 import io.stackctl.cluster.StoredImage;
 import io.stackctl.node.control.loop.ControlLoop;
 import io.stackctl.node.control.rpc.Replies;
-import io.stackctl.node.image.manager.BlobSurvey.Inventory;
+import io.stackctl.node.image.manager.BlobInventoryClient.Inventory;
 import io.stackctl.node.image.store.BlobStore;
 import io.stackctl.spec.StoredReference;
 import io.stackctl.wire.DecodeException;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /**
  * Records an uploaded image in the cluster state once the leader and a majority of all managers have its blobs on disk.
  */
-record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
+record ImageCommit(BlobStore store, BlobInventoryClient inventoryClient, ControlLoop loop) {
     CommitImageReply attempt(CommitImageRequest request) throws StatusException, DecodeException, InterruptedException {
         if (request.getName().length() > ImageLimits.MAX_NAME_LENGTH
                 || request.getStack().length() > ImageLimits.MAX_NAME_LENGTH) {
@@ -40,12 +40,12 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 .distinct()
                 .toList();
         BlobErrors.requireDigests(digests);
-        var inventories = survey.query(digests, BlobSurvey.Purpose.REPLICATE);
-        var missing = BlobSurvey.missing(inventories, digests);
+        var inventories = inventoryClient.query(digests, BlobInventoryClient.Purpose.REPLICATE);
+        var missing = BlobInventoryClient.missing(inventories, digests);
         if (!missing.isEmpty()) {
             return CommitImageReply.newBuilder().addAllMissing(missing).build();
         }
-        int majority = survey.managers().majority();
+        int majority = inventoryClient.managers().majority();
         var refusals = inventories.stream()
                 .map(Inventory::refusal)
                 .filter(refusal -> !refusal.isEmpty())
@@ -119,7 +119,7 @@ record ImageCommit(BlobStore store, BlobSurvey survey, ControlLoop loop) {
                 return true;
             });
         } catch (IOException failure) {
-            throw BlobErrors.of(survey.managers().ownName(), failure);
+            throw BlobErrors.of(inventoryClient.managers().ownName(), failure);
         }
         var config = ImageConfig.parse(json.toByteArray());
         // Require the client to name the layers too. An image's ID is visible in listings, so knowing it must not give

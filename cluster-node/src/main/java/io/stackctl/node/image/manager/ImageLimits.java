@@ -37,7 +37,7 @@ final class ImageLimits {
     /** How long a blob inventory request waits for the copies that it has started. */
     static final Duration FETCH_WAIT = Duration.ofSeconds(1);
 
-    static final Duration SURVEY_TIMEOUT = Duration.ofSeconds(10);
+    static final Duration INVENTORY_TIMEOUT = Duration.ofSeconds(10);
 
     /** How long an untagged image is kept before its first deploy. */
     static final Duration UNTAGGED_RETENTION = Duration.ofHours(1);

@@ -14,10 +14,10 @@ import java.util.TreeSet;
 final class ImageListing {
     private ImageListing() {}
 
-    static ListImagesReply of(ClusterState state, BlobSurvey survey) throws StatusException, InterruptedException {
-        var copies = copies(state, survey);
+    static ListImagesReply of(ClusterState state, BlobInventoryClient inventoryClient) throws StatusException, InterruptedException {
+        var copies = copies(state, inventoryClient);
         var users = ImageCatalog.users(state);
-        var reply = ListImagesReply.newBuilder().setManagers(survey.managers().count());
+        var reply = ListImagesReply.newBuilder().setManagers(inventoryClient.managers().count());
         for (var image : state.images()) {
             var blobs = image.blobs();
             reply.addImages(ListedImage.newBuilder()
@@ -41,12 +41,12 @@ final class ImageListing {
     }
 
     /** Returns how many managers have each blob. */
-    private static Map<String, Integer> copies(ClusterState state, BlobSurvey survey)
+    private static Map<String, Integer> copies(ClusterState state, BlobInventoryClient inventoryClient)
             throws StatusException, InterruptedException {
 
         var copies = new HashMap<String, Integer>();
-        for (var batch : BlobSurvey.batches(state)) {
-            for (var inventory : survey.query(batch, BlobSurvey.Purpose.LIST)) {
+        for (var batch : BlobInventoryClient.batches(state)) {
+            for (var inventory : inventoryClient.query(batch, BlobInventoryClient.Purpose.LIST)) {
                 inventory.sizes().keySet().forEach(digest -> copies.merge(digest, 1, Integer::sum));
             }
         }

@@ -67,7 +67,7 @@ final class ImageMaintenance implements Runnable {
                     && !loop.inSafeMode()
                     && !ImageCatalog.collect(state, InstantSource.system().instant())
                             .isEmpty()) {
-                var _ = Replies.await(loop.submit(new ImageRequests.Collect(
+                var _ = Replies.await(loop.submit(new ImageRequests.CollectGarbage(
                         new RequestId(UUID.randomUUID().toString()))));
             }
             if (!state.images().equals(lastCheckedImages) || System.nanoTime() - nextCheck >= 0) {
@@ -90,7 +90,7 @@ final class ImageMaintenance implements Runnable {
             // Confirm with an up-to-date state before deleting: a manager that is starting or partitioned does not know
             // every image.
             needed = blobs(freshState.await());
-            store.collect(needed.keySet());
+            store.collectGarbage(needed.keySet());
         }
         boolean complete = true;
         boolean copied = false;

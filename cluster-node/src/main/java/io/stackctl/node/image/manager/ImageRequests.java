@@ -123,7 +123,7 @@ final class ImageRequests {
     }
 
     /** Removes the images that nothing needs. */
-    record Collect(RequestId id) implements Request<Revision> {
+    record CollectGarbage(RequestId id) implements Request<Revision> {
         @Override
         public String reason() {
             return "collect images";

@@ -28,12 +28,12 @@ import java.io.IOException;
 /** Serves the {@code image} commands. */
 final class ImageService extends ImagesGrpc.ImagesImplBase {
     private final BlobStore store;
-    private final BlobSurvey survey;
+    private final BlobInventoryClient inventoryClient;
     private final ControlLoop loop;
 
-    ImageService(BlobStore store, BlobSurvey survey, ControlLoop loop) {
+    ImageService(BlobStore store, BlobInventoryClient inventoryClient, ControlLoop loop) {
         this.store = store;
-        this.survey = survey;
+        this.inventoryClient = inventoryClient;
         this.loop = loop;
     }
 
@@ -47,7 +47,7 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
     }
 
     private ClusterState state() {
-        return survey.managers().state().get();
+        return inventoryClient.managers().state().get();
     }
 
     @Override
@@ -58,11 +58,11 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
             BlobErrors.requireDigests(digests);
             var reply = FindBlobsReply.newBuilder();
             try {
-                for (var digest : BlobSurvey.missing(survey.query(digests, BlobSurvey.Purpose.HOLD), digests)) {
+                for (var digest : BlobInventoryClient.missing(inventoryClient.query(digests, BlobInventoryClient.Purpose.HOLD), digests)) {
                     reply.addMissing(BlobMessage.newBuilder().setDigest(digest).setSize(store.partialSize(digest)));
                 }
             } catch (IOException failure) {
-                throw BlobErrors.of(survey.managers().ownName(), failure);
+                throw BlobErrors.of(inventoryClient.managers().ownName(), failure);
             }
             return reply.build();
         });
@@ -70,20 +70,20 @@ final class ImageService extends ImagesGrpc.ImagesImplBase {
 
     @Override
     public StreamObserver<UploadBlobPart> uploadBlob(StreamObserver<UploadBlobReply> observer) {
-        return new BlobUpload(store, survey, (ServerCallStreamObserver<UploadBlobReply>) observer);
+        return new BlobUpload(store, inventoryClient, (ServerCallStreamObserver<UploadBlobReply>) observer);
     }
 
     @Override
     public void commitImage(CommitImageRequest request, StreamObserver<CommitImageReply> observer) {
         Replies.respond(observer, () -> {
             requireSupport(state());
-            return new ImageCommit(store, survey, loop).attempt(request);
+            return new ImageCommit(store, inventoryClient, loop).attempt(request);
         });
     }
 
     @Override
     public void listImages(ListImagesRequest request, StreamObserver<ListImagesReply> observer) {
-        Replies.respond(observer, () -> ImageListing.of(Principal.current().visible(state()), survey));
+        Replies.respond(observer, () -> ImageListing.of(Principal.current().visibleState(state()), inventoryClient));
     }
 
     @Override

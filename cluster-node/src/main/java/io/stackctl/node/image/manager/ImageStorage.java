@@ -18,7 +18,7 @@ public final class ImageStorage implements AutoCloseable {
     private final ReplicaService replicas;
     private final ImageService images;
     private final SourceService source;
-    private final SoleCopies soleCopies;
+    private final LastCopyGuard lastCopyGuard;
     private final Thread maintenance;
 
     /** Returns a state that includes every write acknowledged before the call. */
@@ -29,7 +29,7 @@ public final class ImageStorage implements AutoCloseable {
     public ImageStorage(Path directory, Peers peers, ControlLoop loop, Supplier<ClusterState> state, FreshState fresh) {
         var store = BlobStore.in(directory);
         var managers = new Managers(peers, state);
-        FreshState loaded = () -> {
+        FreshState loadedState = () -> {
             var latest = fresh.await();
             // A single manager needs no quorum, but has no state until it has replayed its log and become the leader.
             if (latest.settings().id().isEmpty() || (managers.count() == 1 && !loop.isLeader())) {
@@ -39,13 +39,13 @@ public final class ImageStorage implements AutoCloseable {
         };
         this.fetcher = new BlobFetcher(store, managers);
         this.replicas = new ReplicaService(store, managers, fetcher);
-        var survey = new BlobSurvey(managers, replicas);
-        this.soleCopies = new SoleCopies(survey);
-        this.images = new ImageService(store, survey, loop);
-        this.source = new SourceService(store, survey, fetcher, loaded);
+        var inventoryClient = new BlobInventoryClient(managers, replicas);
+        this.lastCopyGuard = new LastCopyGuard(inventoryClient);
+        this.images = new ImageService(store, inventoryClient, loop);
+        this.source = new SourceService(store, inventoryClient, fetcher, loadedState);
         this.maintenance = Thread.ofVirtual()
                 .name("image-maintenance")
-                .unstarted(new ImageMaintenance(store, managers, fetcher, loop, loaded));
+                .unstarted(new ImageMaintenance(store, managers, fetcher, loop, loadedState));
     }
 
     public void start() {
@@ -54,7 +54,7 @@ public final class ImageStorage implements AutoCloseable {
 
     /** Fails if an image would be lost without this manager. */
     public void requireCopiesElsewhere(NodeId manager) throws StatusException, InterruptedException {
-        soleCopies.requireNone(manager);
+        lastCopyGuard.requireCopiesElsewhere(manager);
     }
 
     /** Returns the gRPC service for the CLI's {@code image} commands, whose calls must be routed to the leader. */

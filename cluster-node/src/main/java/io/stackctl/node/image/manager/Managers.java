@@ -36,12 +36,12 @@ record Managers(Peers peers, Supplier<ClusterState> state) {
     }
 
     /** The other managers that have recently responded to this leader. */
-    List<NodeId> responding() {
+    List<NodeId> reachableOthers() {
         return others(nodes(Quorum::responsiveVoters).stream());
     }
 
     /** The other managers, with the leader first, because uploads arrive there. */
-    List<NodeId> sources() {
+    List<NodeId> copySources() {
         return others(Stream.concat(peers.leader().stream(), nodes(Quorum::voters).stream()));
     }
 

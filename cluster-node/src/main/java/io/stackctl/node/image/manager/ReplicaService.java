@@ -29,10 +29,10 @@ final class ReplicaService extends ImageReplicasGrpc.ImageReplicasImplBase {
 
     @Override
     public void surveyBlobs(SurveyBlobsRequest request, StreamObserver<SurveyBlobsReply> observer) {
-        Replies.respond(observer, () -> survey(request));
+        Replies.respond(observer, () -> localInventory(request));
     }
 
-    SurveyBlobsReply survey(SurveyBlobsRequest request) throws StatusException, InterruptedException {
+    SurveyBlobsReply localInventory(SurveyBlobsRequest request) throws StatusException, InterruptedException {
         var reply = SurveyBlobsReply.newBuilder();
         try {
             BlobErrors.requireDigests(request.getDigestsList());
@@ -43,7 +43,7 @@ final class ReplicaService extends ImageReplicasGrpc.ImageReplicasImplBase {
                         missing.add(digest);
                     }
                 }
-                fetcher.request(missing, ImageLimits.FETCH_WAIT).ifPresent(reply::setRefusal);
+                fetcher.fetchAll(missing, ImageLimits.FETCH_WAIT).ifPresent(reply::setRefusal);
             }
             for (var digest : request.getDigestsList()) {
                 var size = request.getHold() ? store.hold(digest) : store.size(digest);

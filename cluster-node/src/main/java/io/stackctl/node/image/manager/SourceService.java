@@ -29,16 +29,16 @@ import java.util.stream.Collectors;
 /** Serves stored images to the agents whose tasks use them. */
 final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
     private final BlobStore store;
-    private final BlobSurvey survey;
+    private final BlobInventoryClient inventoryClient;
     private final BlobFetcher fetcher;
     private final BlobSender sender;
     private final ImageStorage.FreshState freshState;
 
-    SourceService(BlobStore store, BlobSurvey survey, BlobFetcher fetcher, ImageStorage.FreshState freshState) {
+    SourceService(BlobStore store, BlobInventoryClient inventoryClient, BlobFetcher fetcher, ImageStorage.FreshState freshState) {
         this.store = store;
-        this.survey = survey;
+        this.inventoryClient = inventoryClient;
         this.fetcher = fetcher;
-        this.sender = new BlobSender(store, survey.managers());
+        this.sender = new BlobSender(store, inventoryClient.managers());
         this.freshState = freshState;
     }
 
@@ -93,16 +93,16 @@ final class SourceService extends ImageSourceGrpc.ImageSourceImplBase {
         if (store.size(digest).isPresent()) {
             return;
         }
-        var refusal = fetcher.request(List.of(digest), ImageLimits.FETCH_WAIT);
+        var refusal = fetcher.fetchAll(List.of(digest), ImageLimits.FETCH_WAIT);
         if (store.size(digest).isPresent()) {
             return;
         }
         if (refusal.isPresent()) {
             throw Status.FAILED_PRECONDITION.withDescription(refusal.get()).asException();
         }
-        var inventories = survey.query(List.of(digest), BlobSurvey.Purpose.LIST);
-        if (!BlobSurvey.missing(inventories, List.of(digest)).isEmpty()) {
-            if (inventories.size() >= survey.managers().count()) {
+        var inventories = inventoryClient.query(List.of(digest), BlobInventoryClient.Purpose.LIST);
+        if (!BlobInventoryClient.missing(inventories, List.of(digest)).isEmpty()) {
+            if (inventories.size() >= inventoryClient.managers().count()) {
                 throw Replies.notFound("no manager has its layers, which `cluster backup` omits; upload it again"
                         + " with " + ImageCatalog.uploadCommand(reference));
             }

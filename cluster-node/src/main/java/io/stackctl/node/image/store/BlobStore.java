@@ -44,7 +44,7 @@ public final class BlobStore {
      */
     private final Set<String> recorded = new HashSet<>();
 
-    private int unrecorded;
+    private int unrecordedCount;
 
     /** Returns the free space on the disk. */
     public interface FreeSpace {
@@ -120,10 +120,10 @@ public final class BlobStore {
         if (partialSize(digest) != offset) {
             throw new BlobRefusal(Kind.BUSY, "another transfer has changed layer " + digest);
         }
-        if (unrecorded >= BlobLimits.MAX_UNRECORDED) {
+        if (unrecordedCount >= BlobLimits.MAX_UNRECORDED) {
             throw new BlobRefusal(
                     Kind.NO_ROOM,
-                    "unfinished pushes have left " + unrecorded + " layers, which are deleted after "
+                    "unfinished pushes have left " + unrecordedCount + " layers, which are deleted after "
                             + BlobLimits.ABANDONED_RETENTION.toHours() + " hours");
         }
         DurableFiles.createPrivateDirectory(directory);
@@ -132,7 +132,7 @@ public final class BlobStore {
                 partial(digest), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         var writer = new BlobWriter(this, digest, file);
         writers.put(digest, writer);
-        unrecorded += offset == 0 ? 1 : 0;
+        unrecordedCount += offset == 0 ? 1 : 0;
         return writer;
     }
 
@@ -146,7 +146,7 @@ public final class BlobStore {
         var hash = ImageConfig.newDigest();
         try (var file = FileChannel.open(file(digest))) {
             var input = Channels.newInputStream(file.position(offset));
-            var buffer = new byte[BlobChunks.BYTES];
+            var buffer = new byte[BlobChunks.MAX_CHUNK_BYTES];
             for (int length = input.readNBytes(buffer, 0, buffer.length);
                     length > 0;
                     length = input.readNBytes(buffer, 0, buffer.length)) {
@@ -169,8 +169,8 @@ public final class BlobStore {
     }
 
     /** Immediately deletes every blob that is neither needed nor being written. For a store that is only a cache. */
-    public synchronized void retain(Set<String> needed) throws IOException {
-        unrecorded = 0;
+    public synchronized void deleteAllExcept(Set<String> needed) throws IOException {
+        unrecordedCount = 0;
         if (Files.isDirectory(directory)) {
             try (var files = Files.list(directory)) {
                 for (var file : files.toList()) {
@@ -184,7 +184,7 @@ public final class BlobStore {
     }
 
     /**
-     * Returns the files that {@link #collect} would delete, given the blob digests of all images in the cluster state.
+     * Returns the files that {@link #collectGarbage} would delete, given the blob digests of all images in the cluster state.
      */
     public synchronized List<Path> garbage(Set<String> needed) throws IOException {
         recorded.addAll(needed);
@@ -198,12 +198,12 @@ public final class BlobStore {
         }
         var names = new HashSet<>(unneeded.stream().map(BlobStore::name).toList());
         recorded.removeIf(digest -> !needed.contains(digest) && !names.contains(digest));
-        unrecorded = unneeded.size();
+        unrecordedCount = unneeded.size();
         return unneeded.stream().filter(this::expired).toList();
     }
 
     /** Deletes the blobs that no image in the cluster state and no recent push needs. */
-    public synchronized void collect(Set<String> needed) throws IOException {
+    public synchronized void collectGarbage(Set<String> needed) throws IOException {
         for (var file : garbage(needed)) {
             var writer = writers.get(name(file).replace(PARTIAL, ""));
             if (writer == null || writer.closeIfIdle(BlobLimits.WRITER_IDLE_TIMEOUT)) {

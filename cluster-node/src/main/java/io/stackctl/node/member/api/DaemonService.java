@@ -94,7 +94,7 @@ public final class DaemonService extends DaemonGrpc.DaemonImplBase {
 
     @Override
     public void moveNode(MoveNodeRequest request, StreamObserver<MoveNodeReply> observer) {
-        respond(observer, () -> operations.move(request));
+        respond(observer, () -> operations.changeAddress(request));
     }
 
     private interface Work<R> {

@@ -3,7 +3,7 @@ package io.stackctl.node.member.api;
 import io.grpc.Channel;
 import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.wire.proto.ControlGrpc;
 import io.stackctl.wire.proto.ListNodesReply;
 import io.stackctl.wire.proto.ListNodesRequest;
@@ -37,7 +37,7 @@ public final class LeaveWarning {
     private static String of(Channel control) {
         try {
             return of(ControlGrpc.newBlockingStub(control)
-                    .withDeadlineAfter(DisasterLimits.LIST_MANAGERS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .withDeadlineAfter(DisasterRecoveryLimits.LIST_MANAGERS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                     .listNodes(ListNodesRequest.getDefaultInstance()));
         } catch (StatusRuntimeException noLeader) {
             return PREFIX + SUFFIX;

@@ -7,7 +7,7 @@ import io.stackctl.node.control.loop.RandomIds;
 import io.stackctl.node.docker.ContainerRuntime;
 import io.stackctl.node.docker.Owner;
 import io.stackctl.node.io.EventLoops;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.member.ClusterInit;
 import io.stackctl.node.member.ClusterRestore;
 import io.stackctl.node.member.CurrentMembership;
@@ -15,7 +15,7 @@ import io.stackctl.node.member.Departure;
 import io.stackctl.node.member.Departures;
 import io.stackctl.node.member.Membership;
 import io.stackctl.node.member.MembershipReplies;
-import io.stackctl.node.member.SwitchedServices;
+import io.stackctl.node.member.ClusterServiceRouter;
 import io.stackctl.node.member.identity.DaemonRefusals;
 import io.stackctl.node.member.identity.NodeConfig;
 import io.stackctl.node.store.DataKeys;
@@ -85,12 +85,12 @@ public final class MembershipOperations {
         });
     }
 
-    public MoveNodeReply move(MoveNodeRequest request) throws StoreException, StatusException, InterruptedException {
+    public MoveNodeReply changeAddress(MoveNodeRequest request) throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
             var before = current.locked()
                     .or(() -> current.get().map(Membership::identity))
                     .orElseThrow(() -> DaemonRefusals.notMember());
-            var move = NodeMove.of(request, before);
+            var move = NodeAddressChange.of(request, before);
             move.write(config);
             var next = move.identity();
             LOG.info("this node now listens on {} and advertises {}", next.listen(), next.address());
@@ -191,7 +191,7 @@ public final class MembershipOperations {
     public List<String> leave(boolean force) throws StoreException, StatusException, InterruptedException {
         return current.exclusively(() -> {
             if (departures.pending()) {
-                return departures.finish(DisasterLimits.LOCKED_LEAVE_GRACE, force, true);
+                return departures.finish(DisasterRecoveryLimits.LOCKED_LEAVE_GRACE, force, true);
             }
             if (current.locked().isPresent()) {
                 return leaveLocked(force);
@@ -212,7 +212,7 @@ public final class MembershipOperations {
                     "Swarm is encrypted and locked. Please unlock it first or use `--force` to ignore this message.");
         }
         current.departLocked();
-        return departures.finish(DisasterLimits.LOCKED_LEAVE_GRACE, true, false);
+        return departures.finish(DisasterRecoveryLimits.LOCKED_LEAVE_GRACE, true, false);
     }
 
     private void requireNotSuspended() throws StatusException {
@@ -225,7 +225,7 @@ public final class MembershipOperations {
     private void requireUnlocked() throws StatusException {
         requireNotSuspended();
         if (current.locked().isPresent()) {
-            throw DaemonRefusals.of(SwitchedServices.LOCKED);
+            throw DaemonRefusals.of(ClusterServiceRouter.LOCKED);
         }
     }
 }

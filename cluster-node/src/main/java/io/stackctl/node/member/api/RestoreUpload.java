@@ -3,7 +3,7 @@ package io.stackctl.node.member.api;
 import io.grpc.Status;
 import io.grpc.StatusException;
 import io.grpc.stub.StreamObserver;
-import io.stackctl.node.limits.DisasterLimits;
+import io.stackctl.node.limits.DisasterRecoveryLimits;
 import io.stackctl.node.store.StoreException;
 import io.stackctl.wire.proto.RestoreClusterReply;
 import io.stackctl.wire.proto.RestoreClusterRequest;
@@ -103,8 +103,8 @@ public final class RestoreUpload implements StreamObserver<RestoreClusterRequest
     private void append(java.nio.ByteBuffer chunk) throws StatusException, IOException {
         var output = channel.orElseThrow(() -> invalid("restore options must be sent first"));
         received += chunk.remaining();
-        if (received > DisasterLimits.MAX_BACKUP_BYTES) {
-            throw invalid("the backup is larger than " + DisasterLimits.MAX_BACKUP_BYTES + " bytes");
+        if (received > DisasterRecoveryLimits.MAX_BACKUP_BYTES) {
+            throw invalid("the backup is larger than " + DisasterRecoveryLimits.MAX_BACKUP_BYTES + " bytes");
         }
         while (chunk.hasRemaining()) {
             output.write(chunk);

@@ -22,15 +22,15 @@ public final class SecretsDirectory {
     /** The host's root directory, even for a daemon in a container, which shares the host's PID namespace. */
     private static final Path HOST_ROOT = Path.of("/proc/1/root");
 
-    private final Path run;
+    private final Path absoluteRunDirectory;
     private final Path link;
     private final Path parent;
     private final Path directory;
 
     public SecretsDirectory(Path runDirectory) {
-        this.run = runDirectory.toAbsolutePath().normalize();
-        this.link = run.resolve("secrets");
-        this.parent = Path.of(run + "-private");
+        this.absoluteRunDirectory = runDirectory.toAbsolutePath().normalize();
+        this.link = absoluteRunDirectory.resolve("secrets");
+        this.parent = Path.of(absoluteRunDirectory + "-private");
         this.directory = parent.resolve("secrets");
     }
 
@@ -39,14 +39,14 @@ public final class SecretsDirectory {
      * path.
      */
     public Path prepare() throws IOException {
-        Files.createDirectories(run);
+        Files.createDirectories(absoluteRunDirectory);
         Files.createDirectories(directory);
-        if (isVisibleOnHost(run) && !isVisibleOnHost(parent)) {
+        if (isVisibleOnHost(absoluteRunDirectory) && !isVisibleOnHost(parent)) {
             LOG.warn(
                     "the Docker Engine cannot see {}, so secrets stay in {}, where a task that mounts {} can read them; recreate the daemon's container with -v {}:{}:rshared",
                     parent,
                     link,
-                    run,
+                    absoluteRunDirectory,
                     parent,
                     parent);
             if (Files.isSymbolicLink(link)) {
@@ -79,7 +79,7 @@ public final class SecretsDirectory {
             // Deleting the mount point also removes the tmpfs from running containers that mounted the run directory.
             Files.delete(link);
         } catch (IOException inUse) {
-            LOG.warn("cannot remove {}; tasks that mount {} may still see secrets: {}", link, run, inUse.toString());
+            LOG.warn("cannot remove {}; tasks that mount {} may still see secrets: {}", link, absoluteRunDirectory, inUse.toString());
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
  * @param managerIncarnation the node's current manager incarnation; 0 for a worker
  */
 public record CertificateChangeListener(
-        int managerIncarnation, Consumer<Node.Role> onRole, Consumer<String> onCertified)
+        int managerIncarnation, Consumer<Node.Role> onRole, Consumer<String> onChainsToRoot)
         implements CertificateKeeper.Listener {
     @Override
     public void renewed(NodeCertificate certificate) {
@@ -25,7 +25,7 @@ public record CertificateChangeListener(
     }
 
     @Override
-    public void certified(String root) {
-        onCertified.accept(root);
+    public void rootAdopted(String root) {
+        onChainsToRoot.accept(root);
     }
 }

@@ -40,13 +40,13 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     private List<PeerAddress> addresses;
     private volatile boolean unsaved;
     private Optional<PeerAddress> leader = Optional.empty();
-    private Optional<PeerAddress> dialed = Optional.empty();
+    private Optional<PeerAddress> dialedAddress = Optional.empty();
     private Optional<ManagedChannel> channel = Optional.empty();
     /**
      * Connections to managers that were not the leader. They are kept until the leader is found, to avoid repeating
      * their TLS handshakes.
      */
-    private final Map<PeerAddress, ManagedChannel> followers = new HashMap<>();
+    private final Map<PeerAddress, ManagedChannel> followerChannels = new HashMap<>();
     /** Whether the local manager was tried last and knows no leader. */
     private boolean localHasNoLeader;
     /** This node's own address, which is skipped because the local manager is tried directly. */
@@ -88,8 +88,8 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     public synchronized Channel current() {
         if (channel.isEmpty()) {
             closeDisconnectedFollowers();
-            dialed = target();
-            channel = dialed.flatMap(address -> Optional.ofNullable(followers.remove(address))
+            dialedAddress = target();
+            channel = dialedAddress.flatMap(address -> Optional.ofNullable(followerChannels.remove(address))
                     .or(() -> dialer.get().map(available -> available.dial(address))));
         }
         return channel.or(() -> localChannel)
@@ -118,7 +118,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
             }
         }
         if (others.size() > 1) {
-            dialed.ifPresent(others::remove);
+            dialedAddress.ifPresent(others::remove);
         }
         return others.isEmpty()
                 ? Optional.empty()
@@ -126,15 +126,15 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     }
 
     /**
-     * Returns the candidates that accept connections. Those in {@link #followers} have just responded, so they are not
+     * Returns the candidates that accept connections. Those in {@link #followerChannels} have just responded, so they are not
      * probed.
      */
     private List<PeerAddress> reachable(List<PeerAddress> candidates) {
         var accepting = ProbeResult.reachable(candidates.stream()
-                .filter(address -> !followers.containsKey(address))
+                .filter(address -> !followerChannels.containsKey(address))
                 .toList());
         return candidates.stream()
-                .filter(address -> followers.containsKey(address) || accepting.contains(address))
+                .filter(address -> followerChannels.containsKey(address) || accepting.contains(address))
                 .toList();
     }
 
@@ -146,7 +146,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
 
     @Override
     public synchronized void declined(Optional<String> leaderHint) {
-        channel.ifPresent(follower -> followers.put(dialed.orElseThrow(), follower));
+        channel.ifPresent(follower -> followerChannels.put(dialedAddress.orElseThrow(), follower));
         switchManager(leaderHint);
     }
 
@@ -157,7 +157,7 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     }
 
     private void closeDisconnectedFollowers() {
-        for (var iterator = followers.values().iterator(); iterator.hasNext(); ) {
+        for (var iterator = followerChannels.values().iterator(); iterator.hasNext(); ) {
             var follower = iterator.next();
             if (follower.getState(false) != ConnectivityState.READY) {
                 follower.shutdownNow();
@@ -167,8 +167,8 @@ public final class KnownManagers implements ManagerChannels, AutoCloseable {
     }
 
     private void closeFollowers() {
-        followers.values().forEach(ManagedChannel::shutdownNow);
-        followers.clear();
+        followerChannels.values().forEach(ManagedChannel::shutdownNow);
+        followerChannels.clear();
     }
 
     @Override

@@ -94,7 +94,7 @@ public final class OwnCertificate implements AutoCloseable {
 
     private static void update(CertificateKeeper activeKeeper, MembershipUpdate membership) {
         if (!membership.getRoot().isEmpty()) {
-            activeKeeper.trust(membership.getRoot());
+            activeKeeper.setTrustedRoots(membership.getRoot());
         }
         try {
             activeKeeper.setDesiredRole(new CertificateKeeper.DesiredRole(

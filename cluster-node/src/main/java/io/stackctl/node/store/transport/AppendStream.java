@@ -34,10 +34,10 @@ final class AppendStream {
     private static final Duration DEADLINE_POLL_INTERVAL = Duration.ofMillis(100);
 
     /** Receives the reply or the failure. Must not block. */
-    interface Waiter extends BiConsumer<Message, Throwable> {}
+    interface ReplyCallback extends BiConsumer<Message, Throwable> {}
 
     /** {@code sentAt} is a {@link System#nanoTime} value. */
-    private record Pending(Waiter waiter, int bytes, long sentAt, Duration timeout) {
+    private record Pending(ReplyCallback waiter, int bytes, long sentAt, Duration timeout) {
         boolean isOverdue(long now) {
             return now - sentAt >= timeout.toNanos();
         }
@@ -70,7 +70,7 @@ final class AppendStream {
     }
 
     /** Returns false if the stream has ended. The request is then not sent, and the waiter is not called. */
-    synchronized boolean send(RaftRequest.Builder request, Waiter waiter, Duration timeout) {
+    synchronized boolean send(RaftRequest.Builder request, ReplyCallback waiter, Duration timeout) {
         if (ended) {
             return false;
         }

@@ -75,7 +75,7 @@ enum Call {
     }
 
     /** Whether the call comes from a leader or a candidate. */
-    boolean isFromLeader() {
+    boolean isFromLeaderOrCandidate() {
         return switch (this) {
             case APPEND_ENTRIES, REQUEST_VOTE, INSTALL_SNAPSHOT, TIMEOUT_NOW -> true;
             case PING, GET_FILE, READ_INDEX -> false;

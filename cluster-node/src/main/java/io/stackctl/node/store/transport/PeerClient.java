@@ -112,7 +112,7 @@ final class PeerClient implements RpcClient {
         }
     }
 
-    private static AppendStream.Waiter complete(CompletableFuture<Message> reply) {
+    private static AppendStream.ReplyCallback complete(CompletableFuture<Message> reply) {
         return (message, failure) -> {
             if (failure == null) {
                 reply.complete(message);
@@ -136,7 +136,7 @@ final class PeerClient implements RpcClient {
                 Duration.ofMillis(timeoutMillis));
     }
 
-    private void send(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration timeout)
+    private void send(Endpoint peer, Object request, AppendStream.ReplyCallback waiter, Duration timeout)
             throws RemotingException {
         // Send in the root gRPC context: Raft may request votes while handling a call, and gRPC would cancel those
         // requests when that call ends.
@@ -152,7 +152,7 @@ final class PeerClient implements RpcClient {
         }
     }
 
-    private void sendInRootContext(Endpoint peer, Object request, AppendStream.Waiter waiter, Duration timeout)
+    private void sendInRootContext(Endpoint peer, Object request, AppendStream.ReplyCallback waiter, Duration timeout)
             throws RemotingException {
         var channel = (Call.isUrgent(request) ? urgentChannel(peer) : channel(peer))
                 .orElseThrow(() -> new RemotingException("no connection to manager " + peer.getIp()));
@@ -183,7 +183,7 @@ final class PeerClient implements RpcClient {
             Endpoint peer,
             ManagedChannel channel,
             RaftRequest.Builder envelope,
-            AppendStream.Waiter waiter,
+            AppendStream.ReplyCallback waiter,
             Duration timeout)
             throws RemotingException {
         var stream = streams.compute(

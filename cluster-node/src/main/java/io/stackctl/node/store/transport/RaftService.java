@@ -124,7 +124,7 @@ public final class RaftService extends RaftGrpc.RaftImplBase {
             replies.accept(error(call.get().emptyReply(), RaftError.ENOENT, text));
             return;
         }
-        if (call.get().isFromLeader()) {
+        if (call.get().isFromLeaderOrCandidate()) {
             var refusal = raft.get()
                     .leaders
                     .refusal(request.getFrom(), () -> call.get().claimedTerm(request.getBody()));

@@ -27,7 +27,7 @@ final class UnaryCall {
         this.transit = transit;
     }
 
-    void start(Channel channel, RaftRequest envelope, AppendStream.Waiter waiter, Duration timeout) {
+    void start(Channel channel, RaftRequest envelope, AppendStream.ReplyCallback waiter, Duration timeout) {
         boolean isChunk = Call.of(request) == Call.GET_FILE;
         // jraft allows 10 s per snapshot chunk, and restarts the snapshot after the third attempt, so chunks get their
         // own deadline instead.

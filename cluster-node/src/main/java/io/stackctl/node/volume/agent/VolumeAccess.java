@@ -60,8 +60,8 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             if (query.getContents()) {
                 message.setEmpty(VolumeDirectory.of(volume).isEmpty());
                 engine.mountingContainers(volume.name()).stream()
-                        .filter(user -> user.running() && !user.isTask())
-                        .forEach(user -> message.addContainers(user.name()));
+                        .filter(container -> container.running() && !container.isTask())
+                        .forEach(container -> message.addContainers(container.name()));
             }
             if (query.getDiscover()) {
                 message.setShared(!volume.onNodeDisk()).setEmpty(isKnownEmpty(volume));
@@ -91,7 +91,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
         var name = command.getName();
         var directory =
                 VolumeDirectory.of(engine.find(name).orElseThrow(() -> new IOException("no such volume: " + name)));
-        Predicate<EngineVolumes.MountingContainer> writers = user -> user.readWrite() && !command.getLive();
+        Predicate<EngineVolumes.MountingContainer> writers = container -> container.readWrite() && !command.getLive();
         var remedy = command.getTree()
                 ? "stop it first"
                 : "stop it first, or use --live to accept an archive that may be inconsistent";
@@ -141,7 +141,7 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
             requireWritable(command, directory);
             staged.activate();
         }
-        used.accept(command.getName());
+        used.recordAsOriginal(command.getName());
     }
 
     /** The data comes from the source node or from the leader. In both cases, the leader signals its end. */
@@ -183,10 +183,10 @@ record VolumeAccess(EngineVolumes engine, UsedVolumes used, DirectTransfers dire
 
     private void requireUnused(String volume, Predicate<EngineVolumes.MountingContainer> conflicts, String remedy)
             throws RuntimeFailure, IOException {
-        for (var user : engine.mountingContainers(volume)) {
-            if (user.running() && conflicts.test(user)) {
-                throw new IOException("volume " + volume + " is in use by " + (user.isTask() ? "task " : "container ")
-                        + user.name() + "; " + remedy);
+        for (var container : engine.mountingContainers(volume)) {
+            if (container.running() && conflicts.test(container)) {
+                throw new IOException("volume " + volume + " is in use by " + (container.isTask() ? "task " : "container ")
+                        + container.name() + "; " + remedy);
             }
         }
     }

@@ -34,7 +34,7 @@ public final class VolumeCommands {
     private final BackupCommands backups;
     private volatile DirectTransfers direct = DirectTransfers.none();
     private final Map<String, Thread> running = new ConcurrentHashMap<>();
-    private final Set<String> writing = new HashSet<>();
+    private final Set<String> lockedVolumes = new HashSet<>();
 
     public VolumeCommands(ManagerLink link, ContainerRuntime runtime, UsedVolumes used, Processes processes) {
         this.backups = new BackupCommands(runtime, used, processes);
@@ -103,13 +103,13 @@ public final class VolumeCommands {
                     access.list(command.getList());
                 }
                 case READ -> access.read(command.getRead());
-                case WRITE -> exclusively(command.getWrite().getName(), () -> access.write(command.getWrite()));
-                case REMOVE -> exclusively(command.getRemove(), () -> access.remove(command.getRemove()));
-                case ACCEPT -> exclusively(command.getAccept(), () -> used.accept(command.getAccept()));
+                case WRITE -> withVolumeLock(command.getWrite().getName(), () -> access.write(command.getWrite()));
+                case REMOVE -> withVolumeLock(command.getRemove(), () -> access.remove(command.getRemove()));
+                case ACCEPT -> withVolumeLock(command.getAccept(), () -> used.recordAsOriginal(command.getAccept()));
                 case BACKUP -> backups.backup(command.getBackup(), stream);
                 case DUMP -> backups.dump(command.getDump(), stream);
                 case RESTORE ->
-                    exclusively(command.getRestore().getName(), () -> backups.restore(command.getRestore(), stream));
+                    withVolumeLock(command.getRestore().getName(), () -> backups.restore(command.getRestore(), stream));
                 case KIND_NOT_SET -> throw new IOException("the daemon is too old for this operation; upgrade it");
             }
             return ExecOutput.newBuilder().setExitCode(0).build();
@@ -142,24 +142,24 @@ public final class VolumeCommands {
      * Runs the change under the volume's lock. An abandoned transfer may hold the lock until it has deleted its staging
      * directory.
      */
-    private void exclusively(String volume, Change change)
+    private void withVolumeLock(String volume, Change change)
             throws RuntimeFailure, IOException, LinkBroken, InterruptedException {
-        synchronized (writing) {
+        synchronized (lockedVolumes) {
             long deadline = System.nanoTime() + CLEANUP_TIMEOUT.toNanos();
-            while (!writing.add(volume)) {
+            while (!lockedVolumes.add(volume)) {
                 long remaining = deadline - System.nanoTime();
                 if (remaining <= 0) {
                     throw new IOException("an earlier operation on volume " + volume + " is still running; try again");
                 }
-                TimeUnit.NANOSECONDS.timedWait(writing, remaining);
+                TimeUnit.NANOSECONDS.timedWait(lockedVolumes, remaining);
             }
         }
         try {
             change.run();
         } finally {
-            synchronized (writing) {
-                writing.remove(volume);
-                writing.notifyAll();
+            synchronized (lockedVolumes) {
+                lockedVolumes.remove(volume);
+                lockedVolumes.notifyAll();
             }
         }
     }

@@ -86,7 +86,7 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
         public void onNext(VolumeChunk chunk) {
             if (transfer.isPresent()) {
                 var sink = transfer.get().sink;
-                inOrder(() -> write(sink, chunk.getData()));
+                runOnWriterThread(() -> write(sink, chunk.getData()));
                 return;
             }
             transfer = Optional.ofNullable(expected.remove(new Key(node, chunk.getToken())));
@@ -111,7 +111,7 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
             }
         }
 
-        private void inOrder(Runnable step) {
+        private void runOnWriterThread(Runnable step) {
             try {
                 transfer.ifPresentOrElse(found -> found.writer.execute(step), () -> end(Status.CANCELLED));
             } catch (RejectedExecutionException _) {
@@ -137,7 +137,7 @@ public final class VolumeReceiver extends VolumeDataGrpc.VolumeDataImplBase {
 
         @Override
         public void onCompleted() {
-            inOrder(() -> end(Status.OK));
+            runOnWriterThread(() -> end(Status.OK));
         }
     }
 }

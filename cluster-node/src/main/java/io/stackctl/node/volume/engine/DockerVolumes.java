@@ -61,11 +61,11 @@ public final class DockerVolumes implements EngineVolumes {
     public List<MountingContainer> mountingContainers(String name) throws RuntimeFailure {
         var filters = ContainerRequest.object();
         filters.putArray("volume").add(name);
-        var users = new ArrayList<MountingContainer>();
+        var containers = new ArrayList<MountingContainer>();
         for (var container :
                 http.call(EngineCall.get("containers", "json").with("all", true).with("filters", filters.toString()))) {
             var state = container.path("State").asString("");
-            users.add(new MountingContainer(
+            containers.add(new MountingContainer(
                     container.path("Id").asString(""),
                     container.path("Names").path(0).asString("").replaceFirst("^/", ""),
                     container.path("Labels").has(Labels.TASK),
@@ -77,22 +77,22 @@ public final class DockerVolumes implements EngineVolumes {
                             .anyMatch(mount -> mount.path("Name").asString("").equals(name)
                                     && mount.path("RW").asBoolean(true))));
         }
-        return users;
+        return containers;
     }
 
     @Override
     public void remove(String name) throws RuntimeFailure {
-        var users = mountingContainers(name);
-        for (var user : users) {
-            if (!user.isTask() || user.running()) {
+        var containers = mountingContainers(name);
+        for (var mounting : containers) {
+            if (!mounting.isTask() || mounting.running()) {
                 throw new RuntimeFailure(
                         RuntimeFailure.Kind.CONFLICT,
-                        "volume " + name + " is mounted by container " + user.name() + "; remove the container first");
+                        "volume " + name + " is mounted by container " + mounting.name() + "; remove the container first");
             }
         }
-        for (var user : users) {
-            if (user.ended()) {
-                removeContainer(user.id());
+        for (var mounting : containers) {
+            if (mounting.ended()) {
+                removeContainer(mounting.id());
             }
         }
         var _ = http.find(EngineCall.delete("volumes", name).withTimeout(REMOVE_TIMEOUT));
@@ -120,11 +120,11 @@ public final class DockerVolumes implements EngineVolumes {
                 volume.path("Driver").asString(""),
                 volume.path("Mountpoint").asString(""),
                 volume.path("CreatedAt").asString(""),
-                texts(volume.path("Labels")),
-                texts(volume.path("Options")));
+                toStringMap(volume.path("Labels")),
+                toStringMap(volume.path("Options")));
     }
 
-    private static SortedMap<String, String> texts(JsonNode object) {
+    private static SortedMap<String, String> toStringMap(JsonNode object) {
         var texts = new TreeMap<String, String>();
         object.properties()
                 .forEach(entry -> texts.put(entry.getKey(), entry.getValue().asString("")));

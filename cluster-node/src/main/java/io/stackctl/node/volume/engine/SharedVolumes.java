@@ -23,15 +23,15 @@ public final class SharedVolumes {
 
     private final EngineHttp http;
     private volatile List<String> names = List.of();
-    private volatile long dueNanos = System.nanoTime();
+    private volatile long nextRefreshNanos = System.nanoTime();
 
     public SharedVolumes(EngineHttp http) {
         this.http = http;
     }
 
     public List<String> names() {
-        if (System.nanoTime() - dueNanos >= 0) {
-            dueNanos = System.nanoTime() + REFRESH_INTERVAL.toNanos();
+        if (System.nanoTime() - nextRefreshNanos >= 0) {
+            nextRefreshNanos = System.nanoTime() + REFRESH_INTERVAL.toNanos();
             try {
                 names = read(http.call(EngineCall.get("volumes").withTimeout(EngineLimits.DESCRIBE_TIMEOUT)));
             } catch (RuntimeFailure _) {

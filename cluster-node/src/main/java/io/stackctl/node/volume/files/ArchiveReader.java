@@ -7,7 +7,7 @@ public final class ArchiveReader implements AutoCloseable {
     /** Tar's exit code if files changed or vanished while it read them. */
     private static final int EXIT_FILES_CHANGED = 1;
 
-    private final Program tar;
+    private final ChildProcess tar;
 
     public ArchiveReader(VolumeDirectory directory) throws IOException {
         this.tar = Tar.create(directory.path());

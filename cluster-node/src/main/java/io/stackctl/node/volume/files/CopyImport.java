@@ -56,10 +56,10 @@ public final class CopyImport {
         }
         try (var source = found.get()) {
             var original = uploaded.entryAt(path);
-            boolean written = original.isEmpty() || !parent.hasMatchingEntry(name, original.get());
+            boolean writtenByTask = original.isEmpty() || !parent.hasMatchingEntry(name, original.get());
             if (source.isDirectory()) {
-                addDirectory(source, path, written);
-            } else if (written && source.isRegular()) {
+                addDirectory(source, path, writtenByTask);
+            } else if (writtenByTask && source.isRegular()) {
                 var entry =
                         new ArchiveEntry.Regular(path, 0, Math.toIntExact(Files.size(source.path())), source.digest());
                 put(source, entry, target -> {
@@ -67,7 +67,7 @@ public final class CopyImport {
                         Files.copy(in, target);
                     }
                 });
-            } else if (written && Files.isSymbolicLink(parent.entry(name))) {
+            } else if (writtenByTask && Files.isSymbolicLink(parent.entry(name))) {
                 var target = Files.readSymbolicLink(parent.entry(name));
                 put(
                         source,
@@ -77,17 +77,17 @@ public final class CopyImport {
         }
     }
 
-    private void addDirectory(PinnedFile source, String path, boolean written) throws IOException {
-        if (written) {
-            volume.directory(inVolume(path), true).close();
+    private void addDirectory(PinnedFile source, String path, boolean writtenByTask) throws IOException {
+        if (writtenByTask) {
+            volume.directory(pathInVolume(path), true).close();
         }
         var names = source.list();
         for (var child : names) {
-            if (!inVolume(path + "/" + child).equals("./" + SyncJournal.NAME)) {
+            if (!pathInVolume(path + "/" + child).equals("./" + SyncJournal.NAME)) {
                 add(source, child, path + "/" + child);
             }
         }
-        var existing = volume.root().descendant(inVolume(path));
+        var existing = volume.root().descendant(pathInVolume(path));
         if (existing.isEmpty()) {
             return;
         }
@@ -109,8 +109,8 @@ public final class CopyImport {
         }
     }
 
-    private void put(PinnedFile source, ArchiveEntry entry, VolumeWriter.Content content) throws IOException {
-        var path = inVolume(entry.path());
+    private void put(PinnedFile source, ArchiveEntry entry, VolumeWriter.EntryCreator content) throws IOException {
+        var path = pathInVolume(entry.path());
         var name = VolumeWriter.name(path);
         try (var directory = volume.directory(VolumeWriter.parent(path), true)) {
             if (directory.hasMatchingEntry(name, entry)) {
@@ -124,7 +124,7 @@ public final class CopyImport {
         }
     }
 
-    private String inVolume(String path) {
+    private String pathInVolume(String path) {
         return destination + path.substring(ArchiveEntry.ROOT.length());
     }
 }

@@ -20,7 +20,7 @@ public final class FileSystemCalls {
 
     /** Flushes the whole file system that contains the path. One syncfs is much faster than an fsync for each file. */
     public static void syncFileSystem(Path path) throws IOException {
-        try (var sync = Program.start(List.of("sync", "--file-system", "--", path.toString()))) {
+        try (var sync = ChildProcess.start(List.of("sync", "--file-system", "--", path.toString()))) {
             var result = sync.join();
             if (result.code() != 0) {
                 throw new IOException("cannot write the data to disk: " + result.summary());
@@ -29,7 +29,7 @@ public final class FileSystemCalls {
     }
 
     public static void delete(Path directory) throws IOException {
-        try (var rm = Program.start(List.of("rm", "-rf", "--one-file-system", "--", directory.toString()))) {
+        try (var rm = ChildProcess.start(List.of("rm", "-rf", "--one-file-system", "--", directory.toString()))) {
             var result = rm.join();
             if (result.code() != 0) {
                 throw new IOException("cannot delete " + directory + ": " + result.summary());

@@ -19,7 +19,7 @@ public final class StagedCopy implements AutoCloseable {
     private final VolumeDirectory volume;
     private final Path staging;
     private final Path data;
-    private final Program tar;
+    private final ChildProcess tar;
     private boolean tarExited;
 
     public StagedCopy(VolumeDirectory volume) throws IOException {
@@ -54,8 +54,8 @@ public final class StagedCopy implements AutoCloseable {
             Tar.checkExtraction(tar.await());
         }
         // Fail at the first error message: on a full disk, tar would read the rest of the archive before it exits.
-        if (tar.printed().contains(": Cannot ")) {
-            Tar.checkExtraction(new Program.Result(2, tar.printed()));
+        if (tar.diagnosticOutput().contains(": Cannot ")) {
+            Tar.checkExtraction(new ChildProcess.Result(2, tar.diagnosticOutput()));
         }
     }
 

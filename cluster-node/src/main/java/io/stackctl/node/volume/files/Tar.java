@@ -26,8 +26,8 @@ final class Tar {
 
     private Tar() {}
 
-    static Program create(Path directory) throws IOException {
-        return Program.startWithOutput(
+    static ChildProcess create(Path directory) throws IOException {
+        return ChildProcess.startWithOutput(
                 command(directory, "--create", "--format=posix", "--sparse", "--warning=no-file-ignored", "."));
     }
 
@@ -36,8 +36,8 @@ final class Tar {
      * nothing is written outside it: tar strips a leading slash, rejects names with {@code ..}, and creates symbolic
      * links that point outside it only after all files.
      */
-    static Program extract(Path directory) throws IOException {
-        return Program.start(command(
+    static ChildProcess extract(Path directory) throws IOException {
+        return ChildProcess.start(command(
                 directory,
                 "--extract",
                 "--same-owner",
@@ -52,7 +52,7 @@ final class Tar {
      * Checks tar's messages as well as its exit code, because tar exits with 0 even if it drops an attribute or the
      * archive is truncated between two files.
      */
-    static void checkExtraction(Program.Result result) throws IOException {
+    static void checkExtraction(ChildProcess.Result result) throws IOException {
         if (result.code() != 0 || result.messages().contains(": Cannot ")) {
             throw new IOException("cannot extract the archive: " + result.summary());
         }

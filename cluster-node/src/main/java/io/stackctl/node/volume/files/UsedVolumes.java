@@ -64,7 +64,7 @@ public final class UsedVolumes {
     public void remember(String name) {
         if (entry(name).filter(entry -> Files.notExists(entry.resolve(MARKER))).isPresent()) {
             try {
-                accept(name);
+                recordAsOriginal(name);
             } catch (RuntimeFailure | IOException failure) {
                 LOG.warn("cannot record that volume {} is in use: {}", name, failure.getMessage());
             }
@@ -72,7 +72,7 @@ public final class UsedVolumes {
     }
 
     /** Records the existing volume as the original, or forgets it if the engine does not have it. */
-    public void accept(String name) throws RuntimeFailure, IOException {
+    public void recordAsOriginal(String name) throws RuntimeFailure, IOException {
         var entry = entry(name);
         if (entry.isEmpty()) {
             return;

@@ -70,7 +70,7 @@ public record VolumeDirectory(Path path) {
         if (!timeout.isPositive()) {
             return OptionalLong.empty();
         }
-        try (var du = Program.start(List.of("du", "--summarize", "--block-size=1", "--", path + "/"))) {
+        try (var du = ChildProcess.start(List.of("du", "--summarize", "--block-size=1", "--", path + "/"))) {
             if (!du.process().waitFor(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
                 return OptionalLong.empty();
             }

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** Creates entries in a volume that containers may be using. An entry appears only once it has its content, owner and mode. */
 public final class VolumeWriter {
-    private static final String UNFINISHED = ".stackctl-unfinished";
+    private static final String TEMPORARY_NAME = ".stackctl-unfinished";
     private static final int DIRECTORY_MODE = 0755;
 
     /** Keeps the name of a saved file within 255 bytes. */
@@ -23,7 +23,7 @@ public final class VolumeWriter {
     private final List<String> savedPaths = new ArrayList<>();
 
     /** Creates a file, directory or link at a path that does not exist, and fails if it does. */
-    interface Content {
+    interface EntryCreator {
         void create(Path path) throws IOException;
     }
 
@@ -99,20 +99,20 @@ public final class VolumeWriter {
     }
 
     /** Creates an entry, or atomically replaces a file or link. */
-    static void put(PinnedFile directory, String name, Owner owner, int mode, Content content) throws IOException {
-        var unfinished = directory.entry(UNFINISHED);
-        Files.deleteIfExists(unfinished);
+    static void put(PinnedFile directory, String name, Owner owner, int mode, EntryCreator content) throws IOException {
+        var temporary = directory.entry(TEMPORARY_NAME);
+        Files.deleteIfExists(temporary);
         try {
-            content.create(unfinished);
+            content.create(temporary);
         } catch (IOException failure) {
-            Files.deleteIfExists(unfinished);
+            Files.deleteIfExists(temporary);
             throw failure;
         }
-        try (var file = directory.child(UNFINISHED).orElseThrow(() -> new IOException(name + " was removed"))) {
+        try (var file = directory.child(TEMPORARY_NAME).orElseThrow(() -> new IOException(name + " was removed"))) {
             file.setOwner(owner);
             file.setMode(mode);
         }
-        Files.move(unfinished, directory.entry(name), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(temporary, directory.entry(name), StandardCopyOption.ATOMIC_MOVE);
     }
 
     /**

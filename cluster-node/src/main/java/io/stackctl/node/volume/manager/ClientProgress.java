@@ -8,7 +8,7 @@ import io.stackctl.wire.proto.VolumeProgress;
 import java.time.Duration;
 
 /** Reports a transfer's progress to its client. {@link #check} aborts the transfer when the client has disconnected. */
-public final class ClientProgress implements Guard {
+public final class ClientProgress implements AbortCheck {
     private final Outbox<VolumeProgress> client;
     private long lastReportNanos = System.nanoTime();
 
@@ -29,7 +29,7 @@ public final class ClientProgress implements Guard {
                 .asException();
     }
 
-    public void step(String text) throws StatusException, InterruptedException {
+    public void reportStep(String text) throws StatusException, InterruptedException {
         send(VolumeProgress.newBuilder().setStep(text));
     }
 
@@ -37,14 +37,14 @@ public final class ClientProgress implements Guard {
         send(VolumeProgress.newBuilder().setWarning(text));
     }
 
-    public void committed(String text) throws StatusException, InterruptedException {
+    public void reportCommitted(String text) throws StatusException, InterruptedException {
         send(VolumeProgress.newBuilder().setCommitted(text));
     }
 
     /**
      * Reports the number of bytes copied, without blocking: a client that does not read must not slow the copy down.
      */
-    public void copied(long bytes, long expected) throws InterruptedException {
+    public void reportCopied(long bytes, long expected) throws InterruptedException {
         if (System.nanoTime() - lastReportNanos >= VolumeLimits.PROGRESS_INTERVAL.toNanos()) {
             lastReportNanos = System.nanoTime();
             var copied = VolumeBytesCopied.newBuilder().setBytes(bytes).setExpected(expected);

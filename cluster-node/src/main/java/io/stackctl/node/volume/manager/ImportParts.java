@@ -27,10 +27,10 @@ final class ImportParts implements StreamObserver<ImportVolumePart> {
         call.request(VolumeLimits.MAX_BUFFERED_MESSAGES);
     }
 
-    ImportVolumePart next(Guard guard) throws StatusException, InterruptedException {
+    ImportVolumePart next(AbortCheck abortCheck) throws StatusException, InterruptedException {
         long deadline = System.nanoTime() + VolumeLimits.CLIENT_STALL_TIMEOUT.toNanos();
         while (true) {
-            guard.check();
+            abortCheck.check();
             boolean hadEnded = ended;
             var part = parts.poll(hadEnded ? 0 : VolumeLimits.POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
             if (part != null) {

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 /** The leader's side of one volume command on a node. Calls block, with backpressure in both directions. */
 public final class NodeCall implements NodeCallback, AutoCloseable {
     private final String hostname;
-    private final Guard guard;
+    private final AbortCheck abortCheck;
     private final Runnable onEnd;
     /** One new message is requested for each message that is consumed, which bounds the queue. */
     private final BlockingQueue<ExecOutput> received = new LinkedBlockingQueue<>();
@@ -26,9 +26,9 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
 
     private volatile boolean ended;
 
-    NodeCall(String hostname, Guard guard, Runnable onEnd) {
+    NodeCall(String hostname, AbortCheck abortCheck, Runnable onEnd) {
         this.hostname = hostname;
-        this.guard = guard;
+        this.abortCheck = abortCheck;
         this.onEnd = onEnd;
     }
 
@@ -54,7 +54,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     public void send(ExecInput.Builder input) throws StatusException, InterruptedException {
-        guard.check();
+        abortCheck.check();
         awaitReady(VolumeLimits.NODE_STALL_TIMEOUT);
         synchronized (this) {
             if (!ended) {
@@ -67,7 +67,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
 
     /** Fails if the command has ended, with the node's refusal if there is one. */
     void requireRunning() throws StatusException, InterruptedException {
-        guard.check();
+        abortCheck.check();
         if (ended) {
             var _ = receive();
             throw connectionLost();
@@ -77,7 +77,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     /** The next message; empty when the node has completed the command. Throws if the node refuses. */
     public Optional<ExecOutput> receive() throws StatusException, InterruptedException {
         long deadline = System.nanoTime() + VolumeLimits.NODE_STALL_TIMEOUT.toNanos();
-        guard.check();
+        abortCheck.check();
         while (true) {
             boolean hadEnded = ended;
             var output = received.poll(hadEnded ? 0 : VolumeLimits.POLL_INTERVAL.toNanos(), TimeUnit.NANOSECONDS);
@@ -110,7 +110,7 @@ public final class NodeCall implements NodeCallback, AutoCloseable {
     }
 
     private void check(long deadline) throws StatusException, InterruptedException {
-        guard.check();
+        abortCheck.check();
         if (System.nanoTime() - deadline > 0) {
             throw Status.FAILED_PRECONDITION
                     .withDescription("node " + hostname + " did not respond")

@@ -24,15 +24,15 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
      * Queries the node for its copies. Fails if a standalone container, which the cluster cannot stop, mounts one of
      * the volumes.
      *
-     * @param source whether the node is the transfer's source; if so, the volumes' sizes are measured, and the query
+     * @param isSource whether the node is the transfer's source; if so, the volumes' sizes are measured, and the query
      *     fails if their data was lost
      */
     public static NodeCopies query(
-            ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean source, Guard guard)
+            ClusterState state, VolumeNodes nodes, NodeId node, List<String> volumes, boolean isSource, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         var users = VolumeUsers.of(state);
         for (var name : volumes) {
-            var directory = VolumeListing.directory(users, name);
+            var directory = VolumeListing.hostDirectoryEntry(users, name);
             if (directory.isPresent()) {
                 throw Refusals.refused("volume " + name + " is the host directory "
                         + directory.get().getMountpoint()
@@ -42,10 +42,10 @@ public record NodeCopies(ClusterState state, NodeId node, SortedMap<String, Engi
         var query = VolumeQuery.newBuilder()
                 .addAllNames(volumes)
                 .setContents(true)
-                .setSizes(source)
-                .setIntact(source)
+                .setSizes(isSource)
+                .setIntact(isSource)
                 .build();
-        var copies = new NodeCopies(state, node, nodes.list(node, query, guard));
+        var copies = new NodeCopies(state, node, nodes.list(node, query, abortCheck));
         for (var volume : copies.found.values()) {
             if (volume.getContainersCount() > 0) {
                 throw Refusals.refused(

@@ -18,7 +18,7 @@ public final class Refusals {
         return Status.FAILED_PRECONDITION.withDescription(reason).asException();
     }
 
-    public static String validName(String name) throws StatusException {
+    public static String requireValidName(String name) throws StatusException {
         if (!NAME.matcher(name).matches()) {
             throw Status.INVALID_ARGUMENT
                     .withDescription("invalid volume name: use up to 255 letters, digits and _.-, starting with a"

@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * until the transfer is committed or abandoned. If this manager fails, the lease expires, and the tasks restart with
  * the previous copy of the data.
  */
-final class TransferLease implements Guard, AutoCloseable {
+final class TransferLease implements AbortCheck, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(TransferLease.class);
     private static final Duration RENEW_INTERVAL = Limits.VOLUME_TRANSFER_LEASE.dividedBy(6);
 
@@ -83,11 +83,11 @@ final class TransferLease implements Guard, AutoCloseable {
         VolumeOperations.stopping(state, id)
                 .forEach(task -> services.add(state.spec(task.spec()).name()));
         if (!services.isEmpty()) {
-            client.step("Stopping " + String.join(", ", services));
+            client.reportStep("Stopping " + String.join(", ", services));
         }
         long deadline = System.nanoTime() + VolumeLimits.STOP_TIMEOUT.toNanos();
         while (!VolumeOperations.stopping(publisher.state(), id).isEmpty()) {
-            pause(deadline, "the tasks of " + String.join(", ", services) + " did not stop in time");
+            sleepOrTimeOut(deadline, "the tasks of " + String.join(", ", services) + " did not stop in time");
         }
     }
 
@@ -200,11 +200,11 @@ final class TransferLease implements Guard, AutoCloseable {
         started = false;
         failure = Optional.empty();
         LOG.info("{}", result);
-        client.committed(result);
+        client.reportCommitted(result);
         if (detach || servicesToRestart.isEmpty()) {
             return;
         }
-        client.step("Starting " + String.join(", ", servicesToRestart));
+        client.reportStep("Starting " + String.join(", ", servicesToRestart));
         long deadline = System.nanoTime() + VolumeLimits.START_TIMEOUT.toNanos();
         for (var service : servicesToRestart) {
             while (isStarting(publisher.state(), service)) {
@@ -213,7 +213,7 @@ final class TransferLease implements Guard, AutoCloseable {
                     client.warn("service " + service + " still waits: " + missing.get());
                     break;
                 }
-                pause(
+                sleepOrTimeOut(
                         deadline,
                         "service " + service + " is not running yet; see `stackctl service ps " + service + "`");
             }
@@ -249,7 +249,7 @@ final class TransferLease implements Guard, AutoCloseable {
                                 && task.node().equals(Optional.of(target)));
     }
 
-    private void pause(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
+    private void sleepOrTimeOut(long deadline, String timeoutMessage) throws StatusException, InterruptedException {
         check();
         if (System.nanoTime() - deadline > 0) {
             throw Refusals.refused(timeoutMessage);
@@ -263,7 +263,7 @@ final class TransferLease implements Guard, AutoCloseable {
         long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
         // Wait until the published state includes this step, because the next steps read that state.
         while (publisher.state().revision().compareTo(revision) < 0) {
-            pause(deadline, "the cluster did not respond in time");
+            sleepOrTimeOut(deadline, "the cluster did not respond in time");
         }
     }
 

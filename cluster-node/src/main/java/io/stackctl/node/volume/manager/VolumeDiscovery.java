@@ -38,7 +38,7 @@ public final class VolumeDiscovery {
     }
 
     /** What the nodes reported about the volumes of these services. */
-    public record Findings(List<ServiceSpec> services, VolumeAdoption.Survey survey) {
+    public record Findings(List<ServiceSpec> services, VolumeAdoption.NodeVolumeReports survey) {
         /** Returns the state with the discovered volume locations, against which the services would be planned. */
         public ClusterState applyLocations(ClusterState state) throws StatusException {
             var adoption = VolumeAdoption.of(state, services, survey);
@@ -96,7 +96,7 @@ public final class VolumeDiscovery {
         var state = publisher.state();
         var permitted = VolumeAdoption.volumesWithoutLocation(state, services).isEmpty()
                 ? List.<ServiceSpec>of()
-                : permitted(state, services);
+                : permittedServices(state, services);
         var names = VolumeAdoption.volumesWithoutLocation(state, permitted);
         var found = new TreeMap<NodeId, SortedMap<String, EngineVolumeState>>();
         if (!names.isEmpty()) {
@@ -104,13 +104,13 @@ public final class VolumeDiscovery {
                     .addAllNames(names)
                     .setDiscover(true)
                     .build();
-            nodes.survey(query, VolumeLimits.DISCOVERY_TIMEOUT).volumes().forEach((node, volumes) -> {
+            nodes.queryAllNodes(query, VolumeLimits.DISCOVERY_TIMEOUT).volumes().forEach((node, volumes) -> {
                 var kinds = new TreeMap<String, EngineVolumeState>();
                 volumes.forEach((name, volume) -> kinds.put(name, kind(volume)));
                 found.put(node, kinds);
             });
         }
-        return new Findings(names.isEmpty() ? List.of() : permitted, new VolumeAdoption.Survey(found));
+        return new Findings(names.isEmpty() ? List.of() : permitted, new VolumeAdoption.NodeVolumeReports(found));
     }
 
     /**
@@ -129,7 +129,7 @@ public final class VolumeDiscovery {
     }
 
     /** Discovery reveals which node has a volume, so it is limited to the volumes that the caller may mount. */
-    private static List<ServiceSpec> permitted(ClusterState state, List<ServiceSpec> services) {
+    private static List<ServiceSpec> permittedServices(ClusterState state, List<ServiceSpec> services) {
         var grant = Principal.current().grant();
         var policy = new SpecPolicy(grant);
         return services.stream()

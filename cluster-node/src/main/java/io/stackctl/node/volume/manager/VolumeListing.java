@@ -32,13 +32,13 @@ public final class VolumeListing {
     private VolumeListing() {}
 
     /** Lists the volumes named in {@code requested}, or all volumes if it is empty. */
-    static ListVolumesReply of(ClusterState state, VolumeNodes.Survey survey, List<String> requested) {
+    static ListVolumesReply of(ClusterState state, VolumeNodes.QueryResults results, List<String> requested) {
         var locations = new TreeMap<String, SortedSet<NodeId>>();
         state.volumes()
                 .values()
                 .forEach(volume -> locations.put(
                         volume.name(), new TreeSet<>(volume.copies().keySet())));
-        survey.volumes()
+        results.volumes()
                 .forEach((node, found) -> found.keySet()
                         .forEach(name -> locations
                                 .computeIfAbsent(name, _ -> new TreeSet<>())
@@ -48,11 +48,11 @@ public final class VolumeListing {
                 locations.computeIfAbsent(name, _ -> new TreeSet<>()).addAll(nodes));
         var users = VolumeUsers.of(state);
         var reply = ListVolumesReply.newBuilder();
-        survey.failures().values().forEach(reply::addWarnings);
+        results.failures().values().forEach(reply::addWarnings);
         locations.forEach((name, nodes) -> {
             if (!nodes.isEmpty() && (requested.isEmpty() || requested.contains(name))) {
                 var copies = nodes.stream()
-                        .map(node -> copy(state, survey, name, node, directory(users, name)))
+                        .map(node -> copy(state, results, name, node, hostDirectoryEntry(users, name)))
                         .map(copy -> isAwaited(copy, awaitedVolumes.getOrDefault(name, new TreeSet<>()))
                                 ? copy.toBuilder().setStatus("current").build()
                                 : copy)
@@ -87,12 +87,12 @@ public final class VolumeListing {
     }
 
     /** Omits the volumes and services of the stacks that the caller may not see. */
-    static ListVolumesReply visible(ListVolumesReply all, ClusterState state, Principal caller) {
+    static ListVolumesReply filterVisible(ListVolumesReply all, ClusterState state, Principal caller) {
         if (caller.grant().isAdmin()) {
             return all;
         }
         var services =
-                caller.visible(state).services().values().map(Service::name).collect(Collectors.toSet());
+                caller.visibleState(state).services().values().map(Service::name).collect(Collectors.toSet());
         var reply = all.toBuilder().clearVolumes();
         all.getVolumesList().stream()
                 .filter(volume -> caller.grant().covers(volume.getStack()))
@@ -106,11 +106,11 @@ public final class VolumeListing {
 
     private static ListedVolumeCopy copy(
             ClusterState state,
-            VolumeNodes.Survey survey,
+            VolumeNodes.QueryResults results,
             String name,
             NodeId node,
             Optional<EngineVolumeMessage> directory) {
-        var found = Optional.ofNullable(survey.volumes().get(node));
+        var found = Optional.ofNullable(results.volumes().get(node));
         var copy = ListedVolumeCopy.newBuilder()
                 .setNodeId(node.value())
                 .setHostname(VolumeReasons.name(state, node))
@@ -144,7 +144,7 @@ public final class VolumeListing {
         }
         Stream<Map<String, String>> labels = users.of(name).isEmpty()
                 ? copies.stream().map(copy -> Pairs.fromMessages(copy.getFound().getLabelsList()))
-                : directory(users, name).isPresent()
+                : hostDirectoryEntry(users, name).isPresent()
                         ? users.of(name).stream()
                                 .map(user -> user.spec().container().labels())
                         : mounts(users, name).map(MountSpec.Volume::labels);
@@ -166,7 +166,7 @@ public final class VolumeListing {
      * Builds the listing entry for a {@link DataDirectory} (a host directory that is tracked like a volume), because
      * the engine does not list it.
      */
-    static Optional<EngineVolumeMessage> directory(VolumeUsers users, String name) {
+    static Optional<EngineVolumeMessage> hostDirectoryEntry(VolumeUsers users, String name) {
         return users.of(name).stream()
                 .flatMap(user -> DataDirectory.of(user.spec()).stream()
                         .filter(directory -> directory.volume().equals(name))

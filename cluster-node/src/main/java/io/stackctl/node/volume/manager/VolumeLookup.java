@@ -45,7 +45,7 @@ record VolumeLookup(ClusterState state, VolumeNodes nodes, String volume) {
         var candidates = currentNodes();
         // Query the nodes if no location is recorded, as is the case for the volumes of a global service.
         if (candidates.isEmpty() || (VolumeUsers.of(state).isGlobal(volume) && !isClaimed())) {
-            nodes.survey(VolumeQuery.newBuilder().addNames(volume).build())
+            nodes.queryAllNodes(VolumeQuery.newBuilder().addNames(volume).build())
                     .volumes()
                     .forEach((node, found) -> {
                         if (!found.isEmpty()) {

@@ -30,7 +30,7 @@ import java.util.concurrent.TimeUnit;
 /** Sends volume commands to the nodes. */
 public final class VolumeNodes {
     /** An agent supports volume commands if it supports at least this log format. */
-    private static final int FORMAT = 7;
+    private static final int VOLUME_COMMANDS_FORMAT = 7;
 
     /** An agent detects that a volume has disappeared if it supports at least this log format. */
     private static final int LOSS_DETECTION_FORMAT = 8;
@@ -44,7 +44,7 @@ public final class VolumeNodes {
     private final Semaphore queries = new Semaphore(VolumeLimits.MAX_QUERIES);
 
     /** The volumes of the nodes that responded, and why the others did not. */
-    record Survey(Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
+    record QueryResults(Map<NodeId, SortedMap<String, EngineVolumeMessage>> volumes, Map<NodeId, String> failures) {}
 
     public VolumeNodes(Publisher publisher, AgentService agents, CommandBroker broker) {
         this.publisher = publisher;
@@ -52,10 +52,10 @@ public final class VolumeNodes {
         this.broker = broker;
     }
 
-    public NodeCall open(NodeId node, VolumeCommand.Builder command, Guard guard)
+    public NodeCall open(NodeId node, VolumeCommand.Builder command, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         var hostname = VolumeReasons.name(publisher.state(), node);
-        var session = session(node, hostname, guard);
+        var session = session(node, hostname, abortCheck);
         if ((command.hasBackup() || command.hasDump() || command.hasRestore())
                 && session.maxLogFormat() < BackupRepository.FORMAT) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for backups; upgrade it");
@@ -63,8 +63,8 @@ public final class VolumeNodes {
         var id = UUID.randomUUID().toString();
         // Also check that the node's session is still open, because the command stream does not detect a network
         // partition.
-        Guard connected = () -> {
-            guard.check();
+        AbortCheck connected = () -> {
+            abortCheck.check();
             if (!agents.session(node).equals(Optional.of(session))) {
                 throw NodeCall.connectionLost(hostname);
             }
@@ -76,7 +76,7 @@ public final class VolumeNodes {
                 .setStart(ExecStart.newBuilder().setVolume(command));
         try {
             var message = ManagerMessage.newBuilder().setCommand(request).build();
-            if (!session.send(FieldFormats.without(message, session.maxLogFormat()))) {
+            if (!session.send(FieldFormats.withoutNewerFields(message, session.maxLogFormat()))) {
                 throw NodeCall.connectionLost(hostname);
             }
             call.awaitNode();
@@ -88,12 +88,12 @@ public final class VolumeNodes {
     }
 
     /** Waits for the node's session: a node that is up connects to a new leader within seconds. */
-    private AgentSession session(NodeId node, String hostname, Guard guard)
+    private AgentSession session(NodeId node, String hostname, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         long deadline = System.nanoTime() + VolumeLimits.NODE_TIMEOUT.toNanos();
         var session = agents.session(node);
         while (session.isEmpty() && isUp(node) && System.nanoTime() - deadline < 0) {
-            guard.check();
+            abortCheck.check();
             TimeUnit.NANOSECONDS.sleep(VolumeLimits.POLL_INTERVAL.toNanos());
             session = agents.session(node);
         }
@@ -101,7 +101,7 @@ public final class VolumeNodes {
             throw Refusals.refused("node " + hostname
                     + (publisher.state().nodes().contains(node) ? " is down" : " was removed from the cluster"));
         }
-        if (session.get().maxLogFormat() < FORMAT) {
+        if (session.get().maxLogFormat() < VOLUME_COMMANDS_FORMAT) {
             throw Refusals.refused("the daemon on node " + hostname + " is too old for volume commands; upgrade it");
         }
         return session.get();
@@ -117,10 +117,10 @@ public final class VolumeNodes {
     }
 
     /** The node's volumes by name. */
-    SortedMap<String, EngineVolumeMessage> list(NodeId node, VolumeQuery query, Guard guard)
+    SortedMap<String, EngineVolumeMessage> list(NodeId node, VolumeQuery query, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
         var found = new TreeMap<String, EngineVolumeMessage>();
-        try (var call = open(node, VolumeCommand.newBuilder().setList(query), guard)) {
+        try (var call = open(node, VolumeCommand.newBuilder().setList(query), abortCheck)) {
             for (var output = call.receive(); output.isPresent(); output = call.receive()) {
                 found.put(output.get().getVolume().getName(), output.get().getVolume());
                 if (found.size() > VolumeLimits.MAX_VOLUMES_PER_NODE) {
@@ -137,7 +137,7 @@ public final class VolumeNodes {
      * Skipped for an agent older than {@code LOSS_DETECTION_FORMAT}, which never blocks tasks because of a missing
      * volume.
      */
-    void accept(NodeId node, String name) throws StatusException, InterruptedException {
+    void acceptCurrentData(NodeId node, String name) throws StatusException, InterruptedException {
         if (session(node, VolumeReasons.name(publisher.state(), node), () -> {}).maxLogFormat() >= LOSS_DETECTION_FORMAT) {
             try (var call = open(node, VolumeCommand.newBuilder().setAccept(name), () -> {})) {
                 call.finish();
@@ -157,31 +157,31 @@ public final class VolumeNodes {
     }
 
     /** Queries all nodes. */
-    Survey survey(VolumeQuery query) {
-        return survey(query, VolumeLimits.LIST_TIMEOUT);
+    QueryResults queryAllNodes(VolumeQuery query) {
+        return queryAllNodes(query, VolumeLimits.LIST_TIMEOUT);
     }
 
-    Survey survey(VolumeQuery query, Duration timeout) {
-        var survey = new Survey(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
+    QueryResults queryAllNodes(VolumeQuery query, Duration timeout) {
+        var results = new QueryResults(new ConcurrentSkipListMap<>(), new ConcurrentSkipListMap<>());
         long deadline = System.nanoTime() + timeout.toNanos();
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             publisher
                     .state()
                     .nodes()
                     .keys()
-                    .forEach(node -> threads.execute(() -> query(node, query, deadline, survey)));
+                    .forEach(node -> threads.execute(() -> query(node, query, deadline, results)));
         }
-        return survey;
+        return results;
     }
 
-    private void query(NodeId node, VolumeQuery query, long deadline, Survey survey) {
+    private void query(NodeId node, VolumeQuery query, long deadline, QueryResults results) {
         var timeoutMessage = "node " + VolumeReasons.name(publisher.state(), node) + " did not respond in time";
         try {
             if (!queries.tryAcquire(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
                 throw Refusals.refused(timeoutMessage);
             }
             try {
-                survey.volumes().put(node, list(node, query, () -> {
+                results.volumes().put(node, list(node, query, () -> {
                     if (System.nanoTime() - deadline > 0) {
                         throw Refusals.refused(timeoutMessage);
                     }
@@ -190,9 +190,9 @@ public final class VolumeNodes {
                 queries.release();
             }
         } catch (StatusException failure) {
-            survey.failures().put(node, String.valueOf(failure.getStatus().getDescription()));
+            results.failures().put(node, String.valueOf(failure.getStatus().getDescription()));
         } catch (InterruptedException _) {
-            survey.failures().put(node, timeoutMessage);
+            results.failures().put(node, timeoutMessage);
         }
     }
 }

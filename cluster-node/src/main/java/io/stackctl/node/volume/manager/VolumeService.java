@@ -51,20 +51,20 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
     @Override
     public void listVolumes(ListVolumesRequest request, StreamObserver<ListVolumesReply> observer) {
         Replies.respond(observer, () -> {
-            var survey = nodes.survey(VolumeQuery.newBuilder()
+            var results = nodes.queryAllNodes(VolumeQuery.newBuilder()
                     .addAllNames(request.getNamesList())
                     .setSizes(request.getSizes())
                     .build());
             var state = publisher.state();
-            return VolumeListing.visible(
-                    VolumeListing.of(state, survey, request.getNamesList()), state, Principal.current());
+            return VolumeListing.filterVisible(
+                    VolumeListing.of(state, results, request.getNamesList()), state, Principal.current());
         });
     }
 
     @Override
     public void removeVolume(VolumeCopyRequest request, StreamObserver<VolumeChangedReply> observer) {
         Replies.respond(observer, () -> {
-            var name = Refusals.validName(request.getName());
+            var name = Refusals.requireValidName(request.getName());
             var node = new NodeId(request.getNodeId());
             var reason = "remove volume " + name;
             // Run the in-use check on the control loop, so that a deposed leader deletes nothing.
@@ -104,15 +104,15 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                 .isEmpty()) {
             return false;
         }
-        var survey = nodes.survey(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY_TIMEOUT);
-        return !survey.failures().isEmpty()
-                || survey.volumes().values().stream().anyMatch(found -> !found.isEmpty());
+        var results = nodes.queryAllNodes(VolumeQuery.newBuilder().addNames(name).build(), VolumeLimits.DISCOVERY_TIMEOUT);
+        return !results.failures().isEmpty()
+                || results.volumes().values().stream().anyMatch(found -> !found.isEmpty());
     }
 
     @Override
     public void forgetVolume(VolumeCopyRequest request, StreamObserver<VolumeChangedReply> observer) {
         Replies.respond(observer, () -> {
-            var name = Refusals.validName(request.getName());
+            var name = Refusals.requireValidName(request.getName());
             var node = new NodeId(request.getNodeId());
             var _ = new ChangeVolumes(
                             new RequestId(request.getRequestId()),
@@ -122,7 +122,7 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
             if (nodes.isConnected(node)
                     || VolumeOperations.nodesWaitingFor(publisher.state(), name).contains(node)) {
                 try {
-                    nodes.accept(node, name);
+                    nodes.acceptCurrentData(node, name);
                 } catch (StatusException failure) {
                     // This can fail, for example if the engine is down. Unless tasks wait on this node, that is
                     // harmless: with the location forgotten, they can start elsewhere.
@@ -144,9 +144,9 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
 
     private void export(ExportVolumeRequest request, Outbox<VolumeArchivePart> client)
             throws StatusException, InterruptedException {
-        var name = Refusals.validName(request.getName());
+        var name = Refusals.requireValidName(request.getName());
         var node = new VolumeLookup(publisher.state(), nodes, name).require(request.getNode(), "--node");
-        Guard guard = () -> {
+        AbortCheck abortCheck = () -> {
             if (client.isClosed()) {
                 throw ClientProgress.disconnected();
             }
@@ -158,12 +158,12 @@ public final class VolumeService extends VolumesGrpc.VolumesImplBase {
                                 .setSizes(true)
                                 .setIntact(true)
                                 .build(),
-                        guard)
+                        abortCheck)
                 .get(name);
         send(client, VolumeArchivePart.newBuilder().setExpected(found == null ? 0 : found.getSize()));
         LOG.info("exporting volume {} from node {}", name, VolumeReasons.name(publisher.state(), node));
         var read = VolumeRead.newBuilder().setName(name).setLive(request.getLive());
-        try (var reader = nodes.open(node, VolumeCommand.newBuilder().setRead(read), guard)) {
+        try (var reader = nodes.open(node, VolumeCommand.newBuilder().setRead(read), abortCheck)) {
             var output = reader.next();
             for (; !output.hasDigest(); output = reader.next()) {
                 send(client, VolumeArchivePart.newBuilder().setData(output.getOutput()));

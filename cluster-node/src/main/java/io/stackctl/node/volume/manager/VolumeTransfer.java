@@ -31,7 +31,7 @@ import java.util.UUID;
 record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, ClientProgress client) {
     void move(MoveVolumeRequest request) throws StatusException, InterruptedException {
         var state = publisher.state();
-        var name = Refusals.validName(request.getName());
+        var name = Refusals.requireValidName(request.getName());
         var lookup = new VolumeLookup(state, nodes, name);
         var to = lookup.resolveNode(request.getTo());
         if (request.getUseExisting()
@@ -53,7 +53,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                             + " current with `stackctl volume move --use-existing " + name + " " + source + "`");
         }
         if (from.equals(to)) {
-            client.committed("Volume " + name + " is already on node " + source);
+            client.reportCommitted("Volume " + name + " is already on node " + source);
             return;
         }
         var volumes = new ArrayList<>(List.of(name));
@@ -62,7 +62,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                 .filter(other -> !other.equals(name))
                 .forEach(volumes::add);
         if (volumes.size() > 1) {
-            client.step("Also moving " + String.join(", ", volumes.subList(1, volumes.size()))
+            client.reportStep("Also moving " + String.join(", ", volumes.subList(1, volumes.size()))
                     + ", which the same tasks mount");
         }
         if (request.getUseExisting()) {
@@ -76,12 +76,12 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
     private void acceptInPlace(String name, NodeId node) throws StatusException, InterruptedException {
         var state = publisher.state();
         var hostname = VolumeReasons.name(state, node);
-        if (VolumeListing.directory(VolumeUsers.of(state), name).isEmpty()) {
+        if (VolumeListing.hostDirectoryEntry(VolumeUsers.of(state), name).isEmpty()) {
             var query = VolumeQuery.newBuilder().addNames(name).build();
             var _ = new NodeCopies(state, node, nodes.list(node, query, client)).require(name);
-            nodes.accept(node, name);
+            nodes.acceptCurrentData(node, name);
         }
-        client.committed("Volume " + name + " is already on node " + hostname + "; its tasks use that copy as it is");
+        client.reportCommitted("Volume " + name + " is already on node " + hostname + "; its tasks use that copy as it is");
     }
 
     private void useExisting(MoveVolumeRequest request, Optional<NodeId> from, NodeId to, List<String> volumes)
@@ -97,7 +97,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
             lease.begin(from, target.found().keySet());
             for (var name : volumes) {
-                nodes.accept(to, name);
+                nodes.acceptCurrentData(to, name);
             }
             lease.commit(
                     "Switched " + String.join(", ", volumes) + " to the existing copy on node " + target.hostname(),
@@ -117,14 +117,14 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         var writers = new ArrayList<NodeCall>();
         try (var lease = new TransferLease(publisher, loop, client, to, volumes)) {
             lease.begin(Optional.of(from), target.nonEmptyVolumes());
-            var stopped = NodeCopies.query(state, nodes, from, volumes, false, lease);
+            var sourceAfterStop = NodeCopies.query(state, nodes, from, volumes, false, lease);
             for (var name : volumes) {
-                if (!stopped.found().containsKey(name) && !target.nonEmptyVolumes().contains(name)) {
+                if (!sourceAfterStop.found().containsKey(name) && !target.nonEmptyVolumes().contains(name)) {
                     // Its task was placed but never started, so only the location moves.
                     continue;
                 }
-                client.step("Copying " + name + " from " + source.hostname() + " to " + target.hostname());
-                var original = source.found().getOrDefault(name, stopped.require(name));
+                client.reportStep("Copying " + name + " from " + source.hostname() + " to " + target.hostname());
+                var original = source.found().getOrDefault(name, sourceAfterStop.require(name));
                 var write = VolumeWrite.newBuilder()
                         .setName(name)
                         .addAllLabels(original.getLabelsList())
@@ -172,17 +172,17 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
      * Runs the read command on the source node. If the source cannot reach the target, it sends the data to the leader,
      * which relays it.
      */
-    private VolumeDigest send(VolumeRead.Builder read, long size, NodeId from, NodeCall writer, Guard guard)
+    private VolumeDigest send(VolumeRead.Builder read, long size, NodeId from, NodeCall writer, AbortCheck abortCheck)
             throws StatusException, InterruptedException {
-        Guard combinedGuard = () -> {
-            guard.check();
+        AbortCheck combinedCheck = () -> {
+            abortCheck.check();
             writer.requireRunning();
         };
-        try (var reader = nodes.open(from, VolumeCommand.newBuilder().setRead(read), combinedGuard)) {
+        try (var reader = nodes.open(from, VolumeCommand.newBuilder().setRead(read), combinedCheck)) {
             long relayed = 0;
             var output = reader.next();
             if (output.hasOutput()) {
-                client.step("Sending " + read.getName() + " through the leader, because "
+                client.reportStep("Sending " + read.getName() + " through the leader, because "
                         + (read.hasReceiver()
                                 ? "the nodes cannot connect to each other"
                                 : "a node runs an older version"));
@@ -192,7 +192,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
                     writer.send(ExecInput.newBuilder().setInput(output.getOutput()));
                     relayed += output.getOutput().size();
                 }
-                client.copied(relayed + output.getCopied(), size);
+                client.reportCopied(relayed + output.getCopied(), size);
             }
             reader.finish();
             return output.getDigest();
@@ -201,7 +201,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
 
     void importArchive(ImportParts parts) throws StatusException, InterruptedException {
         var start = parts.next(client).getStart();
-        var name = Refusals.validName(start.getName());
+        var name = Refusals.requireValidName(start.getName());
         var state = publisher.state();
         var to = new VolumeLookup(state, nodes, name)
                 .find(start.getNode(), "--node")
@@ -224,13 +224,13 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
         var part = parts.next(client);
         try (var lease = new TransferLease(publisher, loop, client, to, List.of(name))) {
             lease.begin(Optional.empty(), target.nonEmptyVolumes());
-            client.step("Writing " + name + " on " + target.hostname());
+            client.reportStep("Writing " + name + " on " + target.hostname());
             try (var writer = nodes.open(to, VolumeCommand.newBuilder().setWrite(write), lease)) {
                 long bytes = 0;
                 for (; !part.hasDigest(); part = parts.next(lease)) {
                     writer.send(ExecInput.newBuilder().setInput(part.getData()));
                     bytes += part.getData().size();
-                    client.copied(bytes, 0);
+                    client.reportCopied(bytes, 0);
                 }
                 verify(name, part.getDigest(), writer);
                 activate(List.of(writer), lease);
@@ -241,7 +241,7 @@ record VolumeTransfer(Publisher publisher, ControlLoop loop, VolumeNodes nodes, 
 
     private void verify(String name, VolumeDigest sent, NodeCall writer) throws StatusException, InterruptedException {
         writer.send(ExecInput.newBuilder().setEnd(ExecEndOfInput.getDefaultInstance()));
-        client.step("Verifying " + name);
+        client.reportStep("Verifying " + name);
         var written = writer.next().getDigest();
         if (!written.equals(sent)) {
             throw Status.DATA_LOSS

@@ -16,10 +16,10 @@ class VerdictTest {
     @Test
     void theFirstResultsDecideNothing() {
         assertThat(observe(HEALTHY, 2)).isZero();
-        assertThat(verdict.decided()).isFalse();
+        assertThat(verdict.hasResult()).isFalse();
 
         assertThat(observe(HEALTHY, 100)).isOne();
-        assertThat(verdict.decided()).isTrue();
+        assertThat(verdict.hasResult()).isTrue();
     }
 
     @Test
@@ -44,7 +44,7 @@ class VerdictTest {
     void aCheckThatCannotDecideInterruptsAStreakButKeepsTheVerdict() {
         observe(BROKEN, 3);
         observe(HEALTHY, 2);
-        verdict.skip();
+        verdict.recordInconclusive();
 
         assertThat(observe(HEALTHY, 2)).isZero();
         assertThat(verdict.problem()).isEqualTo(BROKEN);

@@ -36,7 +36,7 @@ class MirrorTest {
     mv a c; mv b a; mv c b; echo 2 > same; touch -d 2001-01-01 same; rm -r gone kind link
     echo 2 > kind; echo 2 > link; echo 2 > one; chmod 700 mode .; echo 2 > "$(printf '\\377')"
     """);
-        mirror.complete();
+        mirror.finalCopy();
         shell("diff -r . ../copy; [ ../copy/one -ef ../copy/two ]");
         assertThat(TreeDigest.of(root.resolve("copy"))).isEqualTo(TreeDigest.of(root.resolve("live")));
         assertThat(root.resolve("outside")).hasContent("outside");
@@ -51,7 +51,7 @@ class MirrorTest {
             page.put(0, (byte) '1');
             approach();
             page.put(0, (byte) '2');
-            mirror.complete();
+            mirror.finalCopy();
         }
         assertThat(root.resolve("copy/mapped")).hasContent("2");
     }

@@ -76,8 +76,8 @@ class ResticTest {
         restic.restore(first, root.resolve("out"));
         assertThat(root.resolve("out/-file")).hasContent("one");
         restic.forget(List.of(first));
-        assertThat(restic.has(first)).isFalse();
-        assertThat(restic.has(second)).isTrue();
+        assertThat(restic.hasSnapshot(first)).isFalse();
+        assertThat(restic.hasSnapshot(second)).isTrue();
         var out = new ByteArrayOutputStream();
         restic.dump(second, "/-file", out);
         assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("one");
@@ -151,7 +151,7 @@ class ResticTest {
                             .build()))
                     .hasMessageContaining(name + " is not allowed");
         }
-        assertThat(Restic.display("rest:https://me:p@ss/word@example.com/a")).isEqualTo("rest:https://example.com/a");
+        assertThat(Restic.withoutCredentials("rest:https://me:p@ss/word@example.com/a")).isEqualTo("rest:https://example.com/a");
         assertThat(AccessRules.redact(at("rest:https://me:s3cret/x@example.com"), "invalid port :s3cret"))
                 .doesNotContain("s3cret");
     }

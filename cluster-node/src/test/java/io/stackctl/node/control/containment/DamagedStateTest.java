@@ -71,7 +71,7 @@ final class DamagedStateTest {
     @Test
     void aReportAboutAStateBeforeTheLastChangeIsIgnored() {
         quarantines.startLeading();
-        quarantines.changed(
+        quarantines.recordChange(
                 new Workload.OfService(new ServiceId("bad")), damaged.revision().next());
 
         var _ = nodeStates.compute(damaged);

@@ -47,7 +47,7 @@ class ReadRouterTest {
         }
 
         @Override
-        public boolean hasAbandoned(Peer other) {
+        public boolean wasRemovedByRecovery(Peer other) {
             return false;
         }
 

@@ -34,7 +34,7 @@ class RecoveryTest {
         }
 
         @Override
-        public boolean hasAbandoned(Peer other) {
+        public boolean wasRemovedByRecovery(Peer other) {
             return gone.contains(other.node().value());
         }
 

@@ -88,7 +88,7 @@ class NodeReportsTest {
                 .withSyncError("nft failed")
                 .withVersion("1.0.0");
         state = state.with(NodeReports.descriptionReported(state, NODE.id(), full, now));
-        var hello = NodeCodec.fromMessage(FieldFormats.without(NodeCodec.toMessage(full), 1));
+        var hello = NodeCodec.fromMessage(FieldFormats.withoutNewerFields(NodeCodec.toMessage(full), 1));
 
         state = state.with(NodeReports.sessionStarted(state, NODE.id(), hello, "192.0.2.1", now));
 

@@ -90,7 +90,7 @@ class NotifierTest {
     private WebhookRequests.Add addition(String name, String url) {
         return new WebhookRequests.Add(
                 new RequestId("add-" + name),
-                Webhook.of(name, Webhook.Type.JSON, WebhookSender.seal(store.state(), name, url)));
+                Webhook.of(name, Webhook.Type.JSON, WebhookSender.encryptUrl(store.state(), name, url)));
     }
 
     private void add(String name, String url) throws Exception {
@@ -126,7 +126,7 @@ class NotifierTest {
         changeLeader();
         nodeReturns();
         receiver.await("resolved node-down/n1");
-        await(webhook -> webhook.queue().isEmpty() && webhook.open().isEmpty());
+        await(webhook -> webhook.queue().isEmpty() && webhook.openProblems().isEmpty());
 
         assertThat(receiver.summary()).containsExactly("firing node-down/n1", "resolved node-down/n1");
         assertThat(receiver.accepted.getFirst().path("text").asString())

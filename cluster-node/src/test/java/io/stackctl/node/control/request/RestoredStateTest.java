@@ -53,7 +53,7 @@ class RestoredStateTest {
     @Test
     void otherManagersAreGoneAndWorkersStay() throws Exception {
         var restored = restored(Optional.empty());
-        assertThat(restored.dropped()).extracting(Node::id).containsExactly(new NodeId("m2"));
+        assertThat(restored.removedNodes()).extracting(Node::id).containsExactly(new NodeId("m2"));
         assertThat(restored.state().nodes().values().map(Node::id)).containsExactlyInAnyOrder(ASKED, new NodeId("w1"));
     }
 

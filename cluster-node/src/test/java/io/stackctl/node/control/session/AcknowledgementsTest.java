@@ -10,11 +10,11 @@ class AcknowledgementsTest {
 
     @Test
     void revisionsWithoutChangesCountOnceTheLastChangeIsApplied() {
-        node.sending(new Revision(3));
+        node.recordSent(new Revision(3));
 
-        assertThat(node.skipped(new Revision(4))).isEmpty();
-        assertThat(node.applied(new Revision(3))).isEqualTo(new Revision(4));
-        assertThat(node.skipped(new Revision(5))).contains(new Revision(5));
+        assertThat(node.recordSkipped(new Revision(4))).isEmpty();
+        assertThat(node.recordApplied(new Revision(3))).isEqualTo(new Revision(4));
+        assertThat(node.recordSkipped(new Revision(5))).contains(new Revision(5));
     }
 
     @Test
@@ -28,18 +28,18 @@ class AcknowledgementsTest {
 
     @Test
     void aResponseToOneNodeStateDoesNotCountForTheNext() {
-        node.sending(new Revision(3));
-        node.sending(new Revision(4));
+        node.recordSent(new Revision(3));
+        node.recordSent(new Revision(4));
 
-        assertThat(node.applied(new Revision(3))).isEqualTo(new Revision(3));
-        assertThat(node.skipped(new Revision(5))).isEmpty();
+        assertThat(node.recordApplied(new Revision(3))).isEqualTo(new Revision(3));
+        assertThat(node.recordSkipped(new Revision(5))).isEmpty();
     }
 
     @Test
     void aNodeThatWasAheadOfARecoveredManagerIsNotWaitedForInVain() {
-        assertThat(node.applied(new Revision(9))).isEqualTo(new Revision(9));
-        node.sending(new Revision(7));
+        assertThat(node.recordApplied(new Revision(9))).isEqualTo(new Revision(9));
+        node.recordSent(new Revision(7));
 
-        assertThat(node.skipped(new Revision(10))).contains(new Revision(10));
+        assertThat(node.recordSkipped(new Revision(10))).contains(new Revision(10));
     }
 }

@@ -42,8 +42,8 @@ class FullServiceNamesTest {
         }
 
         @Override
-        public Optional<String> host(String network, InetAddress address) {
-            return table.host(network, address);
+        public Optional<String> reverseLookup(String network, InetAddress address) {
+            return table.reverseLookup(network, address);
         }
     }
 

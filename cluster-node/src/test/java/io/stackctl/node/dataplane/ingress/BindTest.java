@@ -179,12 +179,12 @@ final class BindTest {
     @Test
     void onlyAnotherProgramIsAHolder() throws IOException {
         try (var _ = new ServerSocket(port)) {
-            assertThat(proxy.holder(tcp(port))).contains("port " + port + "/tcp is in use (0.0.0.0)" + byUs());
+            assertThat(proxy.describePortUser(tcp(port))).contains("port " + port + "/tcp is in use (0.0.0.0)" + byUs());
         }
         var ofAnotherNode = new PublishedPort(Optional.of(InetAddress.ofLiteral("203.0.113.9")), port, Protocol.TCP);
-        assertThat(proxy.holder(ofAnotherNode)).isEmpty();
+        assertThat(proxy.describePortUser(ofAnotherNode)).isEmpty();
         assertThat(proxy.use(List.of(frontend(tcp(port), "shop_web")))).isEmpty();
-        assertThat(proxy.holder(tcp(port))).isEmpty();
+        assertThat(proxy.describePortUser(tcp(port))).isEmpty();
     }
 
     private String submit(String address) throws IOException {

@@ -37,7 +37,7 @@ class RouterAdvertisementsTest {
             Files.createDirectories(setting(face).resolveSibling(""));
             Files.writeString(setting(face), "1\n");
         }
-        new RouterAdvertisements(root).keepAccepting();
+        new RouterAdvertisements(root).acceptWhileForwarding();
         assertThat(setting("eth0")).hasContent("2");
         assertThat(setting("eth1")).hasContent("1");
         assertThat(setting("eth2")).hasContent("1");
@@ -45,7 +45,7 @@ class RouterAdvertisementsTest {
 
     @Test
     void aHostWithoutIpv6HasNothingToKeep() {
-        new RouterAdvertisements(root).keepAccepting();
+        new RouterAdvertisements(root).acceptWhileForwarding();
         assertThat(root).isEmptyDirectory();
     }
 }

@@ -96,13 +96,13 @@ class BlobStoreTest {
     void theBlobOfARemovedImageGoesUnlessAPushHoldsIt() throws Exception {
         write(0, CONTENT);
         now = now.plus(Duration.ofDays(2));
-        store.collect(Set.of(DIGEST));
+        store.collectGarbage(Set.of(DIGEST));
         store.hold(DIGEST);
-        store.collect(Set.of());
+        store.collectGarbage(Set.of());
         assertThat(store.size(DIGEST)).isPresent();
 
         now = now.plus(BlobLimits.HOLD_DURATION).plusSeconds(1);
-        store.collect(Set.of());
+        store.collectGarbage(Set.of());
         assertThat(directory).isEmptyDirectory();
     }
 
@@ -114,7 +114,7 @@ class BlobStoreTest {
         assertThat(store.garbage(Set.of())).isEmpty();
 
         now = now.plus(Duration.ofHours(2));
-        store.collect(Set.of());
+        store.collectGarbage(Set.of());
         assertThat(directory).isEmptyDirectory();
     }
 }

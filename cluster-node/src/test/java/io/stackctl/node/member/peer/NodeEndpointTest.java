@@ -70,7 +70,7 @@ class NodeEndpointTest {
                     }
 
                     @Override
-                    public void certified(String digest) {
+                    public void rootAdopted(String digest) {
                         certified.add(digest);
                     }
                 });

@@ -140,7 +140,7 @@ class StagedCopyTest {
     }
 
     private void shell(String commands) throws Exception {
-        try (var shell = Program.start(List.of("sh", "-ec", "cd \"$0\"; " + commands, root.toString()))) {
+        try (var shell = ChildProcess.start(List.of("sh", "-ec", "cd \"$0\"; " + commands, root.toString()))) {
             var result = shell.await();
             assertThat(result.code()).as(result.messages()).isZero();
         }

@@ -20,14 +20,14 @@ import java.util.function.Function;
 
 /** Reads the container spec of a service. */
 final class ContainerReader {
-    private final ContainerSpec before;
+    private final ContainerSpec previous;
     private final SubmittedForm submitted;
-    private final KnownNames known;
+    private final IdResolver idResolver;
 
-    ContainerReader(ServiceSpec before, KnownNames known) {
-        this.before = before.container();
-        this.submitted = before.submitted();
-        this.known = known;
+    ContainerReader(ServiceSpec previous, IdResolver idResolver) {
+        this.previous = previous.container();
+        this.submitted = previous.submitted();
+        this.idResolver = idResolver;
     }
 
     /** {@code task} is the task template, which holds both the container spec and the log driver. */
@@ -42,15 +42,15 @@ final class ContainerReader {
                 naming(container),
                 container.pairs("Labels"),
                 MountReader.read(container.objects("Mounts")),
-                files(container.objects("Secrets"), "Secret", known::secret),
-                files(container.objects("Configs"), "Config", known::config),
+                files(container.objects("Secrets"), "Secret", idResolver::secret),
+                files(container.objects("Configs"), "Config", idResolver::config),
                 container.has("Healthcheck") ? Optional.of(health(container.object("Healthcheck"))) : Optional.empty(),
                 container.optionalText("StopSignal"),
                 container.duration("StopGracePeriod").orElse(Defaults.STOP_GRACE),
-                PrivilegeReader.read(container, before.privileges(), submitted),
-                before.access(),
+                PrivilegeReader.read(container, previous.privileges(), submitted),
+                previous.access(),
                 logs(task),
-                before.pull());
+                previous.pull());
         for (var option : NumberOption.values()) {
             long value = option.inServiceSpec() ? container.number(option.engineField()) : 0;
             var problem = option.problem(value);
@@ -76,7 +76,7 @@ final class ContainerReader {
                 container.flag("TTY"),
                 container.flag("OpenStdin"),
                 container.has("Init") ? Optional.of(container.flag("Init")) : Optional.empty(),
-                before.command().hooks());
+                previous.command().hooks());
     }
 
     /** The sort key of an environment entry. Entries of one variable keep their order, because the last one wins. */
@@ -94,7 +94,7 @@ final class ContainerReader {
         }
         // Inspect omits invalid nameservers that came from a compose file. If a client sends back only the valid ones,
         // keep the stored list, so that no task is replaced.
-        return servers.equals(before.naming().validServers()) ? before.naming().servers() : servers;
+        return servers.equals(previous.naming().validServers()) ? previous.naming().servers() : servers;
     }
 
     private Naming naming(RequestObject container) throws SpecException {
@@ -111,7 +111,7 @@ final class ContainerReader {
         var dns = container.object("DNSConfig");
         return new Naming(
                 container.optionalText("Hostname"),
-                before.naming().domain(),
+                previous.naming().domain(),
                 hosts,
                 servers(dns),
                 dns.texts("Search"),

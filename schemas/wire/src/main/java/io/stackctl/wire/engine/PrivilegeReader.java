@@ -14,11 +14,11 @@ final class PrivilegeReader {
 
     private PrivilegeReader() {}
 
-    /** {@code before} supplies the options that the Docker Engine API cannot express. */
-    static Privileges read(RequestObject container, Privileges before, SubmittedForm submitted) throws SpecException {
-        ignoreReadOnlyField(container, "Privileged", container.flag("Privileged") == before.privileged());
+    /** {@code previous} supplies the options that the Docker Engine API cannot express. */
+    static Privileges read(RequestObject container, Privileges previous, SubmittedForm submitted) throws SpecException {
+        ignoreReadOnlyField(container, "Privileged", container.flag("Privileged") == previous.privileged());
         ignoreReadOnlyField(
-                container, "SecurityOpt", container.texts("SecurityOpt").equals(before.securityOptions()));
+                container, "SecurityOpt", container.texts("SecurityOpt").equals(previous.securityOptions()));
         var ulimits = new ArrayList<Privileges.Ulimit>();
         for (var limit : container.objects("Ulimits")) {
             ulimits.add(new Privileges.Ulimit(limit.text("Name"), limit.number("Soft"), limit.number("Hard")));
@@ -31,8 +31,8 @@ final class PrivilegeReader {
                 container.pairs("Sysctls"),
                 ulimits,
                 container.flag("ReadOnly"),
-                before.privileged(),
-                options(container.object("Privileges"), before.securityOptions(), submitted),
+                previous.privileged(),
+                options(container.object("Privileges"), previous.securityOptions(), submitted),
                 Optional.empty(),
                 container.optionalText("Isolation").filter(isolation -> !isolation.equals("default")));
     }
@@ -57,7 +57,7 @@ final class PrivilegeReader {
                 .toList();
     }
 
-    private static List<String> options(RequestObject privileges, List<String> before, SubmittedForm submitted)
+    private static List<String> options(RequestObject privileges, List<String> previous, SubmittedForm submitted)
             throws SpecException {
         for (var name : List.of("CredentialSpec", "SELinuxContext", "Seccomp", "AppArmor")) {
             if (privileges.object(name).hasValue()) {
@@ -66,7 +66,7 @@ final class PrivilegeReader {
                                 + " compose file with security_opt");
             }
         }
-        var options = new ArrayList<>(before);
+        var options = new ArrayList<>(previous);
         boolean wanted = privileges.flag("NoNewPrivileges");
         if (wanted && !options.contains(NO_NEW_PRIVILEGES)) {
             options.add(NO_NEW_PRIVILEGES);

@@ -81,7 +81,7 @@ public final class RequestObject {
         return value;
     }
 
-    private void accept(String name, Value value) {
+    private void recordAccepted(String name, Value value) {
         if (has(name)) {
             values.put(name, value);
         }
@@ -89,7 +89,7 @@ public final class RequestObject {
 
     public String text(String name) throws SpecException {
         var text = field(name, "string", JsonNode::isString).stringValue("");
-        accept(name, Value.of(text));
+        recordAccepted(name, Value.of(text));
         return text;
     }
 
@@ -100,7 +100,7 @@ public final class RequestObject {
 
     public boolean flag(String name) throws SpecException {
         boolean set = field(name, "bool", JsonNode::isBoolean).booleanValue(false);
-        accept(name, Value.of(set));
+        recordAccepted(name, Value.of(set));
         return set;
     }
 
@@ -108,7 +108,7 @@ public final class RequestObject {
     public long number(String name) throws SpecException {
         var value = field(name, "int64", json -> json.canConvertToExactIntegral() && json.canConvertToLong());
         long number = has(name) ? value.longValue() : 0;
-        accept(name, Value.of(number));
+        recordAccepted(name, Value.of(number));
         return number;
     }
 
@@ -123,7 +123,7 @@ public final class RequestObject {
         var value = field(name, "float32", JsonNode::isNumber);
         // Clients use single precision, so 0.2 must be read as 0.2, not as its widened double value.
         double ratio = has(name) ? Double.parseDouble(Float.toString((float) value.doubleValue())) : 0;
-        accept(name, new Value.Decimal(ratio));
+        recordAccepted(name, new Value.Decimal(ratio));
         return ratio;
     }
 
@@ -144,7 +144,7 @@ public final class RequestObject {
                 .valueStream()
                 .map(JsonNode::stringValue)
                 .toList();
-        accept(name, Value.of(texts));
+        recordAccepted(name, Value.of(texts));
         return texts;
     }
 
@@ -155,7 +155,7 @@ public final class RequestObject {
                         "map[string]string",
                         json -> json.isObject() && json.valueStream().allMatch(JsonNode::isString))
                 .forEachEntry((key, value) -> pairs.put(key, value.stringValue()));
-        accept(name, Value.of(pairs));
+        recordAccepted(name, Value.of(pairs));
         return pairs;
     }
 
@@ -175,7 +175,7 @@ public final class RequestObject {
                         .toList());
     }
 
-    /** Excludes a field that was read from {@link #accepted}. */
+    /** Excludes a field that was read from {@link #acceptedFields}. */
     void discard(String name) {
         values.remove(name);
     }
@@ -206,14 +206,14 @@ public final class RequestObject {
     }
 
     /** The fields that were sent and read, under their documented names. */
-    Value.Struct accepted() {
-        var accepted = new LinkedHashMap<>(values);
-        objects.forEach((name, child) -> accepted.put(name, child.accepted()));
-        lists.forEach((name, children) -> accepted.put(
+    Value.Struct acceptedFields() {
+        var acceptedFields = new LinkedHashMap<>(values);
+        objects.forEach((name, child) -> acceptedFields.put(name, child.acceptedFields()));
+        lists.forEach((name, children) -> acceptedFields.put(
                 name,
                 new Value.Items(
-                        children.stream().<Value>map(RequestObject::accepted).toList())));
-        accepted.keySet().removeIf(name -> !has(name));
-        return new Value.Struct(accepted);
+                        children.stream().<Value>map(RequestObject::acceptedFields).toList())));
+        acceptedFields.keySet().removeIf(name -> !has(name));
+        return new Value.Struct(acceptedFields);
     }
 }

@@ -28,20 +28,20 @@ public final class SpecReader {
     /**
      * Sorts ports as the compose loader does, so that a compose file and an Engine API request produce the same spec.
      */
-    private static final Comparator<PortSpec> ORDER = Comparator.comparingInt(
+    private static final Comparator<PortSpec> PORT_ORDER = Comparator.comparingInt(
                     (PortSpec port) -> port.published().orElse(0))
             .thenComparingInt(PortSpec::target)
             .thenComparing(PortSpec::protocol);
 
     private static final long MIN_MEMORY_BYTES = 4L << 20;
 
-    private final ServiceSpec before;
-    private final KnownNames known;
+    private final ServiceSpec previous;
+    private final IdResolver idResolver;
 
-    /** {@code before} is the spec being replaced, or a spec of defaults for a new service. */
-    public SpecReader(ServiceSpec before, KnownNames known) {
-        this.before = before;
-        this.known = known;
+    /** {@code previous} is the spec being replaced, or a spec of defaults for a new service. */
+    public SpecReader(ServiceSpec previous, IdResolver idResolver) {
+        this.previous = previous;
+        this.idResolver = idResolver;
     }
 
     public ServiceSpec read(RequestObject spec) throws SpecException {
@@ -53,9 +53,9 @@ public final class SpecReader {
         var mode =
                 EnumValues.parse(EndpointMode.class, endpoint.text("Mode"), Defaults.ENDPOINT_MODE, "resolution mode");
         return new ServiceSpec(
-                spec.text("Name").isEmpty() ? before.name() : spec.text("Name"),
+                spec.text("Name").isEmpty() ? previous.name() : spec.text("Name"),
                 spec.pairs("Labels"),
-                new ContainerReader(before, known).read(task),
+                new ContainerReader(previous, idResolver).read(task),
                 mode(spec.object("Mode")),
                 resources(task.object("Resources")),
                 restart(task.object("RestartPolicy")),
@@ -65,11 +65,11 @@ public final class SpecReader {
                 networks(spec, task),
                 ports(endpoint.objects("Ports"), mode),
                 mode,
-                before.pace(),
-                before.dependencies(),
+                previous.pace(),
+                previous.dependencies(),
                 task.number("ForceUpdate"),
-                before.preDeploy(),
-                before.schedule(),
+                previous.preDeploy(),
+                previous.schedule(),
                 SubmittedForm.NONE);
     }
 
@@ -180,13 +180,13 @@ public final class SpecReader {
         }
         // If no platforms were requested, inspect shows the image's platforms. A client that sends those back has not
         // changed the requested platforms.
-        boolean fromImage = platforms.equals(before.placement().imagePlatforms());
+        boolean fromImage = platforms.equals(previous.placement().imagePlatforms());
         return new Placement(
                 constraints,
                 preferences,
                 placement.count("MaxReplicas"),
-                fromImage ? before.placement().platforms() : platforms,
-                before.placement().imagePlatforms());
+                fromImage ? previous.placement().platforms() : platforms,
+                previous.placement().imagePlatforms());
     }
 
     private List<NetworkAttachment> networks(RequestObject spec, RequestObject task) throws SpecException {
@@ -201,8 +201,8 @@ public final class SpecReader {
     private List<NetworkAttachment> attachments(List<RequestObject> networks) throws SpecException {
         var attachments = new TreeMap<String, NetworkAttachment>();
         for (var network : networks) {
-            var name = known.network(network.text("Target"));
-            var address = before.networks().stream()
+            var name = idResolver.network(network.text("Target"));
+            var address = previous.networks().stream()
                     .filter(attached -> attached.network().equals(name))
                     .findFirst()
                     .flatMap(NetworkAttachment::address);
@@ -222,7 +222,7 @@ public final class SpecReader {
             }
             specs.add(port(port, mode));
         }
-        specs.sort(ORDER);
+        specs.sort(PORT_ORDER);
         return specs;
     }
 
@@ -238,7 +238,7 @@ public final class SpecReader {
         var protocol =
                 EnumValues.parse(PortSpec.Protocol.class, port.text("Protocol"), Defaults.PROTOCOL, "port protocol");
         var publishedPort = published == 0 ? Optional.<Integer>empty() : Optional.of(published);
-        var existing = before.ports().stream()
+        var existing = previous.ports().stream()
                 .filter(candidate -> candidate.target() == target
                         && candidate.published().equals(publishedPort)
                         && candidate.protocol() == protocol

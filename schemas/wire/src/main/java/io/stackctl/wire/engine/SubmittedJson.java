@@ -33,7 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class SubmittedJson {
     /** The minimum Raft log format version that can store a {@link SubmittedForm}. */
-    public static final int FORMAT = 7;
+    public static final int MIN_LOG_FORMAT = 7;
 
     private static final int DIGEST_LENGTH = 16;
     private static final String PRIVILEGES = "/TaskTemplate/ContainerSpec/Privileges";
@@ -42,10 +42,10 @@ public final class SubmittedJson {
      * The paths that are always returned in normalized form. Docker also normalizes the mode, and the deprecated
      * top-level networks are returned in the task template.
      */
-    private static final Set<String> NORMALIZED = Set.of("/Mode", "/Networks");
+    private static final Set<String> ALWAYS_NORMALIZED_PATHS = Set.of("/Mode", "/Networks");
 
     /** The fields that Docker returns even when they are zero, as {@code parent.field}. */
-    private static final Set<String> ZERO_RETURNED =
+    private static final Set<String> FIELDS_RETURNED_WHEN_ZERO =
             Set.of("RestartPolicy.Window", "Ulimits.Soft", "Ulimits.Hard", "File.Mode", "Privileges.NoNewPrivileges");
 
     /** The scalar fields for which Docker fills in no default. It fills in no default for objects either. */
@@ -59,14 +59,14 @@ public final class SubmittedJson {
     private SubmittedJson() {}
 
     /** Returns how {@code request}, which was read as {@code spec}, differs from the normalized JSON of that spec. */
-    public static SubmittedForm form(RequestObject request, ServiceSpec spec, KnownObjects known) {
+    public static SubmittedForm toSubmittedForm(RequestObject request, ServiceSpec spec, KnownObjects known) {
         var differences = new TreeMap<String, String>();
         // This placeholder marks the spec as submitted through the Engine API even if it has no differences. The client
         // then sent the default values explicitly, so inspect must return them.
         differences.put("", "[]");
         compare(
                 "",
-                withDockerDefaults("", request.accepted(), known),
+                withDockerDefaults("", request.acceptedFields(), known),
                 SpecDetails.json(spec, known, DefaultValues.SHOWN),
                 differences);
         return new SubmittedForm(differences);
@@ -104,7 +104,7 @@ public final class SubmittedJson {
                                         ? withDockerDefaults(field, object, known)
                                         : item)
                                 .toList()));
-            } else if (value.truth() || ZERO_RETURNED.contains(name + "." + field)) {
+            } else if (value.truth() || FIELDS_RETURNED_WHEN_ZERO.contains(name + "." + field)) {
                 fields.put(field, value);
             }
         });
@@ -138,24 +138,24 @@ public final class SubmittedJson {
             String parent, Value.Struct sent, Value.Struct normalized, Map<String, String> differences) {
         normalized.fields().forEach((name, value) -> {
             boolean optional = value instanceof Value.Struct || (OPTIONAL_SCALARS.contains(name) && value.truth());
-            if (optional && !sent.fields().containsKey(name) && !NORMALIZED.contains(parent + "/" + name)) {
+            if (optional && !sent.fields().containsKey(name) && !ALWAYS_NORMALIZED_PATHS.contains(parent + "/" + name)) {
                 differences.put(parent + "/" + name, Json.compact(Value.of(List.of(digest(value)))));
             }
         });
         sent.fields().forEach((name, value) -> {
             var path = parent + "/" + name;
             var stored = normalized.fields().get(name);
-            if (value.equals(stored) || NORMALIZED.contains(path)) {
+            if (value.equals(stored) || ALWAYS_NORMALIZED_PATHS.contains(path)) {
                 return;
             }
             if (value instanceof Value.Struct object && stored instanceof Value.Struct other) {
                 compare(path, object, other, differences);
                 return;
             }
-            var kept = value instanceof Value.Items(var items) && stored instanceof Value.Items(var others)
+            var valueToStore = value instanceof Value.Items(var items) && stored instanceof Value.Items(var others)
                     ? replaceWithIndexes(items, others)
                     : value;
-            differences.put(path, Json.compact(new Value.Items(List.of(Value.of(digest(stored)), kept))));
+            differences.put(path, Json.compact(new Value.Items(List.of(Value.of(digest(stored)), valueToStore))));
         });
     }
 

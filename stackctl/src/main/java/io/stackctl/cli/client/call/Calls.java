@@ -26,7 +26,7 @@ public final class Calls {
             try {
                 return once(call);
             } catch (ClusterException failure) {
-                if (failure.reason() != Reason.TRY_AGAIN || !retries.pause()) {
+                if (failure.reason() != Reason.TRY_AGAIN || !retries.sleepBeforeRetry()) {
                     throw failure;
                 }
             }

@@ -37,7 +37,7 @@ public final class ManagerAddressCache implements ClientInterceptor {
     public static List<HostAddress.Tcp> candidates(HostAddress.Tcp specified) {
         var all = new ArrayList<HostAddress.Tcp>();
         all.add(specified);
-        for (var line : specified.managers().map(ManagerAddressCache::lines).orElse(List.of())) {
+        for (var line : specified.managersFile().map(ManagerAddressCache::lines).orElse(List.of())) {
             HostAddress.Tcp.parse("tcp://" + line)
                     .flatMap(found -> found instanceof HostAddress.Tcp tcp ? Optional.of(tcp) : Optional.empty())
                     .map(found -> specified.withAddress(found.host(), found.port()))

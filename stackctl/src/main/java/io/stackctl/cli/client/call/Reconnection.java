@@ -16,13 +16,13 @@ public final class Reconnection {
     }
 
     /** Waits before the next attempt. Throws the failure if it is permanent or the outage has lasted too long. */
-    public void pauseAfter(ClusterException failure) throws ClusterException, InterruptedException {
+    public void backOffOrThrow(ClusterException failure) throws ClusterException, InterruptedException {
         if (failure.reason() != ClusterException.Reason.TRY_AGAIN) {
             throw failure;
         }
         var retries = outage.orElseGet(() -> new RetryWindow(Limits.RECONNECT_TIMEOUT));
         outage = Optional.of(retries);
-        if (!retries.pause()) {
+        if (!retries.sleepBeforeRetry()) {
             throw failure;
         }
     }

@@ -16,7 +16,7 @@ public final class RetryWindow {
     }
 
     /** Sleeps before the next attempt. Returns false immediately if that would exceed the time limit. */
-    public boolean pause() throws InterruptedException {
+    public boolean sleepBeforeRetry() throws InterruptedException {
         var delay = backoff.next();
         if (System.nanoTime() + delay.toNanos() - deadline > 0) {
             return false;

@@ -26,7 +26,7 @@ import javax.naming.ldap.LdapName;
  * private key, and the root certificates for verifying managers, in that order.
  */
 public final class ClientCertificate {
-    private static final String CLIENT_UNIT = "swarm-client";
+    private static final String CLIENT_ORGANIZATIONAL_UNIT = "swarm-client";
 
     private final PrivateKey key;
     private final List<X509Certificate> chain;
@@ -50,7 +50,7 @@ public final class ClientCertificate {
     /** Reads a client certificate file. Every error message names the file. */
     public static ClientCertificate read(Path file) throws ClusterException {
         try (var in = Files.newInputStream(file)) {
-            return parse(new String(in.readNBytes(Limits.CERTIFICATE_BYTES), StandardCharsets.UTF_8), file.toString());
+            return parse(new String(in.readNBytes(Limits.MAX_CERTIFICATE_BYTES), StandardCharsets.UTF_8), file.toString());
         } catch (NoSuchFileException missing) {
             throw refused("client certificate file " + file + " does not exist");
         } catch (IOException failure) {
@@ -87,7 +87,7 @@ public final class ClientCertificate {
                     + "certificate, as written by stackctl swarm client create");
         }
         var parsed = new ClientCertificate(key.get(), chain, roots);
-        if (!parsed.subjectAttribute("OU").equals(CLIENT_UNIT)) {
+        if (!parsed.subjectAttribute("OU").equals(CLIENT_ORGANIZATIONAL_UNIT)) {
             throw refused(source + " contains a certificate that was not issued to a client: "
                     + chain.getFirst().getSubjectX500Principal().getName());
         }

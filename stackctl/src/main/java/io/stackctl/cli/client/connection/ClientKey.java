@@ -46,7 +46,7 @@ public final class ClientKey {
     }
 
     /** Returns the PKCS #10 request. Its subject is a placeholder, because the CA chooses the certificate's subject. */
-    public byte[] request() {
+    public byte[] signingRequest() {
         var algorithm = der(SEQUENCE, der(OBJECT_IDENTIFIER, ECDSA_WITH_SHA256));
         var name = der(
                 SEQUENCE,

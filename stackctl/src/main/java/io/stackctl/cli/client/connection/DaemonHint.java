@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 /**
  * Tells the user how to start the local daemon when it is not running.
  *
- * @param data the daemon's default data directory
+ * @param dataDirectory the daemon's default data directory
  * @param root the file system root under which systemd's directories are looked up
  */
-public record DaemonHint(Path data, Path root) {
+public record DaemonHint(Path dataDirectory, Path root) {
     private static final String UNIT = "systemd/system/stackd.service";
 
     public static DaemonHint ofThisHost() {
@@ -19,7 +19,7 @@ public record DaemonHint(Path data, Path root) {
 
     /** Returns the hint. After a reboot the daemon may be stopped although the host is still a member of a swarm. */
     public String text() {
-        return Files.exists(data.resolve("node.properties"))
+        return Files.exists(dataDirectory.resolve("node.properties"))
                 ? "This host is still a member of a swarm. Start its daemon with: " + command()
                 : "Start it with \"stackctl swarm init\", or with \"stackctl swarm join\" to add this host to "
                         + "an existing swarm";
@@ -27,10 +27,10 @@ public record DaemonHint(Path data, Path root) {
 
     /** Returns the command that restarts the daemon of a swarm member. */
     public String command() {
-        boolean supervised = Files.isDirectory(root.resolve("run/systemd/system"))
+        boolean hasSystemdUnit = Files.isDirectory(root.resolve("run/systemd/system"))
                 && Stream.of("etc", "lib", "usr/lib")
                         .anyMatch(directory ->
                                 Files.exists(root.resolve(directory).resolve(UNIT)));
-        return supervised ? "systemctl start stackd" : "stackctl swarm init";
+        return hasSystemdUnit ? "systemctl start stackd" : "stackctl swarm init";
     }
 }

@@ -50,10 +50,10 @@ public sealed interface HostAddress {
      *
      * @param host an IP address or hostname, without brackets
      * @param certificate the client certificate file; empty until one is specified
-     * @param managers the file that lists the other managers' addresses; empty unless the address comes from a CLI
+     * @param managersFile the file that lists the other managers' addresses; empty unless the address comes from a CLI
      *     context
      */
-    record Tcp(String host, int port, Optional<Path> certificate, Optional<Path> managers) implements HostAddress {
+    record Tcp(String host, int port, Optional<Path> certificate, Optional<Path> managersFile) implements HostAddress {
         /** Docker's default port for cluster management traffic. */
         static final int DEFAULT_PORT = 2377;
 
@@ -74,16 +74,16 @@ public sealed interface HostAddress {
         }
 
         public Tcp withCertificate(Path file) {
-            return new Tcp(host, port, Optional.of(file), managers);
+            return new Tcp(host, port, Optional.of(file), managersFile);
         }
 
-        public Tcp withManagers(Path file) {
+        public Tcp withManagersFile(Path file) {
             return new Tcp(host, port, certificate, Optional.of(file));
         }
 
         /** Returns the address of another manager of the same cluster. */
         public Tcp withAddress(String otherHost, int otherPort) {
-            return new Tcp(otherHost, otherPort, certificate, managers);
+            return new Tcp(otherHost, otherPort, certificate, managersFile);
         }
 
         /** Returns the address without the certificate, in the form that {@link #parse} accepts. */

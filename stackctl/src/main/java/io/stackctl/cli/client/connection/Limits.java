@@ -54,13 +54,13 @@ public final class Limits {
     static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(10);
 
     /** The maximum size of a client certificate file, in bytes. */
-    static final int CERTIFICATE_BYTES = 256 << 10;
+    static final int MAX_CERTIFICATE_BYTES = 256 << 10;
 
     /** The default lifetime of a client certificate. */
     public static final Duration CERTIFICATE_LIFETIME = Duration.ofDays(30);
 
     /** The buffer size for copying between ssh and a socket, in bytes. */
-    static final int COPY_BYTES = 32 << 10;
+    static final int COPY_BUFFER_BYTES = 32 << 10;
 
     /** The chunk size for sending a backup to the daemon, in bytes. */
     public static final int BACKUP_CHUNK_BYTES = 256 << 10;
@@ -84,7 +84,7 @@ public final class Limits {
     public static final Duration MAX_BACKOFF = Duration.ofMillis(500);
 
     /** The maximum size of a response in bytes, enough for the tasks of a very large cluster. */
-    static final int RESPONSE_BYTES = 256 << 20;
+    static final int MAX_RESPONSE_BYTES = 256 << 20;
 
     /** How long to wait for a connection to close before the process exits anyway. */
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);

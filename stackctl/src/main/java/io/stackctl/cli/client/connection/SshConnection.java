@@ -34,11 +34,11 @@ public final class SshConnection implements AutoCloseable {
     private final Path directory;
     private final ServerSocketChannel server;
     private final List<Process> processes = new ArrayList<>();
-    private Optional<Link> first;
+    private Optional<SshProcess> first;
     private boolean closed;
 
     /** An ssh process and its standard output. */
-    private record Link(Process process, InputStream output) {}
+    private record SshProcess(Process process, InputStream output) {}
 
     private SshConnection(List<String> command, Path directory, ServerSocketChannel server) {
         this.command = command;
@@ -90,7 +90,7 @@ public final class SshConnection implements AutoCloseable {
         return new HostAddress.Unix(directory.resolve("socket"));
     }
 
-    private Link startSsh() throws ClusterException, IOException, InterruptedException {
+    private SshProcess startSsh() throws ClusterException, IOException, InterruptedException {
         var process = new ProcessBuilder(command)
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .start();
@@ -105,7 +105,7 @@ public final class SshConnection implements AutoCloseable {
         }
     }
 
-    private Link awaitFirstByte(Process process) throws ClusterException, IOException, InterruptedException {
+    private SshProcess awaitFirstByte(Process process) throws ClusterException, IOException, InterruptedException {
         var output = new PushbackInputStream(process.getInputStream());
         var received = new CompletableFuture<Integer>();
         Thread.ofVirtual().name("ssh-first-byte").start(() -> {
@@ -131,7 +131,7 @@ public final class SshConnection implements AutoCloseable {
                             + (process.isAlive() ? "" : ": it exited with code " + process.exitValue()));
         }
         output.unread(firstByte);
-        return new Link(process, output);
+        return new SshProcess(process, output);
     }
 
     private static int await(CompletableFuture<Integer> received, Process process)
@@ -160,7 +160,7 @@ public final class SshConnection implements AutoCloseable {
         }
     }
 
-    private synchronized Optional<Link> takeFirst() {
+    private synchronized Optional<SshProcess> takeFirst() {
         var taken = first;
         first = Optional.empty();
         return taken;
@@ -178,7 +178,7 @@ public final class SshConnection implements AutoCloseable {
         }
     }
 
-    private void relay(SocketChannel client, Link link) throws IOException, InterruptedException {
+    private void relay(SocketChannel client, SshProcess link) throws IOException, InterruptedException {
         try {
             var uplink = Thread.ofVirtual().name("ssh-up").start(() -> {
                 copy(Channels.newInputStream(client), link.process.getOutputStream());
@@ -207,7 +207,7 @@ public final class SshConnection implements AutoCloseable {
 
     /** Copies until either stream closes. */
     private static void copy(InputStream from, OutputStream to) {
-        var bytes = new byte[Limits.COPY_BYTES];
+        var bytes = new byte[Limits.COPY_BUFFER_BYTES];
         try (to) {
             for (int count = from.read(bytes); count >= 0; count = from.read(bytes)) {
                 to.write(bytes, 0, count);

@@ -24,7 +24,7 @@ public final class TcpConnection {
      * The TLS server name, which every manager's certificate contains in addition to the manager's own name. {@link
      * ManagerTrust} does the real verification.
      */
-    private static final String ANY_MANAGER = "swarm-manager";
+    private static final String MANAGER_SERVER_NAME = "swarm-manager";
 
     private TcpConnection() {}
 
@@ -83,8 +83,8 @@ public final class TcpConnection {
                     // Connect directly, as nodes do, ignoring the host's proxy settings.
                     .proxyDetector(_ -> null)
                     .sslContext(tls)
-                    .overrideAuthority(ANY_MANAGER)
-                    .maxInboundMessageSize(Limits.RESPONSE_BYTES)
+                    .overrideAuthority(MANAGER_SERVER_NAME)
+                    .maxInboundMessageSize(Limits.MAX_RESPONSE_BYTES)
                     .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
                     .intercept(MetadataLimit.announcer(), ReaderFormat.announcer())
                     .build();

@@ -8,7 +8,7 @@ import javax.net.ssl.SSLException;
 
 /** Explains failures to connect to a manager's TLS port. */
 public final class TlsErrors {
-    private static final String DAEMON = "io.stackctl.wire.Daemon/";
+    private static final String DAEMON_METHOD_PREFIX = "io.stackctl.wire.Daemon/";
 
     private TlsErrors() {}
 
@@ -41,7 +41,7 @@ public final class TlsErrors {
             return Optional.empty();
         }
         return Optional.of(
-                description.contains(DAEMON)
+                description.contains(DAEMON_METHOD_PREFIX)
                         ? new ClusterException(
                                 Reason.REFUSED,
                                 "this command acts on the daemon's host and is not available over TCP: run it on that host, "

@@ -84,7 +84,7 @@ public final class UnixConnection {
     public static ManagedChannel openLightweight(HostAddress.Unix host, ConnectionThread thread) {
         return new LocalChannel(
                 host.socket(),
-                Limits.RESPONSE_BYTES,
+                Limits.MAX_RESPONSE_BYTES,
                 MetadataLimit.MAX_BYTES,
                 () -> open(host, thread),
                 MetadataLimit.announcer(),
@@ -104,7 +104,7 @@ public final class UnixConnection {
                 .eventLoopGroup(thread.group())
                 .overrideAuthority("localhost")
                 .usePlaintext()
-                .maxInboundMessageSize(Limits.RESPONSE_BYTES)
+                .maxInboundMessageSize(Limits.MAX_RESPONSE_BYTES)
                 .maxInboundMetadataSize(MetadataLimit.MAX_BYTES)
                 .intercept(MetadataLimit.announcer(), ReaderFormat.announcer())
                 .build();

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 
 /** Exchanges the HTTP/2 frames of one call on a dedicated connection. */
 final class Exchange {
-    private static final int STREAM = 1;
+    private static final int STREAM_ID = 1;
 
     // Frame flags. The first two share a bit.
     private static final int END_STREAM = 0x1;
@@ -75,7 +75,7 @@ final class Exchange {
                     Math.min(data.length - sent, FrameSocket.MAX_PAYLOAD_BYTES));
             if (length > 0) {
                 boolean last = sent + length == data.length;
-                FrameSocket.put(out, FrameSocket.DATA, last ? END_STREAM : 0, STREAM, data, sent, length);
+                FrameSocket.put(out, FrameSocket.DATA, last ? END_STREAM : 0, STREAM_ID, data, sent, length);
                 sent += length;
                 connectionWindow -= length;
                 streamWindow -= length;
@@ -103,7 +103,7 @@ final class Exchange {
         if (consumed >= receiveWindow / 2 && !response.isComplete()) {
             var out = new ByteArrayOutputStream();
             put(out, FrameSocket.WINDOW_UPDATE, 0, 0, int32(consumed));
-            put(out, FrameSocket.WINDOW_UPDATE, 0, STREAM, int32(consumed));
+            put(out, FrameSocket.WINDOW_UPDATE, 0, STREAM_ID, int32(consumed));
             reply(out);
             consumed = 0;
         }
@@ -155,7 +155,7 @@ final class Exchange {
             case FrameSocket.GO_AWAY -> {
                 // GOAWAY carries the last stream ID that the daemon will process. The call continues unless its stream
                 // ID is higher.
-                if (frame.body().getInt() < STREAM) {
+                if (frame.body().getInt() < STREAM_ID) {
                     response.end(Status.UNAVAILABLE.withDescription("the daemon is shutting down"));
                 }
             }
@@ -200,7 +200,7 @@ final class Exchange {
             int length = Math.min(headers.length - offset, FrameSocket.MAX_PAYLOAD_BYTES);
             int type = offset == 0 ? FrameSocket.HEADERS : FrameSocket.CONTINUATION;
             FrameSocket.put(
-                    out, type, offset + length == headers.length ? END_HEADERS : 0, STREAM, headers, offset, length);
+                    out, type, offset + length == headers.length ? END_HEADERS : 0, STREAM_ID, headers, offset, length);
         }
     }
 

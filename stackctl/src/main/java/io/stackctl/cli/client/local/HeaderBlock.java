@@ -39,7 +39,7 @@ final class HeaderBlock {
 
     // Prefix lengths of HPACK integers, in bits.
     private static final int LITERAL_BITS = 4;
-    private static final int TEXT_BITS = 7;
+    private static final int STRING_LENGTH_BITS = 7;
 
     private HeaderBlock() {}
 
@@ -103,7 +103,7 @@ final class HeaderBlock {
         if (first >= HUFFMAN) {
             return Optional.empty();
         }
-        int length = readInteger(in, first, TEXT_BITS);
+        int length = readInteger(in, first, STRING_LENGTH_BITS);
         if (length > in.remaining()) {
             throw new BufferUnderflowException();
         }
@@ -168,7 +168,7 @@ final class HeaderBlock {
     }
 
     private static void put(ByteArrayOutputStream out, byte[] bytes) {
-        int maxPrefix = (1 << TEXT_BITS) - 1;
+        int maxPrefix = (1 << STRING_LENGTH_BITS) - 1;
         out.write(Math.min(bytes.length, maxPrefix));
         if (bytes.length >= maxPrefix) {
             int rest = bytes.length - maxPrefix;

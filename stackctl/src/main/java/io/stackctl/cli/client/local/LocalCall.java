@@ -116,7 +116,7 @@ final class LocalCall<Q, R> extends ClientCall<Q, R> {
     }
 
     private void perform(Listener<R> listener, Executor executor) {
-        var response = new LocalResponse(channel.responseBytes, channel.metadataBytes, pending::add);
+        var response = new LocalResponse(channel.maxResponseBytes, channel.maxMetadataBytes, pending::add);
         var status = status(response, listener, executor);
         executor.execute(() -> listener.onClose(status, response.trailers()));
     }

@@ -27,8 +27,8 @@ public final class LocalChannel extends ManagedChannel {
     static final int MAX_DIRECT_CALLS = 100;
 
     final Path socket;
-    final int responseBytes;
-    final int metadataBytes;
+    final int maxResponseBytes;
+    final int maxMetadataBytes;
 
     private final Channel direct;
     private final Supplier<ManagedChannel> fallbackFactory;
@@ -38,20 +38,20 @@ public final class LocalChannel extends ManagedChannel {
     private boolean closed;
 
     /**
-     * @param responseBytes the maximum size of a response message
-     * @param metadataBytes the maximum size of the response metadata
+     * @param maxResponseBytes the maximum size of a response message
+     * @param maxMetadataBytes the maximum size of the response metadata
      * @param fallbackFactory creates the channel for client-streaming calls
      * @param interceptors the interceptors for all other calls; {@code fallbackFactory} has its own
      */
     public LocalChannel(
             Path socket,
-            int responseBytes,
-            int metadataBytes,
+            int maxResponseBytes,
+            int maxMetadataBytes,
             Supplier<ManagedChannel> fallbackFactory,
             ClientInterceptor... interceptors) {
         this.socket = socket;
-        this.responseBytes = responseBytes;
-        this.metadataBytes = metadataBytes;
+        this.maxResponseBytes = maxResponseBytes;
+        this.maxMetadataBytes = maxMetadataBytes;
         this.fallbackFactory = fallbackFactory;
         var calls = new Channel() {
             @Override

@@ -15,10 +15,10 @@ final class LocalResponse {
     static final int PREFIX_BYTES = 5;
 
     private static final Metadata.Key<String> STATUS = Metadata.Key.of("grpc-status", Metadata.ASCII_STRING_MARSHALLER);
-    private static final Metadata.Key<String> TEXT = Metadata.Key.of("grpc-message", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> STATUS_MESSAGE = Metadata.Key.of("grpc-message", Metadata.ASCII_STRING_MARSHALLER);
 
     private final int maxBytes;
-    private final int metadataBytes;
+    private final int maxMetadataBytes;
 
     private final ByteArrayOutputStream block = new ByteArrayOutputStream();
     private boolean blockEndsStream;
@@ -34,20 +34,20 @@ final class LocalResponse {
     private Metadata trailers = new Metadata();
     private Optional<Status> status = Optional.empty();
 
-    LocalResponse(int maxBytes, int metadataBytes, Consumer<byte[]> messages) {
+    LocalResponse(int maxBytes, int maxMetadataBytes, Consumer<byte[]> messages) {
         this.messages = messages;
         this.maxBytes = maxBytes;
-        this.metadataBytes = metadataBytes;
+        this.maxMetadataBytes = maxMetadataBytes;
     }
 
     void headers(ByteBuffer part, boolean endHeaders, boolean endStream) throws IOException {
-        if (block.size() + part.remaining() > metadataBytes) {
-            throw new IOException("response metadata exceeds " + metadataBytes + " bytes");
+        if (block.size() + part.remaining() > maxMetadataBytes) {
+            throw new IOException("response metadata exceeds " + maxMetadataBytes + " bytes");
         }
         block.write(part.array(), part.arrayOffset() + part.position(), part.remaining());
         blockEndsStream |= endStream;
         if (endHeaders) {
-            var decoded = HeaderBlock.decode(block.toByteArray(), metadataBytes);
+            var decoded = HeaderBlock.decode(block.toByteArray(), maxMetadataBytes);
             block.reset();
             if (blockEndsStream) {
                 trailers = decoded;
@@ -127,9 +127,9 @@ final class LocalResponse {
 
     private static Status statusOf(Metadata trailers) {
         var code = trailers.get(STATUS);
-        var text = trailers.get(TEXT);
+        var text = trailers.get(STATUS_MESSAGE);
         trailers.discardAll(STATUS);
-        trailers.discardAll(TEXT);
+        trailers.discardAll(STATUS_MESSAGE);
         try {
             var status = Status.fromCodeValue(Integer.parseInt(String.valueOf(code)));
             return text == null ? status : status.withDescription(decoded(text));

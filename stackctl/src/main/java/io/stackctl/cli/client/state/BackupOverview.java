@@ -44,7 +44,7 @@ public record BackupOverview(List<BackupRepository> repositories, List<BackupSta
      * Returns the time of the last successful backup of each volume that has a backup status, in any repository. If a
      * volume exists on several nodes, the oldest of their times is used, or empty if one of them was never backed up.
      */
-    public Map<String, Optional<Instant>> lastByVolume() {
+    public Map<String, Optional<Instant>> lastSuccessByVolume() {
         var copies = new HashMap<BackupStatus.Subject, Optional<Instant>>();
         Comparator<Optional<Instant>> byTime = Comparator.comparing(time -> time.orElse(Instant.MIN));
         statuses.stream()

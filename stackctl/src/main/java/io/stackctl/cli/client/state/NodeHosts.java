@@ -20,7 +20,7 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
      * @param portConflicts the published ports that other programs are using, one line each
      * @param droppingChains other programs' firewall chains that may drop DNS or tunnel traffic, one line each
      * @param acceptRule the rule that those chains lack, in nft syntax
-     * @param closeWait the kernel's conntrack timeout for half-closed connections; empty if the daemon sets the timeout
+     * @param closeWaitTimeout the kernel's conntrack timeout for half-closed connections; empty if the daemon sets the timeout
      *     itself
      * @param conntrackError why the kernel denies the daemon access to conntrack
      * @param resticVersion the empty string if restic is not installed; absent if the daemon is too old to report it
@@ -30,7 +30,7 @@ public record NodeHosts(List<Host> hosts, Optional<Subnet> dataPathRange) {
             List<String> portConflicts,
             List<String> droppingChains,
             String acceptRule,
-            Optional<Duration> closeWait,
+            Optional<Duration> closeWaitTimeout,
             Optional<String> conntrackError,
             Optional<String> resticVersion) {}
 

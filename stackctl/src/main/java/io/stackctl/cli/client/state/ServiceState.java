@@ -16,8 +16,8 @@ import java.util.SortedMap;
  * @param spec the current spec
  * @param tasks all retained tasks, unordered
  * @param stackName the owning stack; empty for a standalone service
- * @param previous the previous spec, if the full service was requested and the manager still has that spec
- * @param addresses its virtual IPs by network ID, such as {@code 10.0.1.5/24}
+ * @param previousSpec the previous spec, if the full service was requested and the manager still has that spec
+ * @param virtualIps its virtual IPs by network ID, such as {@code 10.0.1.5/24}
  * @param quarantine present if the leader skips the service's stack, or the standalone service itself, because it
  *     triggered a bug
  */
@@ -26,12 +26,12 @@ public record ServiceState(
         ServiceSpec spec,
         List<Task> tasks,
         Optional<String> stackName,
-        Optional<ServiceSpec> previous,
-        SortedMap<String, String> addresses,
+        Optional<ServiceSpec> previousSpec,
+        SortedMap<String, String> virtualIps,
         Optional<Quarantine> quarantine) {
     public ServiceState {
         tasks = List.copyOf(tasks);
-        addresses = Immutable.sorted((Map<String, String>) addresses);
+        virtualIps = Immutable.sorted((Map<String, String>) virtualIps);
     }
 
     public ServiceState(
@@ -39,8 +39,8 @@ public record ServiceState(
             ServiceSpec spec,
             List<Task> tasks,
             Optional<String> stackName,
-            Optional<ServiceSpec> previous) {
-        this(service, spec, tasks, stackName, previous, Immutable.emptyMap(), Optional.empty());
+            Optional<ServiceSpec> previousSpec) {
+        this(service, spec, tasks, stackName, previousSpec, Immutable.emptyMap(), Optional.empty());
     }
 
     /** Returns the distinct quarantines that apply to these services. */

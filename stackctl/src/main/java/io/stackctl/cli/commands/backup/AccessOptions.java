@@ -42,7 +42,7 @@ public final class AccessOptions {
                             List.of()),
             "rest", new Backend("RESTIC_REST_(USERNAME|PASSWORD)", List.of()));
 
-    private record Backend(String variables, List<String> required) {}
+    private record Backend(String variableNamePattern, List<String> required) {}
 
     @Option(
             names = "--credentials-file",
@@ -80,7 +80,7 @@ public final class AccessOptions {
         }
         var found = new TreeMap<>(context.environment());
         found.entrySet()
-                .removeIf(variable -> !variable.getKey().matches(backend.variables())
+                .removeIf(variable -> !variable.getKey().matches(backend.variableNamePattern())
                         || variable.getValue().isEmpty());
         if (!found.isEmpty()) {
             context.printNotice("Using " + String.join(", ", found.keySet()) + " from the environment");

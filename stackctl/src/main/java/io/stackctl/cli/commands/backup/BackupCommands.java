@@ -1,14 +1,14 @@
 package io.stackctl.cli.commands.backup;
 
-import static io.stackctl.cli.framework.Branch.group;
-import static io.stackctl.cli.framework.Branch.leaf;
+import static io.stackctl.cli.framework.CommandTreeNode.group;
+import static io.stackctl.cli.framework.CommandTreeNode.leaf;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.List;
 
 /** The {@code backup} subcommands. */
 public final class BackupCommands {
-    public static final List<Branch> ALL = List.of(
+    public static final List<CommandTreeNode> ALL = List.of(
             leaf(ExportDumpCommand::new, "export"),
             leaf(InspectBackupCommand::new, "inspect"),
             leaf(ListBackupsCommand::new, "ls", "list"),

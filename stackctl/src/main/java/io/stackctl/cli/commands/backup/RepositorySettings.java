@@ -65,10 +65,10 @@ final class RepositorySettings {
     }
 
     boolean changesPolicy() {
-        return schedule.isPresent() || needsSchedule();
+        return schedule.isPresent() || hasOptionsThatNeedSchedule();
     }
 
-    private boolean needsSchedule() {
+    private boolean hasOptionsThatNeedSchedule() {
         return timezone.isPresent() || !keep.isEmpty() || maxPause.isPresent() || fallback.isPresent();
     }
 
@@ -78,7 +78,7 @@ final class RepositorySettings {
             throw CommandException.error("--fallback must be fail or live");
         }
         if (schedule.map("none"::equals).orElse(current.isEmpty())) {
-            if (needsSchedule()) {
+            if (hasOptionsThatNeedSchedule()) {
                 throw CommandException.error("--timezone, --keep, --max-pause and --fallback need a --schedule");
             }
             return Optional.empty();

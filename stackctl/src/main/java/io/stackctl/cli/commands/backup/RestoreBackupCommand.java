@@ -117,11 +117,11 @@ public final class RestoreBackupCommand implements Callable<Integer> {
                 client.backups().restore(request, true, new TransferSteps(context::printNotice, context::printNotice));
                 Confirmation.require(context, "This stops the tasks that mount these volumes, and replaces the data.");
             }
-            follow(client, request);
+            restoreWithProgress(client, request);
         }
     }
 
-    private void follow(ClusterClient client, BackupClient.Restore request)
+    private void restoreWithProgress(ClusterClient client, BackupClient.Restore request)
             throws ClusterException, InterruptedException {
         var hint = "A restore that has begun continues in the cluster. Check it with: stackctl backup status";
         try (var _ = new Interruption(() -> context.printNotice("\ninterrupted. " + hint));

@@ -1,7 +1,7 @@
 package io.stackctl.cli.commands.content;
 
 import io.stackctl.cli.client.state.ContentKind;
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import io.stackctl.cli.framework.CommandContext;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -11,7 +11,7 @@ import picocli.CommandLine.Model.CommandSpec;
 public final class ContentCommands {
     private ContentCommands() {}
 
-    public static List<Branch> of(ContentKind kind) {
+    public static List<CommandTreeNode> of(ContentKind kind) {
         String noun = kind.noun();
         return List.of(
                 branch(
@@ -44,13 +44,13 @@ public final class ContentCommands {
                         "  stackctl " + noun + " rm db_password"));
     }
 
-    private static Branch branch(
+    private static CommandTreeNode branch(
             List<String> names,
             ContentKind kind,
             BiFunction<CommandContext, ContentKind, Object> factory,
             String description,
             String... examples) {
-        return new Branch(
+        return new CommandTreeNode(
                 names,
                 context -> {
                     var spec = CommandSpec.forAnnotatedObject(factory.apply(context, kind));

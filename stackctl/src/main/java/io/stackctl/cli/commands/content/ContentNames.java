@@ -23,7 +23,7 @@ final class ContentNames {
     /**
      * Labels the arguments with the object kind, as in {@code secret rm SECRET}. Shell completion relies on that label.
      */
-    static void label(CommandSpec command, ContentKind kind) {
+    static void setArgumentLabel(CommandSpec command, ContentKind kind) {
         for (var argument : List.copyOf(command.positionalParameters())) {
             command.remove(argument);
             command.addPositional(argument.toBuilder()

@@ -32,7 +32,7 @@ public final class InspectContentCommand implements Callable<Integer>, SpecCusto
 
     @Override
     public void customize(CommandSpec spec) {
-        ContentNames.label(spec, kind);
+        ContentNames.setArgumentLabel(spec, kind);
     }
 
     @Override

@@ -26,7 +26,7 @@ public final class RemoveContentsCommand implements Callable<Integer>, SpecCusto
 
     @Override
     public void customize(CommandSpec spec) {
-        ContentNames.label(spec, kind);
+        ContentNames.setArgumentLabel(spec, kind);
     }
 
     @Override

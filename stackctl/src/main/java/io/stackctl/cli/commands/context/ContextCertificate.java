@@ -46,7 +46,7 @@ public final class ContextCertificate {
         }
     }
 
-    boolean isRequested() {
+    boolean hasIssuerAddress() {
         return !issuerAddress.isEmpty();
     }
 

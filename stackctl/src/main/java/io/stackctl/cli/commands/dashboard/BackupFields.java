@@ -10,7 +10,7 @@ final class BackupFields {
     private BackupFields() {}
 
     static Value volumes(BackupOverview backups) {
-        return JsonValues.list(backups.lastByVolume().entrySet().stream().map(volume -> {
+        return JsonValues.list(backups.lastSuccessByVolume().entrySet().stream().map(volume -> {
             var fields = new Fields().put("name", Value.of(volume.getKey()));
             volume.getValue().ifPresent(at -> fields.put("last", JsonValues.time(at)));
             return fields;

@@ -26,11 +26,11 @@ final class ClusterSnapshot {
             List<Stack> stacks,
             Responses.Nodes members,
             BackupOverview backups,
-            ProblemStartTimes starts,
+            ProblemStartTimes problemStartTimes,
             Instant now) {
-        starts.nextSnapshot();
+        problemStartTimes.nextSnapshot();
         var tasks = new TaskFields(response, now);
-        var services = new ServiceFields(response.nodes(), tasks, starts, now);
+        var services = new ServiceFields(response.nodes(), tasks, problemStartTimes, now);
         var stacksByName = new HashMap<String, Stack>();
         stacks.forEach(stack -> stacksByName.put(stack.name(), stack));
         return Json.compact(new Fields()
@@ -38,7 +38,7 @@ final class ClusterSnapshot {
                         "nodes",
                         JsonValues.list(response.nodes().stream()
                                 .map(node -> node(node, tasks, members)
-                                        .put("since", JsonValues.time(since(node, members, starts, now))))))
+                                        .put("since", JsonValues.time(stateSince(node, members, problemStartTimes, now))))))
                 // A client sees only the stacks that its role covers, so read-only access depends on the role alone,
                 // not on the stack.
                 .put("readOnly", Value.of(!members.grant().role().includes(Grant.Role.DEPLOY)))
@@ -59,11 +59,11 @@ final class ClusterSnapshot {
      * Returns when the node entered its current state. The cluster does not record when a manager stopped responding to
      * the leader, so the outage is dated from when the dashboard first sees it.
      */
-    private static Instant since(Node node, Responses.Nodes members, ProblemStartTimes starts, Instant now) {
+    private static Instant stateSince(Node node, Responses.Nodes members, ProblemStartTimes problemStartTimes, Instant now) {
         boolean isRecorded = node.status().state() != Node.State.READY || Lag.of(node) != Lag.NONE;
         return isRecorded || members.isReachable(node)
-                ? starts.earliestStart(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
-                : starts.earliestStart(node.id().value(), "unreachable", now);
+                ? problemStartTimes.earliestStart(node.id().value(), node.status().state() + " " + Lag.of(node), node.updatedAt())
+                : problemStartTimes.earliestStart(node.id().value(), "unreachable", now);
     }
 
     private static Fields node(Node node, TaskFields tasks, Responses.Nodes members) {

@@ -29,7 +29,7 @@ final class ClusterWatch implements AutoCloseable {
     private final Thread thread;
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
-    private final ProblemStartTimes starts = new ProblemStartTimes();
+    private final ProblemStartTimes problemStartTimes = new ProblemStartTimes();
     private int subscribers;
     private volatile Responses.Tasks tasks = new Responses.Tasks(List.of(), Map.of(), List.of(), List.of());
     private List<Stack> stacks = List.of();
@@ -122,16 +122,16 @@ final class ClusterWatch implements AutoCloseable {
     }
 
     private void fetch() throws ClusterException, InterruptedException {
-        stacks = unlessRefused(client::stacks, List.<Responses.StackSummary>of()).stream()
+        stacks = queryOrFallback(client::stacks, List.<Responses.StackSummary>of()).stream()
                 .map(Responses.StackSummary::stack)
                 .toList();
         tasks = client.tasks(Optional.empty(), List.of());
-        backups = unlessRefused(client.backups()::describeIfSupported, BackupOverview.NONE);
+        backups = queryOrFallback(client.backups()::describeIfSupported, BackupOverview.NONE);
     }
 
     private String snapshot() throws ClusterException, InterruptedException {
-        var members = unlessRefused(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
-        return ClusterSnapshot.json(tasks, stacks, members, backups, starts, clock.instant());
+        var members = queryOrFallback(client::nodes, new Responses.Nodes(List.of(), "", "", List.of(), List.of()));
+        return ClusterSnapshot.json(tasks, stacks, members, backups, problemStartTimes, clock.instant());
     }
 
     private interface Query<T> {
@@ -142,7 +142,7 @@ final class ClusterWatch implements AutoCloseable {
      * Returns {@code fallback} if the client certificate does not permit the call. Use it only for calls whose data the
      * page can omit.
      */
-    private static <T> T unlessRefused(Query<T> query, T fallback) throws ClusterException, InterruptedException {
+    private static <T> T queryOrFallback(Query<T> query, T fallback) throws ClusterException, InterruptedException {
         try {
             return query.run();
         } catch (ClusterException failure) {

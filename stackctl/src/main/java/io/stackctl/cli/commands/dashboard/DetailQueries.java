@@ -70,7 +70,7 @@ final class DetailQueries {
 
     /** The nodes that cannot take another task of the service, each with its reason. */
     Value placement(String service) throws ClusterException, InterruptedException {
-        return JsonValues.list(client.rejections(service).stream()
+        return JsonValues.list(client.placementRejections(service).stream()
                 .map(rejection -> new Fields()
                         .put("node", Value.of(rejection.node().value()))
                         .put("reason", Value.of(rejection.reason()))));

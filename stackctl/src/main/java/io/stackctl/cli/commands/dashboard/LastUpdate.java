@@ -54,7 +54,7 @@ final class LastUpdate {
         var current = service.service().spec();
         var progress = service.service().progress();
         if (!ServiceFields.isRollingBack(progress) && !(progress instanceof Progress.RolledBack)) {
-            return Optional.of(new Update(current, service.previous(), service.spec()));
+            return Optional.of(new Update(current, service.previousSpec(), service.spec()));
         }
         // A rollback clears the previous spec, so only the tasks still refer to the version that was undone.
         var specs = client.tasks(Optional.empty(), List.of(service.name())).specs();

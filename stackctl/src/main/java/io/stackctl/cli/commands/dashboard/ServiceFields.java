@@ -32,11 +32,11 @@ final class ServiceFields {
 
     private final List<Node> nodes;
     private final TaskFields tasks;
-    private final ProblemStartTimes starts;
+    private final ProblemStartTimes problemStartTimes;
     private final Instant now;
 
-    ServiceFields(List<Node> nodes, TaskFields tasks, ProblemStartTimes starts, Instant now) {
-        this.starts = starts;
+    ServiceFields(List<Node> nodes, TaskFields tasks, ProblemStartTimes problemStartTimes, Instant now) {
+        this.problemStartTimes = problemStartTimes;
         this.nodes = nodes;
         this.tasks = tasks;
         this.now = now;
@@ -88,8 +88,8 @@ final class ServiceFields {
                 .ifPresent(since -> fields.put(
                         "since",
                         JsonValues.time(
-                                starts.earliestStart(service.service().id().value(), health.state(), since))));
-        health.failed()
+                                problemStartTimes.earliestStart(service.service().id().value(), health.state(), since))));
+        health.failedTask()
                 .ifPresent(task -> fields.object(
                         "task",
                         new Fields()
@@ -121,11 +121,11 @@ final class ServiceFields {
             return "";
         }
         var unfinishedRevision = stack.flatMap(Stack::current).filter(ServiceFields::isUnfinished);
-        var fallback = stack.flatMap(Stack::settledBefore);
+        var lastSettledRevision = stack.flatMap(Stack::settledBefore);
         if (unfinishedRevision.isPresent()
-                && fallback.isPresent()
+                && lastSettledRevision.isPresent()
                 && !Release.key(unfinishedRevision.get(), service.id())
-                        .equals(Release.key(fallback.get(), service.id()))) {
+                        .equals(Release.key(lastSettledRevision.get(), service.id()))) {
             return "release";
         }
         return service.previous().isPresent() ? "service" : "";

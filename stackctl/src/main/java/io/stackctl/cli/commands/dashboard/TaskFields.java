@@ -89,7 +89,7 @@ final class TaskFields {
 
     /** Falls back to the service's current spec if the response does not list the task's spec separately. */
     String image(ServiceState service, Task task) {
-        return Cells.image(response.specs()
+        return Cells.withoutDigestIfTagged(response.specs()
                 .getOrDefault(task.spec(), service.spec())
                 .container()
                 .image());

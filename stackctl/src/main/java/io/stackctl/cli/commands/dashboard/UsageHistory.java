@@ -36,9 +36,9 @@ final class UsageHistory implements AutoCloseable {
     private long lastQuery;
     private boolean closed;
 
-    private record Sum(double cpus, long memory) {
-        Sum plus(Sum other) {
-            return new Sum(cpus + other.cpus, memory + other.memory);
+    private record UsageTotal(double cpus, long memory) {
+        UsageTotal plus(UsageTotal other) {
+            return new UsageTotal(cpus + other.cpus, memory + other.memory);
         }
 
         Fields fields() {
@@ -48,7 +48,7 @@ final class UsageHistory implements AutoCloseable {
         }
     }
 
-    private record Sample(Instant at, Map<String, Sum> sums) {}
+    private record Sample(Instant at, Map<String, UsageTotal> sums) {}
 
     UsageHistory(ClusterClient client, InstantSource clock, ClusterWatch watch) {
         this.client = client;
@@ -97,7 +97,7 @@ final class UsageHistory implements AutoCloseable {
                 if (round % Limits.USAGE_RETRY_ROUNDS == 0) {
                     samples.retryFailed();
                 }
-                samples.follow(nodes);
+                samples.subscribe(nodes);
                 add(new Sample(clock.instant(), sums(services, samples)), nodes, samples.failures());
                 TimeUnit.NANOSECONDS.sleep(Limits.USAGE_INTERVAL.toNanos());
             }
@@ -130,8 +130,8 @@ final class UsageHistory implements AutoCloseable {
         }
     }
 
-    private static Map<String, Sum> sums(List<ServiceState> services, UsageSamples samples) {
-        var sums = new HashMap<String, Sum>();
+    private static Map<String, UsageTotal> sums(List<ServiceState> services, UsageSamples samples) {
+        var sums = new HashMap<String, UsageTotal>();
         for (var service : services) {
             for (var task : service.tasks()) {
                 samples.usageOf(task.id()).filter(_ -> task.phase().started()).ifPresent(usage -> {
@@ -142,7 +142,7 @@ final class UsageHistory implements AutoCloseable {
                     service.stackName().ifPresent(stack -> keys.add("stack/" + stack));
                     task.node().ifPresent(node -> keys.add("node/" + node.value()));
                     // Interned, because every sample in the history repeats the same keys.
-                    keys.forEach(key -> sums.merge(key.intern(), new Sum(usage.cpus(), usage.memory()), Sum::plus));
+                    keys.forEach(key -> sums.merge(key.intern(), new UsageTotal(usage.cpus(), usage.memory()), UsageTotal::plus));
                 });
             }
         }

@@ -37,7 +37,7 @@ public final class ConnectivityChecks {
 
     /** A group of failing network paths and the node that they have in common. */
     private record PathFailures(String host, List<NetworkPath> paths) {
-        TreeSet<String> others() {
+        TreeSet<String> otherNodes() {
             return paths.stream().map(this::other).collect(Collectors.toCollection(TreeSet::new));
         }
 
@@ -123,23 +123,23 @@ public final class ConnectivityChecks {
      */
     private Finding packetLoss(PathFailures group) {
         var host = name(group.host());
-        var others = names(group.others());
+        var otherNodes = names(group.otherNodes());
         boolean inboundBlocked =
                 group.allMatch(path -> path.packetsArrive() == path.from().equals(group.host()));
         boolean outboundBlocked =
                 group.allMatch(path -> path.packetsArrive() == path.to().equals(group.host()));
         var text = inboundBlocked
-                ? "packets from " + others + " to UDP port " + port + " of " + host + " do not arrive"
+                ? "packets from " + otherNodes + " to UDP port " + port + " of " + host + " do not arrive"
                 : outboundBlocked
-                        ? "packets from " + host + " to UDP port " + port + " of " + others + " do not arrive"
-                        : "UDP port " + port + " is closed between " + host + " and " + others;
+                        ? "packets from " + host + " to UDP port " + port + " of " + otherNodes + " do not arrive"
+                        : "UDP port " + port + " is closed between " + host + " and " + otherNodes;
         return Finding.fail(
                 CHECK,
                 text,
                 inboundBlocked
-                        ? "open the port on " + host + " to " + addresses(group.others())
+                        ? "open the port on " + host + " to " + addresses(group.otherNodes())
                                 + ", in both the host's and the provider's firewall"
-                        : "open the port on " + others + " to " + addresses(new TreeSet<>(List.of(group.host())))
+                        : "open the port on " + otherNodes + " to " + addresses(new TreeSet<>(List.of(group.host())))
                                 + ", and on " + host
                                 + " to those nodes, in both the hosts' and the provider's firewalls; behind NAT, forward the "
                                 + "port and advertise the public address: swarm update --advertise-addr");
@@ -153,7 +153,7 @@ public final class ConnectivityChecks {
         return Finding.fail(
                 CHECK,
                 "packets larger than " + maxPacketSize + " bytes are lost between " + name(group.host()) + " and "
-                        + names(group.others()) + ", so connections hang",
+                        + names(group.otherNodes()) + ", so connections hang",
                 "the path MTU is only " + (maxPacketSize + VXLAN_OVERHEAD)
                         + " bytes: set the MTU of the network interface of "
                         + name(group.host())
@@ -164,7 +164,7 @@ public final class ConnectivityChecks {
     private Finding tcpFailure(PathFailures group) {
         return Finding.fail(
                 CHECK,
-                "UDP works between " + name(group.host()) + " and " + names(group.others()) + ", but TCP does not ("
+                "UDP works between " + name(group.host()) + " and " + names(group.otherNodes()) + ", but TCP does not ("
                         + group.paths().getFirst().streamProblem() + ")",
                 "network interfaces of virtual machines can write bad checksums into VXLAN packets; try this on "
                         + name(group.host())
@@ -174,12 +174,12 @@ public final class ConnectivityChecks {
 
     private Finding wireguardFailure(PathFailures group) {
         var host = name(group.host());
-        var others = names(group.others());
+        var otherNodes = names(group.otherNodes());
         return Finding.fail(
                 "encrypted networks",
-                "no traffic passes between " + host + " and " + others + ": UDP port " + probeResult.wireguardPort()
+                "no traffic passes between " + host + " and " + otherNodes + ": UDP port " + probeResult.wireguardPort()
                         + " is closed between them, or another program is using it",
-                "open the port on " + host + " to " + addresses(group.others()) + ", and on those nodes to "
+                "open the port on " + host + " to " + addresses(group.otherNodes()) + ", and on those nodes to "
                         + host
                         + ", in both the hosts' and the provider's firewalls; \"ss -ulpn\" shows which program is using "
                         + "the port on a host; to change the port for all nodes: swarm update --wireguard-port");

@@ -132,7 +132,7 @@ public final class DataDirectoryChecks {
         if (remaining.isNegative()) {
             return Finding.fail("certificate", "expired at " + expiry, renewalRemedy(worker));
         }
-        return remaining.compareTo(Limits.CERTIFICATE_WARN) < 0
+        return remaining.compareTo(Limits.CERTIFICATE_REMAINING_WARN) < 0
                 ? Finding.warn(
                         "certificate",
                         text,

@@ -181,7 +181,7 @@ public final class DoctorCommand implements Callable<Integer> {
             if (admin) {
                 findings.addAll(runAdminCheck("packets between containers", () -> connectivity(client, nodes)));
             }
-            findings.addAll(FilterChecks.of(nodes.nodes()));
+            findings.addAll(PublishedPortChecks.of(nodes.nodes()));
             var networks = client.networks().list();
             findings.addAll(OverlapChecks.of(nodes.nodes(), networks));
             status.swarm()
@@ -301,7 +301,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 findings.addAll(BackupChecks.ofRestic(probed.hosts()));
             }
             probed.dataPathRange()
-                    .ifPresent(range -> findings.add(OverlapChecks.ofRange(range, nodes.nodes(), networks)));
+                    .ifPresent(range -> findings.add(OverlapChecks.ofDataPathRange(range, nodes.nodes(), networks)));
             return findings;
         } catch (ClusterException failure) {
             if (isRefused(failure)) {

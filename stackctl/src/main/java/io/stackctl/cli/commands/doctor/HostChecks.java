@@ -26,7 +26,7 @@ public final class HostChecks {
                             CHECK,
                             "on " + host.name() + ", " + chain,
                             "insert this as the first rule of that chain: " + host.acceptRule())));
-            host.closeWait()
+            host.closeWaitTimeout()
                     .filter(time -> time.compareTo(Limits.CLOSE_WAIT_TIMEOUT) < 0)
                     .ifPresent(time -> findings.add(Finding.warn(
                             CHECK,

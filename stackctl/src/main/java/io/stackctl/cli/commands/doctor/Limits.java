@@ -22,7 +22,7 @@ final class Limits {
      * The remaining certificate lifetime below which the check warns, because renewal must have been failing for a long
      * time.
      */
-    static final Duration CERTIFICATE_WARN = Duration.ofDays(7);
+    static final Duration CERTIFICATE_REMAINING_WARN = Duration.ofDays(7);
 
     /** The maximum clock skew; the daemon warns at the same threshold. */
     static final Duration MAX_CLOCK_SKEW = Duration.ofSeconds(5);

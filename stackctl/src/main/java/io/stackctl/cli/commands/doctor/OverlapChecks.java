@@ -97,7 +97,7 @@ public final class OverlapChecks {
     }
 
     /** Checks {@code range}, from which nodes get their node-to-node addresses. */
-    public static Finding ofRange(Subnet range, List<Node> nodes, List<NetworkState> networks) {
+    public static Finding ofDataPathRange(Subnet range, List<Node> nodes, List<NetworkState> networks) {
         var users = new ArrayList<String>();
         for (var node : nodes) {
             var hostNetworks = node.description().networks();

@@ -6,10 +6,10 @@ import java.util.Optional;
  * A path in a task's container.
  *
  * @param target the service or task as the user specified it
- * @param contents whether the path ended with {@code /.}, which selects a directory's contents instead of the directory
+ * @param contentsOnly whether the path ended with {@code /.}, which selects a directory's contents instead of the directory
  *     itself
  */
-record ContainerPath(String target, String path, boolean contents) {
+record ContainerPath(String target, String path, boolean contentsOnly) {
     private static final String CONTENTS_SUFFIX = "/.";
 
     /** Parses {@code SERVICE:PATH}. Returns empty for a local path, which may contain a colon after a slash. */
@@ -21,11 +21,11 @@ record ContainerPath(String target, String path, boolean contents) {
         var path = text.substring(colon + 1);
         // As in Docker, a relative path starts at the container's root.
         var absolute = path.startsWith("/") ? path : "/" + path;
-        boolean contents = absolute.endsWith(CONTENTS_SUFFIX);
+        boolean contentsOnly = absolute.endsWith(CONTENTS_SUFFIX);
         return Optional.of(new ContainerPath(
                 text.substring(0, colon),
-                contents ? absolute.substring(0, Math.max(1, absolute.length() - CONTENTS_SUFFIX.length())) : absolute,
-                contents));
+                contentsOnly ? absolute.substring(0, Math.max(1, absolute.length() - CONTENTS_SUFFIX.length())) : absolute,
+                contentsOnly));
     }
 
     /** Returns the path without trailing slashes. */
@@ -49,6 +49,6 @@ record ContainerPath(String target, String path, boolean contents) {
 
     @Override
     public String toString() {
-        return target + ":" + path + (contents ? CONTENTS_SUFFIX : "");
+        return target + ":" + path + (contentsOnly ? CONTENTS_SUFFIX : "");
     }
 }

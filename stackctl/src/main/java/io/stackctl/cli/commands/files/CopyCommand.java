@@ -89,7 +89,7 @@ public final class CopyCommand implements Callable<Integer> {
     private Path destination(ContainerPath from, boolean directory) throws IOException {
         var path = Path.of(target);
         if (Files.isDirectory(path)) {
-            return from.contents() && directory
+            return from.contentsOnly() && directory
                     ? path.toRealPath()
                     : path.toRealPath().resolve(from.name());
         }

@@ -13,7 +13,7 @@ import java.util.SortedSet;
  *
  * @param configs the configs to copy, by name
  * @param secrets the old swarm's IDs of the secrets to copy, by name; their contents have not been read yet
- * @param shared the names of the entries in {@code secrets} and {@code configs} that do not belong to the stack
+ * @param sharedSecretsAndConfigs the names of the entries in {@code secrets} and {@code configs} that do not belong to the stack
  * @param sharedNetworks the networks that the stack uses but does not own
  * @param conflicts resources that the old and the new stack cannot use at the same time, such as a port
  * @param notes messages for the user, one line each
@@ -22,7 +22,7 @@ record ImportedStack(
         StackSpec spec,
         SortedMap<String, Requests.Content> configs,
         SortedMap<String, String> secrets,
-        SortedSet<String> shared,
+        SortedSet<String> sharedSecretsAndConfigs,
         List<NetworkSpec> sharedNetworks,
         List<String> conflicts,
         List<String> notes) {

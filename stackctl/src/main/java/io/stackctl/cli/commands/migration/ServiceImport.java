@@ -8,7 +8,7 @@ import io.stackctl.spec.MountSpec;
 import io.stackctl.spec.NewService;
 import io.stackctl.spec.Placement;
 import io.stackctl.spec.ServiceSpec;
-import io.stackctl.wire.engine.KnownNames;
+import io.stackctl.wire.engine.IdResolver;
 import io.stackctl.wire.engine.RequestObject;
 import io.stackctl.wire.engine.SpecException;
 import io.stackctl.wire.engine.SpecReader;
@@ -64,8 +64,8 @@ final class ServiceImport {
         }
     }
 
-    private KnownNames knownNames() {
-        return new KnownNames() {
+    private IdResolver knownNames() {
+        return new IdResolver() {
             @Override
             public String network(String nameOrId) {
                 return Optional.ofNullable(swarm.networks().get(nameOrId))

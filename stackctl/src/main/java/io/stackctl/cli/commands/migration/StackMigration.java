@@ -56,7 +56,7 @@ final class StackMigration {
         // Fails if the stack cannot be scheduled, before any running service is affected.
         var _ = client.plan(request);
         try (var lock = lock()) {
-            return takeOver(request, lock, refreshed.conflicts());
+            return cutOver(request, lock, refreshed.conflicts());
         }
     }
 
@@ -76,13 +76,13 @@ final class StackMigration {
             client.networks().create(network).warnings().forEach(context::printNotice);
         }
         for (var config : imported.configs().values()) {
-            if (imported.shared().contains(config.name())) {
+            if (imported.sharedSecretsAndConfigs().contains(config.name())) {
                 var _ = client.create(ContentKind.CONFIG, config);
             }
         }
         for (var secret : secrets.entrySet()) {
             var name = secret.getKey();
-            if (imported.shared().contains(name)) {
+            if (imported.sharedSecretsAndConfigs().contains(name)) {
                 var labels = OldSwarm.findByName(swarm.secrets(), name)
                         .map(OldSwarm::labels)
                         .orElseGet(TreeMap::new);
@@ -91,7 +91,7 @@ final class StackMigration {
         }
     }
 
-    private ExitCode takeOver(Requests.Deploy request, StackLock lock, List<String> conflicts)
+    private ExitCode cutOver(Requests.Deploy request, StackLock lock, List<String> conflicts)
             throws CommandException, ClusterException, InterruptedException {
         boolean stopFirst = !conflicts.isEmpty();
         boolean migrated = false;

@@ -42,7 +42,7 @@ final class StackReader {
     private final ExistingObjects existing;
     private final SortedMap<String, Requests.Content> configs = new TreeMap<>();
     private final SortedMap<String, String> secrets = new TreeMap<>();
-    private final TreeSet<String> shared = new TreeSet<>();
+    private final TreeSet<String> sharedSecretsAndConfigs = new TreeSet<>();
     private final List<NetworkSpec> sharedNetworks = new ArrayList<>();
 
     private StackReader(OldSwarm swarm, String stack, ExistingObjects existing) {
@@ -87,7 +87,7 @@ final class StackReader {
                 secretNames.stream().filter(name -> !secrets.containsKey(name)).toList(),
                 configNames.stream().filter(name -> !configs.containsKey(name)).toList());
         return new ImportedStack(
-                spec, configs, secrets, shared, sharedNetworks, Conflicts.of(services), List.copyOf(notes));
+                spec, configs, secrets, sharedSecretsAndConfigs, sharedNetworks, Conflicts.of(services), List.copyOf(notes));
     }
 
     private static Stream<String> names(List<FileReference> files) {
@@ -157,7 +157,7 @@ final class StackReader {
 
     private void markIfShared(JsonNode content, String name) {
         if (!OldSwarm.stack(content).equals(Optional.of(stack))) {
-            shared.add(name);
+            sharedSecretsAndConfigs.add(name);
         }
     }
 

@@ -91,7 +91,7 @@ final class StackRequest {
                 merged,
                 imported.configs(),
                 imported.secrets(),
-                imported.shared(),
+                imported.sharedSecretsAndConfigs(),
                 shared,
                 imported.conflicts(),
                 imported.notes());

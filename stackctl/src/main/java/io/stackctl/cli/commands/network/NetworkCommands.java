@@ -1,13 +1,13 @@
 package io.stackctl.cli.commands.network;
 
-import static io.stackctl.cli.framework.Branch.leaf;
+import static io.stackctl.cli.framework.CommandTreeNode.leaf;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.List;
 
 /** The {@code network} subcommands. */
 public final class NetworkCommands {
-    public static final List<Branch> ALL = List.of(
+    public static final List<CommandTreeNode> ALL = List.of(
             leaf(context -> new AttachContainerCommand(context, AttachContainerCommand.ConnectAction.IN), "connect"),
             leaf(CreateNetworkCommand::new, "create"),
             leaf(

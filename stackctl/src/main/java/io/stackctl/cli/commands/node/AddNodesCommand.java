@@ -3,7 +3,7 @@ package io.stackctl.cli.commands.node;
 import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
-import io.stackctl.cli.provision.Logins;
+import io.stackctl.cli.provision.SshSessions;
 import io.stackctl.cli.provision.NodeSetup;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
@@ -42,7 +42,7 @@ public final class AddNodesCommand implements Callable<Integer> {
             names = "--interface",
             paramLabel = "INTERFACE",
             description = "Network interface for traffic between nodes (default: that of the route to the managers)")
-    private String device = "";
+    private String networkInterface = "";
 
     @Mixin
     private final PackageOptions packages = new PackageOptions();
@@ -56,10 +56,10 @@ public final class AddNodesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        var addresses = Logins.parse(hosts);
+        var addresses = SshSessions.parse(hosts);
         try (var cluster = context.connect();
-                var logins = new Logins(context)) {
-            if (!new NodeSetup(context, logins, packages, approval, device)
+                var logins = new SshSessions(context)) {
+            if (!new NodeSetup(context, logins, packages, approval, networkInterface)
                     .add(cluster, addresses, manager ? Node.Role.MANAGER : Node.Role.WORKER)) {
                 return ExitCode.SUCCESS.number();
             }

@@ -104,14 +104,14 @@ final class DrainWait {
     private List<String> pinnedTasks(NodeId node) throws ClusterException, InterruptedException {
         var lines = new ArrayList<String>();
         for (var service : client.tasks(Optional.empty(), List.of()).services()) {
-            for (var place : Place.all(service.tasks())) {
-                if (place.tasks().stream()
+            for (var slotTasks : Place.all(service.tasks())) {
+                if (slotTasks.tasks().stream()
                         .anyMatch(task -> task.alive() && task.node().equals(Optional.of(node)))) {
-                    var wait = place.newest().volumeWait();
-                    if (wait.isEmpty() || place.staying().size() < 2) {
+                    var wait = slotTasks.newest().volumeWait();
+                    if (wait.isEmpty() || slotTasks.staying().size() < 2) {
                         return List.of();
                     }
-                    lines.add(service.name() + "." + place.slot().suffix() + ": " + wait.get());
+                    lines.add(service.name() + "." + slotTasks.slot().suffix() + ": " + wait.get());
                 }
             }
         }

@@ -1,13 +1,13 @@
 package io.stackctl.cli.commands.node;
 
-import static io.stackctl.cli.framework.Branch.leaf;
+import static io.stackctl.cli.framework.CommandTreeNode.leaf;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.List;
 
 /** The {@code node} subcommands. */
 public final class NodeCommands {
-    public static final List<Branch> ALL = List.of(
+    public static final List<CommandTreeNode> ALL = List.of(
             leaf(AddNodesCommand::new, "add"),
             leaf(DemoteNodesCommand::new, "demote"),
             leaf(InspectNodeCommand::new, "inspect"),

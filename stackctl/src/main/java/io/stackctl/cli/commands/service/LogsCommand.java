@@ -104,7 +104,7 @@ public final class LogsCommand implements Callable<Integer>, ProjectCommand {
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> target = name);
         fromProject = true;

@@ -114,7 +114,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
                     process.user,
                     process.directory);
             if (service.isEmpty()) {
-                checkImage(client);
+                rejectMistypedServiceName(client);
             }
             var spec = service.isPresent()
                     ? OneOffTask.fromService(
@@ -132,7 +132,7 @@ public final class RunCommand implements Callable<Integer>, SpecCustomizer {
     }
 
     /** Treats a bare name that resembles a service's name as a typo, rather than run an unrelated public image. */
-    private void checkImage(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
+    private void rejectMistypedServiceName(ClusterClient client) throws CommandException, ClusterException, InterruptedException {
         if (!BARE_NAME.matcher(source).matches()) {
             return;
         }

@@ -1,17 +1,17 @@
 package io.stackctl.cli.commands.service;
 
-import static io.stackctl.cli.framework.Branch.leaf;
+import static io.stackctl.cli.framework.CommandTreeNode.leaf;
 
 import io.stackctl.cli.commands.stack.PauseCommand;
 import io.stackctl.cli.commands.stack.ResumeCommand;
 import io.stackctl.cli.commands.stack.StartCommand;
 import io.stackctl.cli.commands.stack.StopCommand;
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.List;
 
 /** The {@code service} subcommands. */
 public final class ServiceCommands {
-    public static final List<Branch> ALL = List.of(
+    public static final List<CommandTreeNode> ALL = List.of(
             leaf(CreateServiceCommand::new, "create"),
             leaf(InspectServiceCommand::new, "inspect"),
             leaf(LogsCommand::new, "logs"),

@@ -46,7 +46,7 @@ public final class AbortCommand implements Callable<Integer> {
     private final WaitOptions wait = new WaitOptions();
 
     @Mixin
-    private final LockOption locking = new LockOption();
+    private final LockOption lockOption = new LockOption();
 
     public AbortCommand(CommandContext context) {
         this.context = context;
@@ -57,12 +57,12 @@ public final class AbortCommand implements Callable<Integer> {
         StackNames.check(stack);
         var printer = wait.printer(context, stack);
         try (var client = context.connect();
-                var lock = locking.acquire(
+                var lock = lockOption.acquire(
                         context,
                         client,
                         List.of(stack),
                         "abort",
-                        text -> printer.remark(text, context.clock().instant()))) {
+                        text -> printer.showMessage(text, context.clock().instant()))) {
             var found = client.stacks().stream()
                     .map(summary -> summary.stack())
                     .filter(candidate -> candidate.name().equals(stack))
@@ -71,7 +71,7 @@ public final class AbortCommand implements Callable<Integer> {
             var revision = unfinishedRevision(found);
             var message = "aborted revision " + revision.number();
             var started = client.rollback(stack, 0, StackInput.author(context), message, allowPending, lock);
-            DataLossText.announce(started.dataLoss(), context, wait, printer);
+            DataLossText.print(started.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -15,9 +15,9 @@ final class DataLossText {
     private DataLossText() {}
 
     /** Prints the section on stderr even with {@code --quiet}, or as events with {@code --progress json}. */
-    static void announce(List<DataLoss> losses, CommandContext context, WaitOptions wait, ProgressPrinter printer) {
+    static void print(List<DataLoss> losses, CommandContext context, WaitOptions wait, ProgressPrinter printer) {
         if (wait.printsJson()) {
-            losses.forEach(loss -> printer.remark(
+            losses.forEach(loss -> printer.showMessage(
                     "data loss: " + loss.message(), context.clock().instant()));
         } else {
             section(losses).stream().map(TerminalText::singleLine).forEach(context::printNotice);

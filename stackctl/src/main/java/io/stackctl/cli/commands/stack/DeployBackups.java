@@ -20,7 +20,7 @@ final class DeployBackups {
     static Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, VolumeClient.Progress progress)
             throws ClusterException, InterruptedException {
         try {
-            var id = client.backups().createIfAny(request.stack().name(), progress);
+            var id = client.backups().createUnlessEmpty(request.stack().name(), progress);
             progress.step(id.map(backupId -> "saved backup " + backupId).orElse("nothing to back up"));
             return id.map(backupId -> request.withMessage((request.message() + " (backup " + backupId + ")").strip()))
                     .orElse(request);

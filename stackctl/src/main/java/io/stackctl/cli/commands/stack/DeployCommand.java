@@ -66,7 +66,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     private final StackInput input = new StackInput();
 
     @Mixin
-    private final LockOption locking = new LockOption();
+    private final LockOption lockOption = new LockOption();
 
     @Option(
             names = "--plan",
@@ -132,12 +132,12 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     }
 
     @Override
-    public String defaultText() {
+    public String argumentDefaultHelp() {
         return "with --project, the project's name";
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = input.projectName(context);
         project.ifPresent(name -> stack = name);
         return project.isPresent();
@@ -194,8 +194,8 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
     private Requests.Deploy buildAndUpload(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
             throws Exception {
         var delivery = push ? ProjectImages.Delivery.REGISTRY : ProjectImages.Delivery.CLUSTER;
-        try (var _ = interruption(printer, "interrupted: nothing was changed")) {
-            return input.buildAndUpload(context, client, request, delivery, wait.isSilent());
+        try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
+            return input.buildAndUpload(context, client, request, delivery, wait.suppressesTextProgress());
         }
     }
 
@@ -204,7 +204,7 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
             DeployBackups.warnOfMissingRepositories(context, client, request.stack());
             var deployed = deploy(client, backup ? backUp(client, request, printer) : request, lock, printer);
             printResult(deployed);
-            DataLossText.announce(deployed.dataLoss(), context, wait, printer);
+            DataLossText.print(deployed.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS;
             }
@@ -215,23 +215,23 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
 
     private Requests.Deploy backUp(ClusterClient client, Requests.Deploy request, ProgressPrinter printer)
             throws Exception {
-        try (var _ = interruption(printer, "interrupted: nothing was deployed")) {
+        try (var _ = onInterrupt(printer, "interrupted: nothing was deployed")) {
             return DeployBackups.backUp(
                     client,
                     request,
                     new TransferSteps(
-                            text -> printer.remark(text, context.clock().instant()), context::printNotice));
+                            text -> printer.showMessage(text, context.clock().instant()), context::printNotice));
         }
     }
 
     private StackLock lock(ClusterClient client, ProgressPrinter printer) throws Exception {
-        try (var _ = interruption(printer, "interrupted: nothing was changed")) {
-            return locking.acquire(
+        try (var _ = onInterrupt(printer, "interrupted: nothing was changed")) {
+            return lockOption.acquire(
                     context,
                     client,
                     List.of(stack),
                     "deploy",
-                    text -> printer.remark(text, context.clock().instant()));
+                    text -> printer.showMessage(text, context.clock().instant()));
         }
     }
 
@@ -239,13 +239,13 @@ public final class DeployCommand implements Callable<Integer>, ProjectCommand {
             throws Exception {
         var notice = "interrupted: the manager may or may not have accepted the deploy; check with 'stackctl history "
                 + stack + "'";
-        try (var _ = interruption(printer, notice)) {
+        try (var _ = onInterrupt(printer, notice)) {
             return client.deploy(request, lock);
         }
     }
 
     /** Returns an interrupt handler that prints {@code text} and writes the deploy report, if one was requested. */
-    private Interruption interruption(ProgressPrinter printer, String text) {
+    private Interruption onInterrupt(ProgressPrinter printer, String text) {
         return new Interruption(() -> {
             context.terminal().err().println("\n" + text);
             printer.onFinished(Optional.of(text));

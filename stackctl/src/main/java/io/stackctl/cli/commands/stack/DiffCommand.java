@@ -75,12 +75,12 @@ public final class DiffCommand implements Callable<Integer>, ProjectCommand {
     }
 
     @Override
-    public String defaultText() {
+    public String argumentDefaultHelp() {
         return "with --project, the project's name";
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = input.projectName(context);
         project.ifPresent(name -> stack = name);
         return project.isPresent();

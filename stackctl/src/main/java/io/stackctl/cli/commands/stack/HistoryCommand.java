@@ -39,7 +39,7 @@ public final class HistoryCommand implements Callable<Integer>, ProjectCommand {
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> stack = name);
         return project.isPresent();

@@ -44,7 +44,7 @@ public final class ListServicesCommand implements Callable<Integer>, ProjectComm
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> stack = name);
         return project.isPresent();

@@ -47,7 +47,7 @@ public final class ListTasksCommand implements Callable<Integer>, ProjectCommand
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> stack = name);
         fromProject = true;

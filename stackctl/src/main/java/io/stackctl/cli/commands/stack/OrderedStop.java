@@ -26,7 +26,7 @@ record OrderedStop(CommandContext context, ClusterClient client, WaitOptions opt
         var ordered = new ArrayList<String>();
         for (var stack : stacks) {
             if (client.services(Optional.of(stack), List.of()).services().stream()
-                    .anyMatch(OrderedStop::usesDependency)) {
+                    .anyMatch(OrderedStop::isRunningWithDependencies)) {
                 ordered.add(stack);
             }
         }
@@ -48,7 +48,7 @@ record OrderedStop(CommandContext context, ClusterClient client, WaitOptions opt
         }
     }
 
-    private static boolean usesDependency(ServiceState service) {
+    private static boolean isRunningWithDependencies(ServiceState service) {
         return ProjectLifecycle.applies(service.spec())
                 && service.spec().dependencies().isPresent()
                 && service.tasks().stream().anyMatch(Task::alive);

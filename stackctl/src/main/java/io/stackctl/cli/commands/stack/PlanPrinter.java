@@ -25,7 +25,7 @@ public final class PlanPrinter {
     private static final int FIELD_WIDTH = 12;
 
     private final StackPlan plan;
-    private final List<String> unchecked;
+    private final List<String> uncheckedServices;
     private final List<String> notes;
     private final List<String> lines = new ArrayList<>();
 
@@ -34,7 +34,7 @@ public final class PlanPrinter {
     private PlanPrinter(Preview preview, List<String> notes, UnaryOperator<FieldChange> redaction) {
         this.redaction = redaction;
         this.plan = preview.plan();
-        this.unchecked = preview.uncheckedServices();
+        this.uncheckedServices = preview.uncheckedServices();
         this.notes = Stream.concat(preview.warnings().stream().map("! "::concat), notes.stream())
                 .toList();
     }
@@ -66,7 +66,7 @@ public final class PlanPrinter {
     /** Returns the lines of the plan. The {@code dataLoss} lines are inserted before the summary. */
     private List<String> print(List<String> dataLoss) {
         if (plan.to() == plan.from()) {
-            lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchangedMessage(unchecked));
+            lines.add(plan.stack() + "  revision " + plan.from() + ", " + Expectation.unchangedMessage(uncheckedServices));
             addUnchanged();
             addDrift();
             lines.addAll(notes);

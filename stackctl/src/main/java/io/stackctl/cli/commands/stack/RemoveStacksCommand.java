@@ -57,7 +57,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     private final WaitOptions wait = new WaitOptions();
 
     @Mixin
-    private final LockOption locking = new LockOption();
+    private final LockOption lockOption = new LockOption();
 
     private boolean fromProject;
 
@@ -66,12 +66,12 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     }
 
     @Override
-    public String defaultText() {
+    public String argumentDefaultHelp() {
         return "the stack of the Compose project in this directory, after a confirmation";
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> stacks = List.of(name));
         fromProject = true;
@@ -109,7 +109,7 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
             }
             var code = removeAndWait(client);
             if (code == ExitCode.SUCCESS) {
-                volumeRemoval.runForStacks();
+                volumeRemoval.runAfterStackRemoval();
             }
             return code.number();
         }
@@ -133,12 +133,12 @@ public final class RemoveStacksCommand implements Callable<Integer>, ProjectComm
     /** Holds the lock only until the removal is accepted, because a new deploy can run while the old stack is being removed. */
     private RemoveStacksResult remove(ClusterClient client) throws Exception {
         var printer = wait.printer(context, stacks.getFirst());
-        try (var lock = locking.acquire(
+        try (var lock = lockOption.acquire(
                 context,
                 client,
                 stacks,
                 "rm",
-                text -> printer.remark(text, context.clock().instant()))) {
+                text -> printer.showMessage(text, context.clock().instant()))) {
             if (!wait.detach) {
                 new OrderedStop(context, client, wait).run(stacks, lock);
             }

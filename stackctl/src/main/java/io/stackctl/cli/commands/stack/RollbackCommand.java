@@ -40,7 +40,7 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
             names = "--to",
             paramLabel = "N",
             description = "Revision to restore (default: the latest settled revision before the current one)")
-    private long to;
+    private long targetRevision;
 
     @Option(
             names = {"-m", "--message"},
@@ -55,14 +55,14 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
     private final WaitOptions wait = new WaitOptions();
 
     @Mixin
-    private final LockOption locking = new LockOption();
+    private final LockOption lockOption = new LockOption();
 
     public RollbackCommand(CommandContext context) {
         this.context = context;
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> stack = name);
         return project.isPresent();
@@ -71,19 +71,19 @@ public final class RollbackCommand implements Callable<Integer>, ProjectCommand 
     @Override
     public Integer call() throws Exception {
         StackNames.check(stack);
-        if (to < 0) {
+        if (targetRevision < 0) {
             throw CommandException.error("--to must be a revision number, as shown by stackctl history");
         }
         var printer = wait.printer(context, stack);
         try (var client = context.connect();
-                var lock = locking.acquire(
+                var lock = lockOption.acquire(
                         context,
                         client,
                         List.of(stack),
                         "rollback",
-                        text -> printer.remark(text, context.clock().instant()))) {
-            var started = client.rollback(stack, to, StackInput.author(context), message, allowPending, lock);
-            DataLossText.announce(started.dataLoss(), context, wait, printer);
+                        text -> printer.showMessage(text, context.clock().instant()))) {
+            var started = client.rollback(stack, targetRevision, StackInput.author(context), message, allowPending, lock);
+            DataLossText.print(started.dataLoss(), context, wait, printer);
             if (wait.detach) {
                 return ExitCode.SUCCESS.number();
             }

@@ -40,7 +40,7 @@ public final class StartCommand implements Callable<Integer>, ProjectCommand {
     }
 
     @Override
-    public boolean useProject() throws CommandException {
+    public boolean defaultToProjectStack() throws CommandException {
         var project = LocalProject.stack(context);
         project.ifPresent(name -> names = List.of(name));
         fromProject = true;

@@ -73,7 +73,7 @@ final class StopWait {
             var remaining =
                     RemainingTasks.of(status.get(), service -> service.service().stopped());
             if (!remaining.anyReachable()) {
-                report(target, remaining);
+                reportDownNodes(target, remaining);
                 return ExitCode.SUCCESS;
             }
             var quarantine =
@@ -86,7 +86,7 @@ final class StopWait {
         }
     }
 
-    private void report(Awaited target, RemainingTasks remaining) {
+    private void reportDownNodes(Awaited target, RemainingTasks remaining) {
         if (!remaining.downNodes().isEmpty()) {
             context.printNotice("tasks of " + target.name()
                     + " remain on nodes that are down, and will stop when those nodes return: "

@@ -1,6 +1,6 @@
 package io.stackctl.cli.commands.swarm;
 
-import io.stackctl.cli.client.DisasterRecoveryClient.Label;
+import io.stackctl.cli.client.DisasterRecoveryClient.BackupMetadata;
 import io.stackctl.cli.client.connection.ClusterException;
 import io.stackctl.cli.commands.backup.PassphraseOption;
 import io.stackctl.cli.framework.AtomicNewFile;
@@ -64,7 +64,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
             var secret = passphrase.read(context, true);
             try (var client = context.connect();
                     var feed = client.disasterRecovery().backup(secret)) {
-                var label = feed.label();
+                var label = feed.metadata();
                 long size = feed.writeTo(file.output());
                 file.commit();
                 printResult(name, label, size);
@@ -78,7 +78,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
         context.printLine(name);
     }
 
-    private void printResult(String name, Label label, long size) {
+    private void printResult(String name, BackupMetadata label, long size) {
         context.printNotice("cluster " + label.cluster() + " at revision " + label.revision() + ", " + size + " bytes: "
                 + contents(label) + ", join tokens and the root CA key");
         context.printNotice(
@@ -93,7 +93,7 @@ public final class BackupClusterCommand implements Callable<Integer> {
     }
 
     /** Returns a summary such as {@code 3 nodes, 1 stack, ...}. */
-    static String contents(Label label) {
+    static String contents(BackupMetadata label) {
         return String.join(
                 ", ",
                 count(label.nodes(), "node"),

@@ -1,21 +1,21 @@
 package io.stackctl.cli.commands.swarm;
 
-import static io.stackctl.cli.framework.Branch.group;
-import static io.stackctl.cli.framework.Branch.leaf;
+import static io.stackctl.cli.framework.CommandTreeNode.group;
+import static io.stackctl.cli.framework.CommandTreeNode.leaf;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.List;
 
 /** The {@code swarm} and {@code cluster} subcommands. */
 public final class ClusterCommands {
-    public static final List<Branch> CLUSTER = List.of(
+    public static final List<CommandTreeNode> CLUSTER = List.of(
             leaf(BackupClusterCommand::new, "backup"),
             leaf(CreateClusterCommand::new, "create"),
             leaf(RecoverClusterCommand::new, "recover"),
             leaf(RestoreClusterCommand::new, "restore"),
             leaf(UpgradeClusterCommand::new, "upgrade"));
 
-    public static final List<Branch> SWARM = List.of(
+    public static final List<CommandTreeNode> SWARM = List.of(
             leaf(RootCertificateCommand::new, "ca"),
             group(
                     "client",

@@ -4,7 +4,7 @@ import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.framework.GlobalOptions;
-import io.stackctl.cli.provision.Logins;
+import io.stackctl.cli.provision.SshSessions;
 import io.stackctl.cli.provision.NodeSetup;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
@@ -44,7 +44,7 @@ public final class CreateClusterCommand implements Callable<Integer> {
             paramLabel = "INTERFACE",
             description =
                     "Network interface for traffic between nodes (default: a shared private network, otherwise that of the default route)")
-    private String device = "";
+    private String networkInterface = "";
 
     @Mixin
     private final PackageOptions packages = new PackageOptions();
@@ -58,8 +58,8 @@ public final class CreateClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (var logins = new Logins(context)) {
-            if (!new NodeSetup(context, logins, packages, approval, device).create(name, Logins.parse(hosts))) {
+        try (var logins = new SshSessions(context)) {
+            if (!new NodeSetup(context, logins, packages, approval, networkInterface).create(name, SshSessions.parse(hosts))) {
                 return ExitCode.SUCCESS.number();
             }
         }

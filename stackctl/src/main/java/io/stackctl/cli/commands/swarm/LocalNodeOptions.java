@@ -29,7 +29,7 @@ final class LocalNodeOptions {
             paramLabel = "nftables|proxy",
             description = "How to route published ports: nftables or proxy (this node only). With nftables, tasks see "
                     + "the client's IP address, and the host's input firewall rules do not apply")
-    private String ports = "";
+    private String publishedPortMode = "";
 
     @Option(
             names = "--data-path-addr",
@@ -38,8 +38,8 @@ final class LocalNodeOptions {
     private String dataPath = "";
 
     /** The new routing mode for published ports; empty if unchanged. */
-    String ports() {
-        return ports;
+    String publishedPortMode() {
+        return publishedPortMode;
     }
 
     /** Whether any address changes. */
@@ -48,10 +48,10 @@ final class LocalNodeOptions {
     }
 
     boolean isSpecified() {
-        return !(advertise + listen + manager + ports + dataPath).isEmpty();
+        return !(advertise + listen + manager + publishedPortMode + dataPath).isEmpty();
     }
 
     SwarmClient.LocalNodeUpdate toRequest() {
-        return new SwarmClient.LocalNodeUpdate(advertise, listen, manager, ports, dataPath);
+        return new SwarmClient.LocalNodeUpdate(advertise, listen, manager, publishedPortMode, dataPath);
     }
 }

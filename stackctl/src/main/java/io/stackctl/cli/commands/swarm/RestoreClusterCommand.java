@@ -108,7 +108,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
                 return ExitCode.SUCCESS;
             }
             return new RestoreWait(
-                            context, connection.client(), restored.label().takenAt(), repository.timeout)
+                            context, connection.client(), restored.metadata().takenAt(), repository.timeout)
                     .run();
         }
     }
@@ -148,7 +148,7 @@ public final class RestoreClusterCommand implements Callable<Integer> {
     }
 
     private void printResult(DisasterRecoveryClient.RestoreResult restored) {
-        var label = restored.label();
+        var label = restored.metadata();
         context.printLine("Cluster " + label.cluster() + " restored to its state at " + label.takenAt() + " (revision "
                 + label.revision() + "): " + BackupClusterCommand.contents(label) + ".");
         context.printLine("Current node (" + restored.node() + ") is its only manager.");

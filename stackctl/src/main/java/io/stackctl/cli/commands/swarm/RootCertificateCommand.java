@@ -41,13 +41,13 @@ public final class RootCertificateCommand implements Callable<Integer> {
             names = "--ca-cert",
             paramLabel = "FILE",
             description = "New root CA certificate, in PEM format (requires --rotate)")
-    private String root = "";
+    private String caCertFile = "";
 
     @Option(
             names = "--ca-key",
             paramLabel = "FILE",
             description = "Private key of the new root CA, in PEM (PKCS #8) format (requires --rotate)")
-    private String rootKey = "";
+    private String caKeyFile = "";
 
     @Option(
             names = "--cert-expiry",
@@ -114,8 +114,8 @@ public final class RootCertificateCommand implements Callable<Integer> {
             var started = client.swarm()
                     .rotateRoot(
                             new SwarmClient.NextRoot(
-                                    ExternalAuthorityOption.readFile(root),
-                                    ExternalAuthorityOption.readFile(rootKey),
+                                    ExternalAuthorityOption.readFile(caCertFile),
+                                    ExternalAuthorityOption.readFile(caKeyFile),
                                     externalCa.authorities(),
                                     certificateLifetime),
                             pending.map(ContextRenewal.PendingRenewal::request));
@@ -129,23 +129,23 @@ public final class RootCertificateCommand implements Callable<Integer> {
     /** Uses Docker's rules and messages. */
     private void check() throws CommandException {
         if (!rotate) {
-            requireRotate("ca-cert", !root.isEmpty());
-            requireRotate("ca-key", !rootKey.isEmpty());
+            requireRotate("ca-cert", !caCertFile.isEmpty());
+            requireRotate("ca-key", !caKeyFile.isEmpty());
             requireRotate("cert-expiry", certificateLifetime.isPresent());
             requireRotate("external-ca", externalCa.isSpecified());
             return;
         }
-        if (externalCa.isSpecified() && root.isEmpty()) {
+        if (externalCa.isSpecified() && caCertFile.isEmpty()) {
             throw CommandException.error(
                     "rotating to an external CA requires the `--ca-cert` flag to specify the external"
                             + " CA's cert - to add an external CA with the current root CA certificate, use the `update` command"
                             + " instead");
         }
-        if (!root.isEmpty() && rootKey.isEmpty() && !externalCa.isSpecified()) {
+        if (!caCertFile.isEmpty() && caKeyFile.isEmpty() && !externalCa.isSpecified()) {
             throw CommandException.error("the --ca-cert flag requires that a --ca-key flag and/or --external-ca flag be"
                     + " provided as well");
         }
-        if (root.isEmpty() && !rootKey.isEmpty()) {
+        if (caCertFile.isEmpty() && !caKeyFile.isEmpty()) {
             throw CommandException.error("--ca-key requires --ca-cert");
         }
     }

@@ -145,8 +145,8 @@ public final class UpdateClusterCommand implements Callable<Integer> {
         }
         try (var client = context.connect()) {
             var address = client.swarm().updateLocalNode(localNode.toRequest());
-            if (!localNode.ports().isEmpty()) {
-                context.printLine("This node now routes published ports with " + localNode.ports() + ".");
+            if (!localNode.publishedPortMode().isEmpty()) {
+                context.printLine("This node now routes published ports with " + localNode.publishedPortMode() + ".");
             }
             if (!localNode.changesAddress()) {
                 return ExitCode.SUCCESS.number();

@@ -5,7 +5,7 @@ import io.stackctl.cli.commands.doctor.DoctorCommand;
 import io.stackctl.cli.framework.CommandContext;
 import io.stackctl.cli.framework.ExitCode;
 import io.stackctl.cli.provision.ClusterUpgrade;
-import io.stackctl.cli.provision.Logins;
+import io.stackctl.cli.provision.SshSessions;
 import io.stackctl.cli.provision.PackageOptions;
 import io.stackctl.cli.provision.PlanOptions;
 import java.time.Duration;
@@ -64,9 +64,9 @@ public final class UpgradeClusterCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        try (var logins = new Logins(context)) {
+        try (var logins = new SshSessions(context)) {
             var upgrade = new ClusterUpgrade(context, logins, packages, approval, timeout);
-            if (!upgrade.run(Logins.parse(hosts), () -> new BackupClusterCommand(context).write(backup, passphrase))) {
+            if (!upgrade.run(SshSessions.parse(hosts), () -> new BackupClusterCommand(context).write(backup, passphrase))) {
                 return ExitCode.SUCCESS.number();
             }
         }

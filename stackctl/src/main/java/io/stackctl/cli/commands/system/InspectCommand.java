@@ -91,8 +91,8 @@ public final class InspectCommand implements Callable<Integer> {
                             .map(ServiceDetails::of);
                 case TASK -> task(client, name);
                 case NODE -> node(client, name);
-                case SECRET -> content(client, ContentKind.SECRET, name);
-                case CONFIG -> content(client, ContentKind.CONFIG, name);
+                case SECRET -> secretOrConfig(client, ContentKind.SECRET, name);
+                case CONFIG -> secretOrConfig(client, ContentKind.CONFIG, name);
                 case NETWORK ->
                     client.networks().inspect(List.of(name)).networks().stream()
                             .findFirst()
@@ -115,11 +115,11 @@ public final class InspectCommand implements Callable<Integer> {
         return lookup.only().map(node -> NodeDetails.of(node, nodes));
     }
 
-    private static Optional<Value.Struct> content(ClusterClient client, ContentKind kind, String name)
+    private static Optional<Value.Struct> secretOrConfig(ClusterClient client, ContentKind kind, String name)
             throws ClusterException, InterruptedException {
         return client.contents(kind, List.of(name)).contents().stream()
                 .findFirst()
-                .map(content -> ContentDetails.of(kind, content));
+                .map(secretOrConfig -> ContentDetails.of(kind, secretOrConfig));
     }
 
     /** Finds a task by its ID or a unique ID prefix. */

@@ -29,10 +29,10 @@ final class SwarmSection {
         if (status.manager()) {
             line(text, " Managers", status.managers());
             line(text, " Nodes", status.nodes());
-            status.swarm().ifPresent(swarm -> addresses(text, swarm));
+            status.swarm().ifPresent(swarm -> appendAddressPools(text, swarm));
             text.append(" Orchestration:\n");
             line(text, "  Task History Retention Limit", status.taskHistory());
-            status.swarm().ifPresent(swarm -> timing(text, swarm));
+            status.swarm().ifPresent(swarm -> appendSettings(text, swarm));
             line(text, " Autolock Managers", status.autolock());
             line(text, " Root Rotation In Progress", status.rotatingRoot());
             line(text, " Revision", status.revision().value());
@@ -47,7 +47,7 @@ final class SwarmSection {
         return text.toString();
     }
 
-    private static void addresses(StringBuilder text, SwarmSettings swarm) {
+    private static void appendAddressPools(StringBuilder text, SwarmSettings swarm) {
         line(text, " Default Address Pool", String.join("  ", swarm.addressPools()));
         line(text, " SubnetSize", swarm.poolPrefix());
         if (swarm.poolSubnets() > 0) {
@@ -55,7 +55,7 @@ final class SwarmSection {
         }
     }
 
-    private static void timing(StringBuilder text, SwarmSettings swarm) {
+    private static void appendSettings(StringBuilder text, SwarmSettings swarm) {
         text.append(" Raft:\n");
         line(text, "  Snapshot Interval", swarm.snapshotEntries());
         line(text, "  Number of Old Snapshots to Retain", 0);

@@ -65,13 +65,13 @@ public final class VersionCommand implements Callable<Integer> {
     @Override
     public Integer call() throws Exception {
         var output = format.output();
-        var daemon = wantsDaemon(output) ? daemon() : Optional.<DaemonStatus>empty();
+        var daemon = showsDaemonVersion(output) ? daemon() : Optional.<DaemonStatus>empty();
         context.print(new Listing(LAYOUT, output, false).print(rows(output, daemon)));
         return ExitCode.SUCCESS.number();
     }
 
     /** Whether the output includes the daemon's version. If it does not, the command avoids waiting for the daemon. */
-    private static boolean wantsDaemon(Output output) {
+    private static boolean showsDaemonVersion(Output output) {
         return !(output instanceof Output.Template(var text)) || text.contains(DAEMON) || text.contains("json");
     }
 

@@ -44,7 +44,7 @@ public final class ListVolumesCommand implements Callable<Integer> {
             var backups =
                     list.namesOnly() ? BackupOverview.NONE : client.backups().describeIfSupported();
             var ages = new HashMap<String, String>();
-            backups.lastByVolume()
+            backups.lastSuccessByVolume()
                     .forEach((volume, last) -> ages.put(
                             volume,
                             last.map(at -> Cells.ago(at, context.clock().instant()))

@@ -1,13 +1,13 @@
 package io.stackctl.cli.commands.volume;
 
-import static io.stackctl.cli.framework.Branch.leaf;
+import static io.stackctl.cli.framework.CommandTreeNode.leaf;
 
-import io.stackctl.cli.framework.Branch;
+import io.stackctl.cli.framework.CommandTreeNode;
 import java.util.List;
 
 /** The {@code volume} subcommands. */
 public final class VolumeCommands {
-    public static final List<Branch> ALL = List.of(
+    public static final List<CommandTreeNode> ALL = List.of(
             leaf(ExportVolumeCommand::new, "export"),
             leaf(ForgetVolumeCommand::new, "forget"),
             leaf(ImportVolumeCommand::new, "import"),

@@ -71,7 +71,7 @@ public final class VolumeRemoval {
     }
 
     /** Deletes the copies as the last part of removing their stacks. */
-    public void runForStacks() throws CommandException, InterruptedException {
+    public void runAfterStackRemoval() throws CommandException, InterruptedException {
         var errors = new ArrayList<String>();
         for (var entry : entries) {
             context.printLine(

@@ -52,8 +52,8 @@ public final class VolumeRows {
 
     public static Filters filters(List<String> flags) {
         var filters = Filters.parse(flags, "dangling", "driver", "label", "name", "node", "service", "stack", "status");
-        filters.check("dangling", List.of("true", "false", "1", "0"));
-        filters.check("status", STATUSES);
+        filters.requireOneOf("dangling", List.of("true", "false", "1", "0"));
+        filters.requireOneOf("status", STATUSES);
         return filters;
     }
 
@@ -111,7 +111,7 @@ public final class VolumeRows {
                         "Mountpoint",
                         copy.details().map(VolumeState.Details::mountpoint).orElse(""))
                 .put("Labels", Cells.labels(copy.labels()))
-                .put("Label", Cells.label(copy.labels()))
+                .put("Label", Cells.labelLookup(copy.labels()))
                 .row();
     }
 

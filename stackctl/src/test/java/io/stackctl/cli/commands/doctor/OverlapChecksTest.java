@@ -101,10 +101,10 @@ class OverlapChecksTest {
     void whatElseUsesTheRangeBetweenNodesIsNamed() {
         var range = Subnet.parse("198.19.0.0/16").orElseThrow();
         var clear = node("a", "192.168.1.2", "192.168.1.0/24");
-        assertThat(OverlapChecks.ofRange(range, List.of(clear), List.of(network("front", "10.0.1.0/24")))
+        assertThat(OverlapChecks.ofDataPathRange(range, List.of(clear), List.of(network("front", "10.0.1.0/24")))
                         .level())
                 .isEqualTo(Finding.Level.OK);
-        var found = OverlapChecks.ofRange(
+        var found = OverlapChecks.ofDataPathRange(
                 range,
                 List.of(clear, node("b", "198.19.249.2", "198.19.249.0/24"), node("c", "192.168.1.3", "198.18.0.0/15")),
                 List.of(network("back", "198.19.1.0/24")));

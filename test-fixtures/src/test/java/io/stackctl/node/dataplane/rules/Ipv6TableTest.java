@@ -109,7 +109,7 @@ class Ipv6TableTest {
     void startingTasksTakeConnectionsOfTheirPeersOnly() throws IOException {
         var idle = rules();
         var shop = idle.bridges().getFirst();
-        var starting = shop.starting()
+        var starting = shop.startingTasks()
                 .with(
                         address(SERVICE),
                         new StartingTasks<>(List.of(address("fd00:5::4")), List.of(address("fd00:5::2"))));

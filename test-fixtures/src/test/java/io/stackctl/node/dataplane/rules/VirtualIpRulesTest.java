@@ -111,7 +111,7 @@ class VirtualIpRulesTest {
     private static NodeRules startingFor(String peer) {
         var idle = rules();
         var bridge = idle.bridges().getFirst();
-        var starting = bridge.starting()
+        var starting = bridge.startingTasks()
                 .with(SERVICE, new StartingTasks<>(List.of(address(peer)), List.of(address("10.5.0.2"))));
         return new NodeRules(
                 idle.paths(),

@@ -12,14 +12,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
 /** A child process on the host. Closing it kills it. */
-public final class Program implements AutoCloseable {
+public final class ChildProcess implements AutoCloseable {
     private static final int MAX_MESSAGE_BYTES = 8 << 10;
     private static final int MAX_REPORTED_LINES = 3;
 
     private final Process process;
 
     @SuppressWarnings("JdkObsolete") // Two threads use it.
-    private final StringBuffer printed = new StringBuffer();
+    private final StringBuffer diagnosticOutput = new StringBuffer();
 
     private final CompletableFuture<String> messages = new CompletableFuture<>();
 
@@ -36,26 +36,26 @@ public final class Program implements AutoCloseable {
     }
 
     /** Starts a program whose stdout is data, to be read from {@link #output}. */
-    static Program startWithOutput(List<String> command) throws IOException {
-        return new Program(new ProcessBuilder(command), Map.of());
+    static ChildProcess startWithOutput(List<String> command) throws IOException {
+        return new ChildProcess(new ProcessBuilder(command), Map.of());
     }
 
     /** Starts a program whose stdout is collected with its stderr as diagnostic output. */
-    public static Program start(List<String> command) throws IOException {
-        return new Program(new ProcessBuilder(command).redirectErrorStream(true), Map.of());
+    public static ChildProcess start(List<String> command) throws IOException {
+        return new ChildProcess(new ProcessBuilder(command).redirectErrorStream(true), Map.of());
     }
 
     /** Like {@link #startWithOutput}, but the kernel kills the program if the calling platform thread or the daemon ends. */
-    public static Program startTiedToThread(List<String> command, Path directory, Map<String, String> environment)
+    public static ChildProcess startTiedToThread(List<String> command, Path directory, Map<String, String> environment)
             throws IOException {
         var builder = new ProcessBuilder("setpriv", "--pdeathsig", "KILL", "--").directory(directory.toFile());
         builder.command().addAll(command);
         var variables = new HashMap<>(environment);
         variables.putIfAbsent("PATH", System.getenv().getOrDefault("PATH", "/usr/bin:/bin"));
-        return new Program(builder, variables);
+        return new ChildProcess(builder, variables);
     }
 
-    private Program(ProcessBuilder builder, Map<String, String> environment) throws IOException {
+    private ChildProcess(ProcessBuilder builder, Map<String, String> environment) throws IOException {
         // Clear the environment, so that variables such as TAR_OPTIONS cannot change the result. Use the C locale,
         // because callers parse the program's messages.
         builder.environment().clear();
@@ -70,20 +70,20 @@ public final class Program implements AutoCloseable {
         try (stream) {
             var buffer = new byte[MAX_MESSAGE_BYTES];
             for (int length = stream.read(buffer); length > 0; length = stream.read(buffer)) {
-                if (printed.length() < MAX_MESSAGE_BYTES) {
-                    printed.append(new String(buffer, 0, length, StandardCharsets.UTF_8));
+                if (diagnosticOutput.length() < MAX_MESSAGE_BYTES) {
+                    diagnosticOutput.append(new String(buffer, 0, length, StandardCharsets.UTF_8));
                 }
             }
         } catch (IOException _) {
             // The program was killed.
         } finally {
-            messages.complete(printed.toString());
+            messages.complete(diagnosticOutput.toString());
         }
     }
 
     /** Returns the complete lines of diagnostic output that the program has printed so far. */
-    public String printed() {
-        return printed.substring(0, printed.lastIndexOf("\n") + 1);
+    public String diagnosticOutput() {
+        return diagnosticOutput.substring(0, diagnosticOutput.lastIndexOf("\n") + 1);
     }
 
     public InputStream output() {

@@ -3,8 +3,8 @@ package io.stackctl.node.limits;
 import java.time.Duration;
 
 /** Limits for disaster recovery: backup, restore, and recovery from a loss of quorum. */
-public final class DisasterLimits {
-    private DisasterLimits() {}
+public final class DisasterRecoveryLimits {
+    private DisasterRecoveryLimits() {}
 
     /** Minimum length of a backup passphrase. */
     public static final int MIN_PASSPHRASE_LENGTH = 12;

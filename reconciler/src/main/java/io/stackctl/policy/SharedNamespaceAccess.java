@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * access to that service's networks. Processes in one PID or IPC namespace can control each other, so each service
  * there has the access of all the others.
  */
-final class JoinedAccess {
-    private JoinedAccess() {}
+final class SharedNamespaceAccess {
+    private SharedNamespaceAccess() {}
 
     /**
      * Returns the specs of all services in the same stack as {@code spec}, including older specs that their tasks still

@@ -26,13 +26,13 @@ import java.util.Optional;
  * @param manager the manager to contact; empty to use the known managers
  * @param routingMode how the node routes published ports; empty for no change
  */
-public record NodeMove(NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> routingMode) {
+public record NodeAddressChange(NodeIdentity identity, Optional<PeerAddress> manager, Optional<ClientPath> routingMode) {
     /** Validates the request before anything changes. */
-    public static NodeMove of(MoveNodeRequest request, NodeIdentity before) throws StatusException {
+    public static NodeAddressChange of(MoveNodeRequest request, NodeIdentity before) throws StatusException {
         try {
             var listen = listen(request, before);
             var next = before.withAddresses(listen, address(request, before, listen));
-            return new NodeMove(
+            return new NodeAddressChange(
                     request.getDataPathAddress().isEmpty()
                             ? next
                             : next.withDataPath(HostAddresses.dataPath(request.getDataPathAddress(), next.address())),

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class NodeChannelsTest {
+class ManagerPeerChannelsTest {
     private static final ClusterId CLUSTER = new ClusterId("c1");
     private static final NodeId SELF = new NodeId("self");
     private static final NodeId OTHER = new NodeId("other");
@@ -34,17 +34,17 @@ class NodeChannelsTest {
     @TempDir
     private Path directory;
 
-    private NodeChannels channels(EventLoops loops, NodeCredentials own, Optional<String> byState) throws IOException {
+    private ManagerPeerChannels channels(EventLoops loops, NodeCredentials own, Optional<String> byState) throws IOException {
         var here = new PeerAddress("127.0.0.1", 2377);
-        return new NodeChannels(
+        return new ManagerPeerChannels(
                 new NodeIdentity(CLUSTER, SELF, 1, here, here),
                 () -> Optional.of(new Dialer(loops, own)),
                 _ -> byState,
                 directory.resolve("data").resolve("peers"));
     }
 
-    private NodeChannels channels(Supplier<Optional<String>> byState) throws IOException {
-        return new NodeChannels(
+    private ManagerPeerChannels channels(Supplier<Optional<String>> byState) throws IOException {
+        return new ManagerPeerChannels(
                 new NodeIdentity(CLUSTER, SELF, 1, new PeerAddress("0.0.0.0", 2377), new PeerAddress("", 2377)),
                 Optional::empty,
                 _ -> byState.get(),

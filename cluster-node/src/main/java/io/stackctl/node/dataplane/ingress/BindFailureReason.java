@@ -3,8 +3,8 @@ package io.stackctl.node.dataplane.ingress;
 import java.util.Objects;
 
 /** Explains to the user why a port could not be bound. */
-final class BindReason {
-    private BindReason() {}
+final class BindFailureReason {
+    private BindFailureReason() {}
 
     static boolean isInUse(Throwable cause) {
         return text(cause).contains("already in use");

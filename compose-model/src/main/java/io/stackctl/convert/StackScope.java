@@ -7,7 +7,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** A stack's namespace, which provides the name prefix and label for its objects. */
-record Scope(String stack) {
+record StackScope(String stack) {
     /** The service label that holds the image as written in the file, before a tag or digest is added. */
     static final String IMAGE_LABEL = "com.docker.stack.image";
 

@@ -23,7 +23,7 @@ import java.util.stream.Gatherers;
 /**
  * Runs on the leader and collects blob inventories: which blobs this manager and each reachable manager have on disk.
  */
-record BlobSurvey(Managers managers, ReplicaService localReplica) {
+record BlobInventoryClient(Managers managers, ReplicaService localReplica) {
     /** The side effect that a query has on the listed blobs. */
     enum Purpose {
         LIST,
@@ -59,7 +59,7 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
     List<Inventory> query(List<String> digests, Purpose purpose) throws StatusException, InterruptedException {
         var request = request(digests, purpose);
         var pending = send(request);
-        var inventories = new ArrayList<>(List.of(Inventory.of(managers.self(), localReplica.survey(request))));
+        var inventories = new ArrayList<>(List.of(Inventory.of(managers.self(), localReplica.localInventory(request))));
         for (var reply : pending.entrySet()) {
             try {
                 inventories.add(Inventory.of(reply.getKey(), reply.getValue().get()));
@@ -103,12 +103,12 @@ record BlobSurvey(Managers managers, ReplicaService localReplica) {
 
     private Map<NodeId, Future<SurveyBlobsReply>> send(SurveyBlobsRequest request) {
         var pending = new LinkedHashMap<NodeId, Future<SurveyBlobsReply>>();
-        for (NodeId manager : managers.responding()) {
+        for (NodeId manager : managers.reachableOthers()) {
             managers.channel(manager)
                     .ifPresent(channel -> pending.put(
                             manager,
                             ImageReplicasGrpc.newFutureStub(channel)
-                                    .withDeadlineAfter(ImageLimits.SURVEY_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+                                    .withDeadlineAfter(ImageLimits.INVENTORY_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
                                     .surveyBlobs(request)));
         }
         return pending;

@@ -6,15 +6,15 @@ import java.util.concurrent.Callable;
 import java.util.function.Function;
 
 /** A command or a group of commands. The first name is the primary name; the others are aliases. */
-public record Branch(List<String> names, Function<CommandContext, Object> factory, List<Branch> children) {
+public record CommandTreeNode(List<String> names, Function<CommandContext, Object> factory, List<CommandTreeNode> children) {
     /** A command. */
-    public static Branch leaf(Function<CommandContext, Object> factory, String... names) {
-        return new Branch(List.of(names), factory, List.of());
+    public static CommandTreeNode leaf(Function<CommandContext, Object> factory, String... names) {
+        return new CommandTreeNode(List.of(names), factory, List.of());
     }
 
     /** A group of commands. Run without a subcommand, it prints its help. */
-    public static Branch group(String name, String description, List<Branch> children) {
-        return new Branch(List.of(name), context -> Group.of(context, description), children);
+    public static CommandTreeNode group(String name, String description, List<CommandTreeNode> children) {
+        return new CommandTreeNode(List.of(name), context -> Group.of(context, description), children);
     }
 
     /** Instantiates the command; empty if it is defined by a {@code CommandSpec} rather than by its class alone. */

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-class JoinedAccessTest {
+class SharedNamespaceAccessTest {
     private static final SpecPolicy POLICY = new SpecPolicy(new Grant(Grant.Role.DEPLOY, List.of("shop"), List.of()));
     private static final ServiceSpec PLAIN = labeled("shop_agent", Map.of(Namespace.LABEL, "shop"));
     private static final ServiceSpec PRIVILEGED = Records.with(PLAIN, "container.privileges.privileged", true);
@@ -33,7 +33,7 @@ class JoinedAccessTest {
     /** What the manager requires beside a service that an admin deployed. The node must require the same. */
     private static List<String> needs(ServiceSpec spec, ServiceSpec existing) {
         var onManager = POLICY.check(STATE.with(PolicyExamples.put("shop", existing)), spec);
-        assertThat(POLICY.checkJoined(spec, List.of(existing))).isEqualTo(onManager);
+        assertThat(POLICY.checkSharedNamespaces(spec, List.of(existing))).isEqualTo(onManager);
         return onManager.stream().map(violation -> violation.needs().text()).toList();
     }
 

@@ -35,8 +35,8 @@ import org.slf4j.LoggerFactory;
  * has changed since. Next comes the address in the state, and last the address saved by the previous run of the daemon.
  * The saved address is needed when all managers start at once, because they have no state until they reach each other.
  */
-public final class NodeChannels implements PeerChannels, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(NodeChannels.class);
+public final class ManagerPeerChannels implements PeerChannels, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(ManagerPeerChannels.class);
 
     /** A failed channel is retried on the next call, but at most once per this interval. */
     private static final Duration REDIAL_INTERVAL = Duration.ofMillis(500);
@@ -90,7 +90,7 @@ public final class NodeChannels implements PeerChannels, AutoCloseable {
      * @param addresses looks up a node's HOST:PORT in the state
      * @param file stores the addresses across daemon restarts, one node ID and address per line
      */
-    public NodeChannels(
+    public ManagerPeerChannels(
             NodeIdentity identity,
             Supplier<Optional<Dialer>> dialer,
             Function<NodeId, Optional<String>> addresses,

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Checks that each node's mode for published ports suits its host's firewall rules for incoming traffic. */
-public final class FilterChecks {
+public final class PublishedPortChecks {
     private static final String CHECK = "published ports";
 
-    private FilterChecks() {}
+    private PublishedPortChecks() {}
 
     public static List<Finding> of(List<Node> nodes) {
         var findings = new ArrayList<Finding>();

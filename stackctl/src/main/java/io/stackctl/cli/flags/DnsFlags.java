@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /** The flags for DNS settings and /etc/hosts entries. */
-final class NamingFlags {
-    private NamingFlags() {}
+final class DnsFlags {
+    private DnsFlags() {}
 
     static List<ListSetting> listSettings() {
         return List.of(
@@ -18,26 +18,26 @@ final class NamingFlags {
                             if (!Naming.isServer(value)) {
                                 throw new FlagException("expected an IP address");
                             }
-                            if (!draft.container.naming.servers.contains(value)) {
-                                draft.container.naming.servers.add(value);
+                            if (!draft.container.hostnameAndDns.servers.contains(value)) {
+                                draft.container.hostnameAndDns.servers.add(value);
                             }
                         },
                         "ADDRESS",
-                        (draft, value) -> draft.container.naming.servers.remove(value)),
-                stringList("dns-option", "OPTION", "DNS options", draft -> draft.container.naming.options),
-                stringList("dns-search", "DOMAIN", "custom DNS search domains", draft -> draft.container.naming.search),
+                        (draft, value) -> draft.container.hostnameAndDns.servers.remove(value)),
+                stringList("dns-option", "OPTION", "DNS options", draft -> draft.container.hostnameAndDns.options),
+                stringList("dns-search", "DOMAIN", "custom DNS search domains", draft -> draft.container.hostnameAndDns.search),
                 new ListSetting(
                         "host",
                         "NAME:ADDRESS",
                         "custom host-to-IP mappings",
                         (draft, value) -> {
                             var host = host(value);
-                            if (!draft.container.naming.hosts.contains(host)) {
-                                draft.container.naming.hosts.add(host);
+                            if (!draft.container.hostnameAndDns.hosts.contains(host)) {
+                                draft.container.hostnameAndDns.hosts.add(host);
                             }
                         },
                         "NAME[:ADDRESS]",
-                        (draft, value) -> draft.container.naming.hosts.removeIf(host ->
+                        (draft, value) -> draft.container.hostnameAndDns.hosts.removeIf(host ->
                                 host.name().equals(value) || (host.name() + ":" + host.address()).equals(value))));
     }
 

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the real script through stand-ins for ssh and sudo. */
-class SshServerTest {
+class SshRemoteShellTest {
     @TempDir
     Path directory;
 
@@ -23,11 +23,11 @@ class SshServerTest {
         return file;
     }
 
-    private SshServer open(String sudo) throws Exception {
+    private SshRemoteShell open(String sudo) throws Exception {
         program("id", "echo 1000");
         program("sudo", sudo);
         var ssh = program("ssh", "for last; do :; done; PATH=${0%/*}:$PATH exec sh -c \"$last\"");
-        return SshServer.open(ssh.toString(), new HostAddress.Ssh("admin@a", Optional.empty()));
+        return SshRemoteShell.open(ssh.toString(), new HostAddress.Ssh("admin@a", Optional.empty()));
     }
 
     @Test

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A container's mutable hostname, /etc/hosts entries and DNS settings, which flags edit. */
-final class NamingDraft {
+final class HostnameAndDnsDraft {
     Optional<String> hostname;
     final Optional<String> domain;
     final List<Naming.Host> hosts;
@@ -14,7 +14,7 @@ final class NamingDraft {
     final List<String> search;
     final List<String> options;
 
-    NamingDraft(Naming naming) {
+    HostnameAndDnsDraft(Naming naming) {
         hostname = naming.hostname();
         domain = naming.domain();
         hosts = new ArrayList<>(naming.hosts());

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class NodeMoveTest {
+class NodeAddressChangeTest {
     private static NodeIdentity node(String listen, String address) {
         return new NodeIdentity(
                 new ClusterId("c1"),
@@ -43,7 +43,7 @@ class NodeMoveTest {
                 .setAdvertiseAddress(advertise)
                 .setListenAddress(listenNext)
                 .build();
-        var move = NodeMove.of(request, node(listen, address));
+        var move = NodeAddressChange.of(request, node(listen, address));
         assertThat(move.identity()).isEqualTo(node(listens, reached));
         assertThat(move.manager()).isEmpty();
     }
@@ -52,8 +52,8 @@ class NodeMoveTest {
     void behindNatTheDataPathAddressMayBeTheAdvertisedOne() throws Exception {
         var here = node("0.0.0.0:2377", ":2377");
         var request = MoveNodeRequest.newBuilder().setDataPathAddress("203.0.113.7");
-        assertThatThrownBy(() -> NodeMove.of(request.build(), here)).hasMessageContaining("behind NAT");
-        assertThat(NodeMove.of(request.setAdvertiseAddress("203.0.113.7").build(), here)
+        assertThatThrownBy(() -> NodeAddressChange.of(request.build(), here)).hasMessageContaining("behind NAT");
+        assertThat(NodeAddressChange.of(request.setAdvertiseAddress("203.0.113.7").build(), here)
                         .identity())
                 .isEqualTo(node("0.0.0.0:2377", "203.0.113.7:2377"));
     }
@@ -63,8 +63,8 @@ class NodeMoveTest {
         var here = node("0.0.0.0:2377", "192.0.2.1:2377");
         var nowhere =
                 MoveNodeRequest.newBuilder().setAdvertiseAddress("0.0.0.0").build();
-        assertThatThrownBy(() -> NodeMove.of(nowhere, here)).hasMessageContaining("must be a non-zero IP address");
+        assertThatThrownBy(() -> NodeAddressChange.of(nowhere, here)).hasMessageContaining("must be a non-zero IP address");
         var nobody = MoveNodeRequest.newBuilder().setManager(":2377").build();
-        assertThatThrownBy(() -> NodeMove.of(nobody, here)).hasMessageContaining("expected HOST:PORT");
+        assertThatThrownBy(() -> NodeAddressChange.of(nobody, here)).hasMessageContaining("expected HOST:PORT");
     }
 }

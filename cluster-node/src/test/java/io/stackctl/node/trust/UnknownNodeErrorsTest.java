@@ -9,7 +9,7 @@ import io.stackctl.cluster.NodeId;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
-class RemovalTest {
+class UnknownNodeErrorsTest {
     private static final NodeId MANAGER = new NodeId("manager3");
 
     @Test
@@ -18,16 +18,16 @@ class RemovalTest {
         var removed = replaying.with(
                 new Change.PutSettings(replaying.settings().withRemovedNode(MANAGER, Instant.MAX, Instant.EPOCH)));
 
-        assertThat(Removal.refusalOfForwardedCall(MANAGER, replaying)
+        assertThat(UnknownNodeErrors.refusalOfForwardedCall(MANAGER, replaying)
                         .getStatus()
                         .getCode())
                 .isEqualTo(Status.Code.UNAVAILABLE);
-        assertThat(Removal.refusalOfForwardedCall(MANAGER, removed)).hasMessageContaining("was removed from swarm");
+        assertThat(UnknownNodeErrors.refusalOfForwardedCall(MANAGER, removed)).hasMessageContaining("was removed from swarm");
     }
 
     @Test
     void theFirstNodeIsNotCalledRemovedBeforeItsClusterExists() {
-        assertThat(Removal.refusal(MANAGER, ClusterState.EMPTY))
+        assertThat(UnknownNodeErrors.refusal(MANAGER, ClusterState.EMPTY))
                 .hasMessage("UNAVAILABLE: the cluster is still being initialized");
     }
 }

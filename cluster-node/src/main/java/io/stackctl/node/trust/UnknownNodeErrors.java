@@ -10,8 +10,8 @@ import io.stackctl.wire.proto.Problem;
 import io.stackctl.wire.proto.ProblemKind;
 
 /** Builds the error for a node that is not in the cluster state. */
-public final class Removal {
-    private Removal() {}
+public final class UnknownNodeErrors {
+    private UnknownNodeErrors() {}
 
     /**
      * Returns the error for a call from such a node. Only a node that was explicitly removed gets the gRPC trailer that

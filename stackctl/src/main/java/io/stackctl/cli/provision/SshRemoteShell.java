@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A host that is reached with the system's ssh. All commands share one connection, so ssh prompts only once. */
-final class SshServer implements Server {
+final class SshRemoteShell implements RemoteShell {
     private static final String UPLOAD = "mkdir -p /var/cache/stackctl && cat > /var/cache/stackctl/upload";
 
     private final String program;
@@ -26,17 +26,17 @@ final class SshServer implements Server {
     private final Path directory;
     private boolean sudo;
 
-    private SshServer(String program, HostAddress.Ssh address, Path directory) {
+    private SshRemoteShell(String program, HostAddress.Ssh address, Path directory) {
         this.program = program;
         this.address = address;
         this.directory = directory;
     }
 
-    static SshServer open(String program, HostAddress.Ssh address) throws CommandException, InterruptedException {
-        SshServer server;
+    static SshRemoteShell open(String program, HostAddress.Ssh address) throws CommandException, InterruptedException {
+        SshRemoteShell server;
         try {
             // The name is short because the path of a socket is limited to about 100 bytes.
-            server = new SshServer(program, address, Files.createTempDirectory("ssh"));
+            server = new SshRemoteShell(program, address, Files.createTempDirectory("ssh"));
         } catch (IOException failure) {
             throw CommandException.error("cannot create a temporary directory: " + FileErrors.reason(failure));
         }
@@ -78,7 +78,7 @@ final class SshServer implements Server {
     public String run(List<String> step) throws CommandException, InterruptedException {
         return execute(
                 Stream.concat(Stream.of("sh", "-s"), step.stream()).toList(),
-                () -> Objects.requireNonNull(SshServer.class.getResourceAsStream("host.sh")));
+                () -> Objects.requireNonNull(SshRemoteShell.class.getResourceAsStream("host.sh")));
     }
 
     @Override

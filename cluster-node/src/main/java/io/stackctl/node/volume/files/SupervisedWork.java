@@ -9,10 +9,10 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 
 /** Runs blocking work on a platform thread, while the calling thread periodically checks whether to abort the work. */
-public final class Supervised {
+public final class SupervisedWork {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    private Supervised() {}
+    private SupervisedWork() {}
 
     /** Work that ends when it is interrupted or aborted. */
     public interface Work<T> {
@@ -58,7 +58,7 @@ public final class Supervised {
     }
 
     /** Lets the work finish even if the caller is interrupted. */
-    public static <T> T uninterrupted(Work<T> work) throws IOException, InterruptedException {
+    public static <T> T callUninterruptibly(Work<T> work) throws IOException, InterruptedException {
         var ended = new Semaphore(0);
         return call(
                 () -> {

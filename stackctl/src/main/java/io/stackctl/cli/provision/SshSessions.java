@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The SSH connections of one command. */
-public final class Logins implements AutoCloseable {
+public final class SshSessions implements AutoCloseable {
     private final CommandContext context;
     private final Dialer dialer;
-    private final List<Server> servers = new ArrayList<>();
+    private final List<RemoteShell> servers = new ArrayList<>();
 
     interface Dialer {
-        Server open(HostAddress.Ssh address) throws CommandException, InterruptedException;
+        RemoteShell open(HostAddress.Ssh address) throws CommandException, InterruptedException;
     }
 
-    public Logins(CommandContext context) {
-        this(context, address -> SshServer.open("ssh", address));
+    public SshSessions(CommandContext context) {
+        this(context, address -> SshRemoteShell.open("ssh", address));
     }
 
-    Logins(CommandContext context, Dialer dialer) {
+    SshSessions(CommandContext context, Dialer dialer) {
         this.context = context;
         this.dialer = dialer;
     }
@@ -66,6 +66,6 @@ public final class Logins implements AutoCloseable {
 
     @Override
     public void close() {
-        servers.forEach(Server::close);
+        servers.forEach(RemoteShell::close);
     }
 }

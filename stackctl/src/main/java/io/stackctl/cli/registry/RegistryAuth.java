@@ -11,7 +11,7 @@ import java.util.LinkedHashMap;
  *
  * @param identityToken empty if there is a password; the other unused fields are empty too
  */
-record RegistryLogin(String user, String password, String identityToken, String registryToken) {
+record RegistryAuth(String user, String password, String identityToken, String registryToken) {
     boolean isEmpty() {
         return password.isEmpty() && identityToken.isEmpty() && registryToken.isEmpty();
     }

@@ -15,8 +15,8 @@ import java.util.TreeSet;
  * the upload, and the volume receives only the writes on its own node, so data is lost if the copies are on several
  * nodes or on another node.
  */
-final class CopyLosses {
-    private CopyLosses() {}
+final class WritableUploadLosses {
+    private WritableUploadLosses() {}
 
     static List<DataLoss> of(ClusterState state, List<PlannedService> planned) {
         var candidates = new ArrayList<DataLoss>();

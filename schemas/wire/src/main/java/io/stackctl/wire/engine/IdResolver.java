@@ -4,7 +4,7 @@ import io.stackctl.spec.ContentVersion;
 import java.util.Optional;
 
 /** Resolves the IDs in a request. */
-public interface KnownNames {
+public interface IdResolver {
     /** Returns the network's name, or the argument itself if it is not an ID. */
     String network(String nameOrId);
 

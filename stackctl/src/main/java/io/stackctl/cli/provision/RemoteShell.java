@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Root access to a host. */
-interface Server {
+interface RemoteShell {
     HostAddress.Ssh address();
 
     /** Whether the login is an ordinary user who uses sudo. */

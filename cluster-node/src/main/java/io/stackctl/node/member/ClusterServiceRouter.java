@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * Routes calls to the cluster services while this node is a manager, and otherwise rejects them with advice. During
  * startup, calls are told to retry, because the daemon does not know yet whether it has a cluster.
  */
-public final class SwitchedServices extends HandlerRegistry {
+public final class ClusterServiceRouter extends HandlerRegistry {
     private static final String NO_CLUSTER =
             "This node is not a swarm manager. Use \"stackctl swarm init\" or \"stackctl swarm join\" to connect this"
                     + " node to swarm and try again.";
@@ -55,7 +55,7 @@ public final class SwitchedServices extends HandlerRegistry {
     /** The error for calls while the host is in no cluster. */
     private volatile String rejectionMessage = NO_CLUSTER;
 
-    public SwitchedServices() {
+    public ClusterServiceRouter() {
         var clusterServices = List.of(
                 ControlGrpc.getServiceDescriptor(),
                 TrustRulesGrpc.getServiceDescriptor(),
