@@ -152,9 +152,10 @@ public final class Membership implements AutoCloseable {
                 Thread.ofVirtual().name("network-retries").factory());
         var tunnels = new Tunnels(identity.node(), identity.dataPath(), this::clusterHosts);
         var dns = new DnsServer(loops, DnsSettings.standard(RESOLV_CONF), runtime::nameServers);
+        var firewall = new Firewall(identity.node());
         this.network = new NodeNetwork(
                 tunnels,
-                new Firewall(identity.node()),
+                firewall,
                 new ClientPathFile(DataFiles.routingMode(config.dataDirectory())),
                 dns,
                 new IngressProxy(loops, IngressSettings.standard()),
@@ -183,7 +184,8 @@ public final class Membership implements AutoCloseable {
                 certificate::dialer,
                 hasManagerRole(savedCredentials) ? Optional.of(dial.get()) : Optional.empty(),
                 certificate::membershipReceived);
-        this.connectivityCheck = new JoinConnectivityCheck(identity.node(), managers, tunnels::hasRemoteHosts);
+        // A node without a firewall takes no part in overlay networks, so it has nothing to wait for.
+        this.connectivityCheck = new JoinConnectivityCheck(identity.node(), managers, () -> firewall.isAvailable() ? tunnels.hasRemoteHosts() : Optional.of(false));
         this.agent = new Agent(
                 new Agent.Settings(
                         owner,

@@ -28,7 +28,7 @@ public final class MemberLimits {
     public static final Duration CONNECTIVITY_CHECK_TIMEOUT = Duration.ofSeconds(20);
 
     /** How long a new node waits for the managers to tell it about the other nodes. */
-    public static final Duration FIRST_STATE_TIMEOUT = Duration.ofSeconds(5);
+    public static final Duration FIRST_STATE_TIMEOUT = Duration.ofSeconds(15);
 
     /** The delay before retrying a port that could not be opened. */
     public static final Duration PORT_RETRY_DELAY = Duration.ofSeconds(1);

@@ -34,16 +34,13 @@ public final class JoinConnectivityCheck {
 
     /** Returns a warning for the operator; empty if connectivity works or cannot be checked now. */
     public Optional<String> warning() throws InterruptedException {
+        if (!awaitOtherNodes()) {
+            return Optional.empty();
+        }
         long deadline = System.nanoTime() + MemberLimits.CONNECTIVITY_TIMEOUT.toNanos();
-        long stateDeadline = System.nanoTime() + MemberLimits.FIRST_STATE_TIMEOUT.toNanos();
         var warning = Optional.<String>empty();
         while (System.nanoTime() - deadline < 0) {
-            var othersExist = hasOtherNodes.get();
-            if (othersExist.equals(Optional.of(false))
-                    || (othersExist.isEmpty() && System.nanoTime() - stateDeadline > 0)) {
-                return Optional.empty();
-            }
-            var reply = othersExist.isPresent() ? requestProbe() : Optional.<ProbeNodesReply>empty();
+            var reply = requestProbe();
             if (reply.isPresent()) {
                 warning = warningFor(reply.get());
                 if (warning.isEmpty() && reply.get().getPathsCount() > 0) {
@@ -53,6 +50,17 @@ public final class JoinConnectivityCheck {
             TimeUnit.NANOSECONDS.sleep(MemberLimits.CONNECTIVITY_CHECK_INTERVAL.toNanos());
         }
         return warning;
+    }
+
+    /** Returns whether there are other nodes to reach, or false if the managers do not send that in time. */
+    private boolean awaitOtherNodes() throws InterruptedException {
+        long deadline = System.nanoTime() + MemberLimits.FIRST_STATE_TIMEOUT.toNanos();
+        var othersExist = hasOtherNodes.get();
+        while (othersExist.isEmpty() && System.nanoTime() - deadline < 0) {
+            TimeUnit.NANOSECONDS.sleep(MemberLimits.CONNECTIVITY_CHECK_INTERVAL.toNanos());
+            othersExist = hasOtherNodes.get();
+        }
+        return othersExist.orElse(false);
     }
 
     private Optional<ProbeNodesReply> requestProbe() {

@@ -16,6 +16,7 @@ import io.stackctl.wire.proto.ProbedNodeMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 /** Checks what {@code swarm join} reports about the network paths that a manager tested for it. */
@@ -42,6 +43,15 @@ class JoinConnectivityCheckTest {
         assertThat(warning(true, reply(), reply(path(SELF, "a").setDatagrams(false)), reply(path(SELF, "a"))))
                 .isEmpty();
         assertThat(requested).hasValue(3);
+    }
+
+    @Test
+    void aSlowNodeIsCheckedOnceItKnowsTheOtherNodes() throws Exception {
+        var polls = new AtomicInteger();
+
+        var _ = warning(() -> Optional.of(true).filter(_ -> polls.incrementAndGet() > 15), reply(path(SELF, "a")));
+
+        assertThat(requested).hasValue(1);
     }
 
     @Test
@@ -75,11 +85,15 @@ class JoinConnectivityCheckTest {
         return reply.build();
     }
 
+    private Optional<String> warning(boolean others, ProbeNodesReply... replies) throws Exception {
+        return warning(() -> Optional.of(others), replies);
+    }
+
     /**
      * The manager sends {@code replies} in order and then repeats the last one. Without any, it does not implement the
      * RPC.
      */
-    private Optional<String> warning(boolean others, ProbeNodesReply... replies) throws Exception {
+    private Optional<String> warning(Supplier<Optional<Boolean>> others, ProbeNodesReply... replies) throws Exception {
         var manager = new AgentsGrpc.AgentsImplBase() {
             @Override
             public void probeOwnWays(ProbeOwnPathsRequest request, StreamObserver<ProbeNodesReply> response) {
@@ -98,7 +112,7 @@ class JoinConnectivityCheckTest {
         var channel = InProcessChannelBuilder.forName(name).build();
         try {
             return new JoinConnectivityCheck(
-                            new NodeId(SELF), ManagerChannels.fixed(() -> channel), () -> Optional.of(others))
+                            new NodeId(SELF), ManagerChannels.fixed(() -> channel), others)
                     .warning();
         } finally {
             channel.shutdownNow();
